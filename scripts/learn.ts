@@ -5,6 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { SLO_WEIGHTS } from '../src/english/models/ledger.ts'
 import { weightsFile } from '../src/english/models/weights.ts'
+import { CHAT_WEIGHTS } from '../src/english/overheard/pick.ts'
 import { COMMAND_WEIGHTS } from '../src/english/readers/route.ts'
 import { GIST_WEIGHTS } from '../src/english/tagger/gist.ts'
 import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/english/tagger/parts.ts'
@@ -12,6 +13,7 @@ import { ROLE_WEIGHTS } from '../src/english/tagger/roles.ts'
 import { CAUSE_WEIGHTS } from '../src/features/review/search/failures.ts'
 import { EDGE_WEIGHTS } from '../src/features/review/timeline/edge-lines.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
+import { chatData } from './learning/chat.ts'
 import { commandData } from './learning/commands.ts'
 import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
@@ -43,6 +45,8 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
   { name: 'timelines', path: EDGE_WEIGHTS, readData: timelineData },
+  // It learns from what the tagger says, so it comes after that.
+  { name: 'chat', path: CHAT_WEIGHTS, readData: chatData },
 ]
 const NAMES = [...WEIGHTS_FILES.map(({ name }) => name), 'passages', 'library', 'measure']
 

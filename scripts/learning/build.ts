@@ -7,6 +7,7 @@ import { type LinearModel, weigh } from '../../src/math/regression.ts'
 import { unpackModels } from '../../src/runtime/weights.ts'
 import { type ChainDataset, trainChain } from './chain.ts'
 import { packWeights } from './pack.ts'
+import { type RankerDataset, trainRanker } from './ranker.ts'
 import { type Dataset, type Judged, learnJudge, type Trained, train } from './train.ts'
 
 /** A judge must learn from lines that its models haven't seen, so each of this many folds is held out once. */
@@ -22,16 +23,20 @@ interface JudgeData {
   examples(models: readonly LinearModel[]): Judged[]
 }
 
+type AnyDataset = Dataset | ChainDataset | RankerDataset
+
 export interface TrainingData {
   /** One for each model in the file. */
-  readonly datasets: readonly (Dataset | ChainDataset)[]
+  readonly datasets: readonly AnyDataset[]
   /** Of the classes, if the code has no list of them. */
   readonly names?: readonly string[]
   readonly judge?: JudgeData
 }
 
-const trainModel = (dataset: Dataset | ChainDataset): Trained =>
-  'always' in dataset ? trainChain(dataset) : train(dataset)
+export function trainModel(dataset: AnyDataset): Trained {
+  if ('ranks' in dataset) return trainRanker(dataset)
+  return 'always' in dataset ? trainChain(dataset) : train(dataset)
+}
 
 /** Leaves out the names of fields, so that they can be renamed. */
 function hashValues(hash: Hash, value: unknown): void {
@@ -48,7 +53,7 @@ function hashValues(hash: Hash, value: unknown): void {
 /** How many examples and features a trial run has. That's few enough features to need pruning. */
 const TRIAL_SIZE = 200
 
-const shrink = <Data extends Dataset | ChainDataset>(dataset: Data): Data => ({
+const shrink = <Data extends AnyDataset>(dataset: Data): Data => ({
   ...dataset,
   examples: dataset.examples.slice(0, TRIAL_SIZE),
   training: { ...dataset.training, most: TRIAL_SIZE },

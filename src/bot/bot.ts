@@ -13,6 +13,7 @@ import { loadMentionReplacer, namesOf } from '../declarations/people.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
+import { pick } from '../english/overheard/pick.ts'
 import { statementsIn } from '../english/review/pasted.ts'
 import { readTyped } from '../english/typed-line.ts'
 import { clean, LONGEST_PASTE } from '../format/text.ts'
@@ -144,6 +145,7 @@ export function createBot(options: BotOptions): Bot {
       termCache,
       searches: new Map(),
       statementsIn,
+      pick,
       readsThreads,
       overhears,
       zones: lookups.zones,
@@ -258,7 +260,7 @@ export function createBot(options: BotOptions): Bot {
    * text is read without the model, which only gets a file after somebody presses a button.
    */
   function answerInOrder(input: Input, asker: Asker, hasFiles: boolean): Promise<TurnResult> {
-    if (!withModel) return answerInThread(input, asker)
+    if (!withModel) return answerInThread(input, readingOnce(asker))
     const { workspace, place, channel = place, conversation } = asker
     return withModel(asker, (model) => {
       const answer = (letPass?: () => void) =>

@@ -12,6 +12,7 @@ import { hashMeaning, readEdited } from './read/edits.ts'
 import { checkFiles } from './read/files.ts'
 import { checkLength, readInput } from './read/input.ts'
 import { readMentioning } from './read/mentions.ts'
+import { type HeardRequest, readOverheard } from './read/overheard.ts'
 import { openNumbers, runCall, takeBack } from './run/call.ts'
 import { pinnedIfAsked } from './run/dispatch.ts'
 import { checkNotRetried } from './run/model-failure.ts'
@@ -21,7 +22,7 @@ import { stayingWithReview } from './run/unlogged-review.ts'
 import { guardWrite } from './run/write-guard.ts'
 import { askAwaited, withDetails } from './thread/ask-back.ts'
 import { threadChanges } from './thread/changes.ts'
-import { knownTo, loadCopy, readKnowing, withoutProposed, withProposal } from './thread/proposals.ts'
+import { isTyped, knownTo, loadCopy, readKnowing, withoutProposed, withProposal } from './thread/proposals.ts'
 import { cleanCall } from './turn/calls.ts'
 import type { Request } from './turn/input.ts'
 import type { CallRequest, Turn, TurnResult } from './turn/turn.ts'
@@ -60,6 +61,22 @@ async function readRequest({ input, lookups }: Turn, context: Context, prefix: s
   const read = (inContext: Context) =>
     readMentioning(input, context.commands, (each) => readInput(each, inContext, lookups, prefix))
   return 'edited' in input ? readEdited(input, context, read) : read(context)
+}
+
+/** Lets the thread's talk decide what a request means. A typed command gets the record, and a proposal outranks what was only heard. */
+function withOverheard(request: CallRequest, turn: Turn, copy: Context, reread?: string): Promise<HeardRequest> {
+  const { input, context, lookups } = turn
+  if (
+    copy !== context ||
+    lookups.failure ||
+    isTyped(request, turn) ||
+    request.act === 'edit' ||
+    request.act === 'share'
+  )
+    return Promise.resolve({ request })
+  const read =
+    reread === undefined || request.translation ? undefined : (each: Context) => readRequest(turn, each, reread)
+  return readOverheard(request, 'press' in input || 'fill' in input, context, read)
 }
 
 /** Throws a Refusal if the asker may not write, or if the call needs something that the store couldn't give. */
@@ -144,7 +161,13 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
       await checkAccess(request, turn)
       await askIfStale(request, context)
     }
-    request = asMeantInWords(unpackCalls(request), context)
+    const { hearing, isOfCopy, ...heard } = await withOverheard(
+      unpackCalls(request),
+      turn,
+      copy,
+      given ? undefined : parts.prefix,
+    )
+    request = asMeantInWords(heard.request, context)
     // What came with the same message isn't "from earlier".
     if (isAfterPaste) request = { ...request, carried: [] }
     if (request.act === 'edit') return await openNumbers(cleanCall(request.call), turn)
@@ -152,11 +175,11 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
     await checkAccess(request, turn)
     const call = pinned instanceof Refusal ? request.call : pinned
     const known = knownTo(request, turn, copy)
-    const ofKnown = context.asker.conversation ? threadChanges({ ...request, call }, known) : {}
+    const ofKnown = context.asker.conversation && !isOfCopy ? threadChanges({ ...request, call }, known) : {}
     changes = withoutProposed(ofKnown, context.thread, known.thread)
     if (pinned instanceof Refusal) throw pinned
-    await askFirst(request, pinned, changes, turn)
-    const knowing = known === context ? turn : { ...turn, copy: { ...known.thread, ...ofKnown } }
+    if (!isOfCopy) await askFirst(request, pinned, changes, turn)
+    const knowing = known === context ? { ...turn, hearing } : { ...turn, copy: { ...known.thread, ...ofKnown } }
     const answered = await makeCall(request, pinned, changes, knowing)
     return { ...(await withProposal(answered, copy)), ...(!given && { pressed }) }
   } catch (thrown) {

@@ -137,6 +137,32 @@ export interface Proposals {
   withConditions(reply: Reply, candidate: Candidate, context: Context): Promise<Reply>
 }
 
+/** A thread as it was read for one call. */
+export interface Hearing {
+  /** The context whose review has what was heard. A message is read against it. */
+  readonly context: Context
+  /** The call to make for this one, if the thread decides what becomes of it. */
+  meant(call: Call): Call | undefined
+  /**
+   * Answers any call, and says what it has used or left out of the thread.
+   * @param run makes the call. Unless it's `bare`, the reply says what its figures assume.
+   */
+  answer(call: Call, context: Context, run: (context: Context, bare: boolean) => Promise<Reply>): Promise<Reply>
+}
+
+/** How a command answers from what people wrote to each other in a thread. */
+export interface Overhearing {
+  /** Whether the thread may change a call's answer. */
+  concerns(call: Call, context: Context): boolean
+  /** Whether a call only makes sense if there was an incident. */
+  isOfIncident(call: Call): boolean
+  /**
+   * Reads the thread, if the operator allows that. Undefined if nobody is likely to have talked there.
+   * @param isInsisted a press has said that there was an outage
+   */
+  hear(context: Context, isInsisted: boolean): Promise<Hearing | undefined>
+}
+
 /** What a write would do. The guard for writes decides from it whether to ask first. */
 export interface Effect {
   /** Asks for a yes, with what would change. */
@@ -194,6 +220,7 @@ export interface Command {
   /** Throws a Refusal that asks first if a sentence doesn't say enough for this write. */
   checkSentence?(call: Call, context: Context): Promise<void>
   readonly proposals?: Proposals
+  readonly overhearing?: Overhearing
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
   /** Runs once a turn's thread is saved. The context has the thread as it was before. */

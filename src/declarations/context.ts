@@ -147,7 +147,7 @@ export interface Context extends Services {
   readonly files: readonly TextFile[]
   /** Whether the operator lets people ask for their thread to be read. */
   readonly readsThreads: boolean
-  /** Whether the operator also lets the language model see the thread when it answers a question there. */
+  /** Whether the operator also lets a question read its thread. */
   readonly overhears: boolean
   readonly zones: Zones
   readonly termCache: TermCache

@@ -2,6 +2,23 @@
 
 import { within } from '../runtime/timeout.ts'
 import { Refusal } from './refusal.ts'
+import type { Thread } from './thread.ts'
+
+declare module './thread.ts' {
+  interface Thread {
+    /** Nines was called into it after its first message, so people may well talk to each other there. */
+    readonly isJoinedLate?: true | undefined
+  }
+}
+
+interface InThread {
+  readonly thread: Thread
+  readonly asker: { readonly recent?: unknown; readonly parent?: unknown; readonly isPrivateThread: boolean }
+}
+
+/** A thread that Nines knows nothing of yet, but that has earlier messages, is being joined late right now. */
+export const isJoinedLate = ({ thread, asker: { recent, parent, isPrivateThread } }: InThread): boolean =>
+  thread.isJoinedLate ?? (Object.keys(thread).length === 0 && !!recent && (!!parent || isPrivateThread))
 
 export interface ThreadMessage {
   /** A mention, or the name of an app or of somebody in a transcript. */
@@ -11,6 +28,8 @@ export interface ThreadMessage {
   /** What the message forwards or shares. Somebody else may have written that. */
   readonly forwarded?: string | undefined
   readonly hasPicture?: true
+  /** It's pinned, or somebody has put a 📌 on it. */
+  readonly isPinned?: true
   /** In epoch milliseconds. */
   readonly at: number
   readonly editedAt?: number | undefined
@@ -31,7 +50,7 @@ export interface History {
   readonly taken?: readonly string[]
 }
 
-/** The end of a thread, for a language model that answers a question there. */
+/** The end of a thread, for a question that is asked there. */
 export interface Recent {
   /** The oldest first, without the bot's own and those that were addressed to it. After the thread's first message come the latest. */
   readonly messages: readonly ThreadMessage[]

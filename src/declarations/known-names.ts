@@ -18,7 +18,7 @@ type OtherSubcommandName = Words<
   | 'change choose-quotes commands compare complain compose connect daily dependencies deploy disconnect discover'
   | 'count-listed log-listed'
   | 'dismiss documents draft dropped edit end ended explain export forget freeze go-back greeting help help-entry'
-  | 'help-guesses import import-documents importing in-review join keep-quotes keep-review leave-out left level'
+  | 'help-guesses import import-documents importing in-review join change-heard keep-heard keep-quotes keep-review leave-out left level'
   | 'line list log log-document log-first log-review me measure mistakes model-words move move-lines my-actions'
   | 'facts keep-unsorted move-on name-it next offer-level postmortem-of recall same-incident stuck'
   | 'no-act no-cause no-forecast no-hours no-live no-messages no-money no-self no-systems no-team no-weights note'

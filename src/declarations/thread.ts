@@ -33,6 +33,8 @@ export interface Subject {
   readonly toldOfOthers?: Readonly<Record<string, readonly Outage[]>> | undefined
   /** Its logged incidents with the corrections that wait for a yes. Only the copy that an answer reads has these. */
   readonly corrected?: readonly Incident[] | undefined
+  /** It has what people said to each other, which nobody has kept. Only the copy that an answer reads has this. */
+  readonly isHeard?: true | undefined
   /** It began as a burn that Prometheus showed, so the next one may take its place. */
   readonly isBurn?: boolean | undefined
   /** Somebody has said that an unlogged outage isn't the logged one that it looks like. */

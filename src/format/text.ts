@@ -55,6 +55,13 @@ export const matchesInAnyScript = (pattern: RegExp, text: string): boolean =>
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
+/** For a sentence that goes on from another. "I" and "SLO" keep their capitals. */
+export function uncapitalized(text: string): string {
+  const [first = '', second = ''] = text
+  const isName = second !== second.toLowerCase() || (first === 'I' && second === second.toUpperCase())
+  return isName ? text : first.toLowerCase() + text.slice(first.length)
+}
+
 /** "a, b and c" */
 export const listText = (items: readonly string[], last = 'and'): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${last} ${items.at(-1)}`

@@ -36,6 +36,7 @@ export function storedChannelReviews(db: Db) {
         from channel_reviews r left join unlogged_incidents u
           on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
         where r.workspace = ${workspace} and r.place = ${place} and r.told_by <> 'guests' and (u.outages like '%"from"%'
+          or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
           or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
         order by r.changed_at desc, r.review, u.number desc`.execute(db.withoutPlugins())
       return rows
@@ -57,10 +58,10 @@ export function storedChannelReviews(db: Db) {
         group by workspace, place, review`.execute(db)
       return rows
     },
-    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. */
-    async deleteEmpty(): Promise<number> {
+    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. One that was only overheard goes by its age. */
+    async deleteEmpty(before: Ms): Promise<number> {
       await sql`delete from channel_reviews as r
-        where not exists (select 1 from unlogged_incidents where ${isOfReview})
+        where (told_by <> 'overheard' or listed_at < ${before}) and not exists (select 1 from unlogged_incidents where ${isOfReview})
           and not exists (select 1 from review_lines where ${isOfReview} and incident is null)`.execute(db)
       return 0
     },

@@ -250,7 +250,7 @@ export interface ChannelReviewRow extends InPlace {
   /** JSON of its service, target, zone and day. */
   readonly subject: string
   /** Who gave its figures. Only those of full members count, and a review of guests alone isn't shown. It's unknown for an earlier release's. */
-  readonly toldBy: 'members' | 'guests' | 'both' | 'unknown'
+  readonly toldBy: 'members' | 'guests' | 'both' | 'unknown' | 'overheard'
   /** 0 after "Don't count it". */
   readonly isCounted: Flag
   readonly listedAt: Ms
@@ -280,6 +280,8 @@ export interface ReviewLine extends InWorkspace, RevisedRow {
     | 'ruled-out'
     | 'impact'
     | 'fix'
+    // An attempt that didn't help, so never the fix.
+    | 'tried'
     | 'well'
     | 'badly'
     | 'lucky'

@@ -111,7 +111,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
       [THREAD_RETENTION_MS, oldest('messages')],
       [THREAD_RETENTION_MS, oldest('unloggedIncidents')],
       [THREAD_RETENTION_MS, oldest('reviewLines')],
-      [0, channelReviews.deleteEmpty],
+      [THREAD_RETENTION_MS, channelReviews.deleteEmpty],
       [CARD_RETENTION_MS, oldest('reviewCards')],
       [UPLOAD_RETENTION_MS, oldest('uploads')],
       [keepRemovedMs, deletion.deleteRemovedBefore],

@@ -127,8 +127,11 @@ function limitLines({ asker, overhears, model }: Context): string[] {
     return [
       'Here "slo ask" only quotes lines, so prefer any other call that fits. Word no line yourself: copy it from the message, in whole clauses.',
     ]
-  const hasOthers = (overhears && asker.recent !== undefined) || asker.repliedTo !== undefined
-  return hasOthers
+  if (overhears && asker.recent)
+    return [
+      'People also talk to each other here. Nines reads their outage from that, so figures, drafts and "slo log" need no times. Only "slo ask" sees their words.',
+    ]
+  return asker.repliedTo
     ? [
         'People also talk to each other here. Only "slo ask" sees that, so give just that call to log or keep what they said.',
       ]

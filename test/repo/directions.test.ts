@@ -57,6 +57,7 @@ const REVIEW_PARTS = [
   'drafts',
   'history',
   'channel',
+  'heard',
   'typed.ts',
   'command.ts',
 ]
@@ -143,7 +144,7 @@ describe('inside the reader', () => {
     // Guesses, and the checks on them
     ...['numbers', 'quiz-schedule.ts', 'readers', 'quiz.ts', 'rules', 'typed-line.ts', 'left-over.ts', 'offer.ts'],
     // One subject each
-    ...['team-terms.ts', 'actions.ts', 'concepts.ts', 'slo', 'review', 'plain-forms', 'thread', 'sources'],
+    ...['team-terms.ts', 'actions.ts', 'concepts.ts', 'slo', 'review', 'overheard', 'plain-forms', 'thread', 'sources'],
     // The order in which they're heard
     ...['plain.ts', 'intents.ts', 'understand.ts', 'read.ts', 'explain.ts'],
   ]

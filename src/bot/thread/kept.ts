@@ -1,6 +1,7 @@
 // Works out what a thread keeps of a turn, and says so if the thread couldn't be loaded or saved.
 
 import type { Asker } from '../../declarations/context.ts'
+import { isJoinedLate } from '../../declarations/history.ts'
 import { caveat } from '../../declarations/parts.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import type { Input } from '../turn/input.ts'
@@ -64,7 +65,10 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   // Another document takes the alert's place. Otherwise a thread stays under its alert, but a direct conversation moves on.
   const isOtherDocument = type === 'documents' && (changes.document ?? '') !== before.document
   const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
+  // A thread that stays empty is still taken for one that is joined late.
+  const isLate = isJoinedLate({ thread: before, asker }) && Object.values(changes).some(Boolean)
   return {
+    ...(isLate && { isJoinedLate: true }),
     shown: undefined,
     verdict: verdictOf(answered, before),
     answered: type,

@@ -33,7 +33,7 @@ export async function loadCopy({ context }: Turn): Promise<Context> {
   return (hasProposal && (await proposalsOf(context)?.withProposals(context))) || context
 }
 
-const isTyped = ({ message, wasHeld }: CallRequest, { input }: Turn): boolean =>
+export const isTyped = ({ message, wasHeld }: CallRequest, { input }: Turn): boolean =>
   !message && !wasHeld && !('press' in input || 'fill' in input)
 
 /** The context that a call reads. A write and a typed command get the record. */
@@ -102,13 +102,17 @@ export async function answerKnowing(
   turn: Turn,
   run: (known: Context) => Promise<Reply>,
 ): Promise<Reply> {
-  const { context, copy } = turn
-  const known = copy ? { ...context, thread: copy } : context
+  const { context, copy, hearing } = turn
   const omitsYesOrNo = request.message && mayReadBackwards(request.call, request.message)
-  const made = await run({ ...known, omitsYesOrNo, isInWords: !isTyped(request, turn) && request.act !== 'share' })
-  if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
-  const reply = (await proposalsOf(context)?.withConditions(made, request, known)) ?? made
-  return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
+  const isInWords = !isTyped(request, turn) && request.act !== 'share'
+  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, isInWords }
+  async function answer(within: Context, bare: boolean): Promise<Reply> {
+    const made = await run(within)
+    if (bare || findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
+    const reply = (await proposalsOf(context)?.withConditions(made, request, within)) ?? made
+    return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
+  }
+  return hearing ? hearing.answer(request.call, known, answer) : answer(known, false)
 }
 
 /** "Log it" names the outages of the copy, which is right unless one of them is only a correction. */

@@ -2,7 +2,7 @@
 
 import type { Event } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
-import type { Candidate } from '../../declarations/command.ts'
+import type { Candidate, Hearing } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { type Part, withParts } from '../../declarations/parts.ts'
@@ -30,6 +30,8 @@ export interface Turn {
   readonly progress?: Progress | undefined
   /** The thread with its proposals applied, if the call reads that. */
   readonly copy?: Thread
+  /** What people wrote to each other in the thread, if that may change the call's answer. */
+  readonly hearing?: Hearing | undefined
 }
 
 /** The result of an input, and its event for the log. */

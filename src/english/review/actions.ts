@@ -97,16 +97,15 @@ const ownerWord = ({ who }: AssignedPart): string => who?.text.toLowerCase().spl
 const isPromise = ({ who, from }: AssignedPart, text: string): boolean =>
   !who && ['will', 'going to', 'gonna'].includes(text.slice(0, from).trim().toLowerCase())
 
-const ownerOf = (part: AssignedPart, { context, message }: Tagged): string | undefined =>
-  SPEAKER.has(ownerWord(part)) || isPromise(part, message.text)
-    ? mention(context.asker.person)
-    : namedOwner(part, message.text)
-
-/** An action's owner, unless that's the speaker or nobody in particular. */
-export function namedOwner(part: AssignedPart, text: string): string | undefined {
+/**
+ * An action's owner, unless that's nobody in particular.
+ * @param speaker who "I" is, if that's known
+ */
+export function ownerOf(part: AssignedPart, text: string, speaker?: string): string | undefined {
   const { who, to } = part
   const word = ownerWord(part)
-  if (!who || NOBODY.has(word) || SPEAKER.has(word) || text.includes(`:${who.text}:`)) return undefined
+  if (SPEAKER.has(word) || isPromise(part, text)) return speaker
+  if (!who || NOBODY.has(word) || text.includes(`:${who.text}:`)) return undefined
   // A small word is the action's own last one, unless it's set apart.
   const isWord =
     who.text.startsWith(word) && !hasMention(word) && (word.length < 2 || isCommonWord(word) || who.from === to + 1)
@@ -117,7 +116,7 @@ export function namedOwner(part: AssignedPart, text: string): string | undefined
 const NEAR_DAYS = 60
 
 /** The receipt shows the day, so a date that can be read both ways is taken as the near one. */
-function dueDayOf(text: string, clock: Clock): string | undefined {
+export function dueDayOf(text: string, clock: Clock): string | undefined {
   const today = todayOf(clock)
   const [near, other] = daysMeant(text, today, 'deadline').filter(
     (day) => today.until(day).days >= 0 && today.until(day).days < NEAR_DAYS,
@@ -143,7 +142,11 @@ function actionOf(part: AssignedPart, tagged: Tagged): { text: string; owner: st
   const text = `${last ? wording.slice(0, -last.length) : wording}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
   const one = read && !second ? read : { text, owner: null, due: null }
-  return { text: one.text, owner: ownerOf(part, tagged) ?? one.owner, due: due ?? one.due }
+  return {
+    text: one.text,
+    owner: ownerOf(part, message.text, mention(context.asker.person)) ?? one.owner,
+    due: due ?? one.due,
+  }
 }
 
 export function newAction(part: AssignedPart, tagged: Tagged): Call {
@@ -229,7 +232,10 @@ export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefi
   const change =
     part.kind === 'done'
       ? { to: 'done' }
-      : defined({ owner: ownerOf(part, tagged), due: part.due && dueDayOf(part.due.text, { ...clock, now }) })
+      : defined({
+          owner: ownerOf(part, message.text, mention(tagged.context.asker.person)),
+          due: part.due && dueDayOf(part.due.text, { ...clock, now }),
+        })
   if (Object.keys(change).length === 0) return undefined
   // "Raj owns the migration to Envoy" is a new action, unless the review has one like it.
   if (!action && part.kind === 'task' && keywords(part.text).length > 1) return newAction(part, tagged)

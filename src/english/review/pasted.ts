@@ -6,7 +6,7 @@ import { asOrder } from '../../values/actions.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
-import { assignOwnersAndDueDates, namedOwner } from './actions.ts'
+import { assignOwnersAndDueDates, ownerOf } from './actions.ts'
 import { OPENS } from './begin.ts'
 import { isAsked } from './tagged.ts'
 
@@ -25,7 +25,7 @@ export function statementsIn(line: string): Statement[] {
     if (!kind || part.chance < (kind === 'fix' ? OPENS : LIKELY) || isAsked(part, line)) return []
     const text = (part.who && asOrder(part.text)) || part.text
     // Whoever pastes a line needn't be its "I".
-    const details = omitUndefined({ owner: namedOwner(part, line), due: part.due?.text })
+    const details = omitUndefined({ owner: ownerOf(part, line), due: part.due?.text })
     return { kind, text, isSure: part.chance >= SURE, ...details }
   })
 }

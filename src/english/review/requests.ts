@@ -8,11 +8,12 @@ import { hasSubject } from '../../features/documents/query.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { isRunning, joinedCauses, linesOfKind } from '../../features/review/record/review.ts'
+import { isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { searchWords } from '../../features/review/search/incident-index.ts'
 import { sharedWords } from '../../features/review/timeline/events.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
+import { kindOfLabel } from '../../values/review/kinds.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
@@ -109,7 +110,7 @@ function preventCall(
   return isOfTerm ? undefined : sloCall('prevent', { text })
 }
 
-function termCall({ text, detail }: MessagePart, { review, message, context: { library } }: Tagged): Call | undefined {
+function termCall({ text, detail }: MessagePart, { message, context: { library } }: Tagged): Call | undefined {
   const named = library.namesIn(text).flatMap(({ entry }) => library.concept(entry.id) ?? [])
   const [failure, other] = named.filter(({ kind }) => kind === 'failure')
   if (detail === 'case' && failure && !other) return answerCall({ term: failure.id, aspect: 'is-this' })
@@ -118,7 +119,7 @@ function termCall({ text, detail }: MessagePart, { review, message, context: { l
   if (term && !rival && !named[0]) return answerCall({ term })
   const isDescribed = searchWords(message.unquotedText, []).length > 4
   return detail === 'name' && !failure && !words(text).some((word) => word.startsWith('mean'))
-    ? sloCall('name-it', { text: (!isDescribed && joinedCauses(review)) || message.unquotedText })
+    ? sloCall('name-it', { text: message.unquotedText, cause: isDescribed ? undefined : 'yes' })
     : undefined
 }
 
@@ -157,7 +158,11 @@ const REQUESTS: Partial<Record<PartKind, ToCall>> = {
   postmortem: () => sloCall('postmortem'),
   summary: view,
   customers: view,
-  actions: view,
+  // Before there are any actions, "who's doing what?" is about the steps that people are taking.
+  actions: (part, tagged) =>
+    !linesOfKind(tagged.review, 'action')[0] && tagged.review.lines.some(({ author }) => author)
+      ? sloCall('recall', { what: 'people', question: part.text })
+      : view(part, tagged),
   timeline: view,
   missing: (part, tagged) => (parseQuestion(tagged.message.text).aspect === 'check' ? undefined : view(part, tagged)),
 }
@@ -181,6 +186,12 @@ function wouldHelpCall(part: MessagePart, tagged: Tagged): Call | undefined {
 export function requestCall(part: MessagePart, tagged: Tagged): Call | undefined {
   if (['cost', 'availability'].includes(part.kind) && !tagged.parts[1] && asksAboutSystem(tagged.message))
     return quoteCall(part.text, tagged.review)
+  // The tagger has no detail for attempts, but a question about them uses their label.
+  if (
+    words(part.text).some((word) => kindOfLabel(word) === 'tried') &&
+    !['whatif', 'howto', 'history'].includes(part.kind)
+  )
+    return sloCall('recall', { what: 'tried', question: part.text })
   const kind = OF_THE_BUDGET.includes(part.kind) && dropsOutage(part.text, tagged) ? 'whatif' : part.kind
   const call = wouldHelpCall(part, tagged) ?? REQUESTS[kind]?.(part, tagged)
   const takesIncident =

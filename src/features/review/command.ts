@@ -31,6 +31,8 @@ import { shareLines } from './editing/share-lines.ts'
 import { startOver } from './editing/start-over.ts'
 import { tell } from './editing/tell.ts'
 import { undoLines } from './editing/undo.ts'
+import { changeHeard, keepHeard } from './heard/keep.ts'
+import { overhearing } from './heard/overhear.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
 import { report, reportAnswer } from './history/report.ts'
@@ -126,6 +128,8 @@ export const sloWithReviews = command({
     'catch-up': catchUpSubcommand,
     'choose-quotes': chooseQuotes,
     'keep-quotes': keepQuotes,
+    'keep-heard': keepHeard,
+    'change-heard': changeHeard,
     'read-file': readFile,
     'read-transcript': readHeldTranscript,
     similar: searchSubcommand,
@@ -164,6 +168,7 @@ export const sloWithReviews = command({
     return askIfOldIncident(call, context)
   },
   proposals,
+  overhearing,
   afterChange: withCard,
   afterSave: rememberReview,
   drawReceipts,

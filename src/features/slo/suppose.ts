@@ -89,11 +89,12 @@ export function splitByWindow({ real, extra }: Supposition): Record<'inside' | '
   return { inside, outside }
 }
 
-export function supposedText(supposition: Supposition, clock: Clock): string {
+/** @param isHeard the outage comes from the thread's talk, which the reply quotes */
+export function supposedText(supposition: Supposition, clock: Clock, isHeard = false): string {
   const { real, happened, extra, isImagined, changed, target } = supposition
   const { outside, ...split } = splitByWindow(supposition)
   // What waits for a yes is named as the answer's condition.
-  const inside = split.inside.filter(({ proposed }) => isImagined || !proposed)
+  const inside = split.inside.filter(({ proposed }) => isImagined || !(proposed || isHeard))
   const listed = (all: readonly Incident[]): string => all.map((each) => incidentText(each, clock)).join('; ')
   const { length } = real.incidents.filter(({ number }) => number !== changed?.number || changed.instead)
   const besides =

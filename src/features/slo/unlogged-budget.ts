@@ -13,7 +13,7 @@ import { type BudgetStatus, incidentLength, type SloStatus, timeToRecover } from
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
 import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
-import { isInPeriod, isOnSlo, outageText, type UnloggedOutage } from './unlogged-reviews.ts'
+import { isInPeriod, isOnSlo, isOverheardAgain, outageText, type UnloggedOutage } from './unlogged-reviews.ts'
 
 declare module '../../declarations/context.ts' {
   interface Context {
@@ -81,7 +81,8 @@ export function unloggedEffect(
   const isSupposed = status.measured && sign(status.measured.supposed) !== 0
   for (const outage of outages) {
     const mayMatter = !outage.isDismissed && !outage.incident?.planned && (!outage.slo || isOnSlo(outage, slo))
-    if (!mayMatter || !isInPeriod(outage, period) || isMeasuredIn(status, outage)) continue
+    if (!mayMatter || !isInPeriod(outage, period) || isMeasuredIn(status, outage) || isOverheardAgain(outage, known))
+      continue
     const part = outage.incident && uncoveredPart(outage.incident, known, clock)
     // A report that nobody has confirmed mustn't hide the review in the figure without it.
     const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
@@ -144,7 +145,7 @@ export function unloggedText(effects: readonly UnloggedEffect[], stated: readonl
   const clock = effects[0]?.without.clock as Clock
   const reasons = named.slice(0, MOST_NAMED).map((each) => {
     const why = each.doubt ? `, because ${each.doubt}` : ''
-    return `I haven't counted an unlogged review (${outageText(each, clock)})${why}.`
+    return `I haven't counted ${each.overheard ? 'an outage from another thread' : 'an unlogged review'} (${outageText(each, clock)})${why}.`
   })
   return compact([
     ...effects.map((effect) => countedText(effect, stated.includes(effect.with))),

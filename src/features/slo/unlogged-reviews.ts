@@ -7,6 +7,7 @@ import type { ListedOutage } from '../../store/channel-reviews.ts'
 import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Store } from '../../store/store.ts'
+import { dateText } from '../../values/day.ts'
 import type { Period } from '../../values/period.ts'
 import { isOfSubject } from '../../values/review/unlogged.ts'
 import { findName, readable } from '../../values/slo-names.ts'
@@ -29,6 +30,8 @@ export interface Listing {
   readonly zone: string
   readonly about?: Ms | undefined
   readonly isDirect?: boolean
+  /** The address of a message in a thread that was only overheard. */
+  readonly link?: string | undefined
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -48,6 +51,8 @@ export interface UnloggedOutage {
   readonly isDismissed: boolean
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
+  /** Its people have only talked to each other, and nobody has kept its review. */
+  readonly overheard?: { readonly link: string | undefined; readonly zone: string } | undefined
 }
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
@@ -61,6 +66,7 @@ export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place:
 }
 
 function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloRow | undefined, now: Ms) {
+  if (row.toldBy === 'overheard') return 'nobody has kept it'
   if (!incident) return "I don't know its length"
   if (!slo) return "I don't know its SLO"
   if (incident.endsAt === null && now - row.changedAt >= DAY_MS) return 'nobody has said when it ended'
@@ -84,7 +90,7 @@ export async function readUnloggedOutages(
   const slos = readable(await store.slos.list(workspace, place), place)
   return rows.flatMap((row) => {
     const { review, thread, service, outages, listedAt } = row
-    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false }: Listing = JSON.parse(row.subject)
+    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, link }: Listing = JSON.parse(row.subject)
     if (earlier ? !earlier.includes(review) : isDirect) return []
     const isFirst = isOfSubject(row, subject)
     const slo = isFirst ? findSubjectSlo(subject, slos, place) : findName(service ?? '', slos)
@@ -101,6 +107,7 @@ export async function readUnloggedOutages(
       startsAt: incident?.startsAt ?? about,
       isDismissed: !row.isCounted || isWithdrawn,
       doubt: doubtAbout(row, incident, slo, now),
+      overheard: row.toldBy === 'overheard' ? { link, zone } : undefined,
     }
   })
 }
@@ -115,8 +122,12 @@ export async function loadUnloggedOutages(context: Context): Promise<UnloggedOut
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
     return []
   const channel = placeKey(asker)
-  const all = await withStore(context, (store) =>
+  const listed = await withStore(context, (store) =>
     readUnloggedOutages(store, channel, asker.now.epochMilliseconds, earlier),
+  )
+  // An overheard thread's own answers come from reading it, or say that they couldn't.
+  const all = listed.filter(
+    ({ overheard, thread }) => !overheard || thread !== asker.conversation?.id || !context.isInWords,
   )
   if (!asker.isOutsider) return all
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
@@ -125,6 +136,14 @@ export async function loadUnloggedOutages(context: Context): Promise<UnloggedOut
 
 export const isOnSlo = ({ slo }: UnloggedOutage, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key
+
+/** All that's known of an overheard outage is its day, so any incident on that day may be the same one. */
+export function isOverheardAgain({ overheard, startsAt }: UnloggedOutage, others: readonly Incident[]): boolean {
+  return (
+    overheard !== undefined &&
+    others.some((each) => dateText(each.startsAt, overheard.zone) === dateText(startsAt, overheard.zone))
+  )
+}
 
 export const isInPeriod = ({ startsAt, incident }: UnloggedOutage, period: Period): boolean =>
   startsAt < exclusiveEnd(period) &&

@@ -192,7 +192,9 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
         isImagined: false,
       }
     : supposition
-  const assumed = [!isServiceLine && supposedText(said, clock), missing].filter(Boolean).join(' ')
+  const assumed = [!isServiceLine && supposedText(said, clock, context.thread.subject?.isHeard), missing]
+    .filter(Boolean)
+    .join(' ')
   const numbers = [
     recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
     raw.uptime ? uptimeText(status) : '',

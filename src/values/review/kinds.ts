@@ -44,6 +44,12 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
   'ruled-out': { labels: 'ruled[ -]out|red herring|not the cause', phrase: 'something ruled out', title: 'Ruled out' },
   impact: { labels: '(?:customer |user |business )?impact|symptoms?', phrase: 'the impact', title: 'Impact' },
   fix: { labels: 'fix|resolution|mitigation|workaround|what fixed it', phrase: 'the fix', title: 'Fix' },
+  tried: {
+    labels: '(?:what was )?tried|attempts?',
+    phrase: 'something that was tried',
+    title: 'What was tried',
+    singular: 'Tried',
+  },
   badly: {
     labels:
       "(?:what )?(?:(?:went|(?<!\\b(?:i|that|it|this) )was)[ -](?:badly|bad|wrong|poorly)|did(?: not|n'?t) (?:go well|work)|could (?:have gone|be|go) better|went less well)|badly|to improve|negatives?(?: points?)?|pain points?|lowlights?",

@@ -2,8 +2,8 @@
 
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
+import { link, type Reply } from '../../../declarations/reply.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
@@ -61,7 +61,9 @@ export async function withUnloggedBudgets({ form }: Call, context: Context, run:
   const ledger = status && status !== effectOn(status).without && withoutProposals(status)
   const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}
   const answer = { ...reply.answer, ...(ledger && { without: { spentSeconds, remainingSeconds } }) }
-  return withParts({ ...reply, answer, hasOtherReviews: true }, caveat(sentence), buttonsFor(effects, form, context))
+  const address = effects.flatMap(({ named }) => named).find(({ overheard }) => overheard?.link)?.overheard?.link
+  const parts = [caveat(sentence), note(address && link('That thread', address)), buttonsFor(effects, form, context)]
+  return withParts({ ...reply, answer, hasOtherReviews: true }, ...parts)
 }
 
 /** Runs a write. If its receipt has a balance, it says what that leaves out. */

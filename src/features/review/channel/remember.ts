@@ -72,7 +72,9 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   if (!writes && isDeepStrictEqual(subject, thread.subject)) return
   if (subject.incidents.length > 0 && toldIn({ subject }).length === 0) return
   const key = { ...placeKey(asker), review: subject.review }
-  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  const found = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  // The row of a thread that was only overheard says nothing about who told what.
+  const listed = found?.toldBy === 'overheard' ? undefined : found
   if (!listed && (!writes || !isPublic)) return
   const review = await loadReview({ ...subject, told: [], saved: undefined }, { ...context, thread: { subject } })
   const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0

@@ -79,7 +79,7 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
   const outcomes = await loadOutcomes(slo, whatIf, review, context)
   const [{ supposition, status: supposed }] = outcomes
   const status = withUnlogged(supposed, context, [...supposition.real.incidents, ...supposition.happened])
-  const assumed = supposedText(supposition, review.clock)
+  const assumed = supposedText(supposition, review.clock, review.subject.isHeard)
   const numbers = [
     ...statusLine(status),
     pastWindowText(status),

@@ -55,6 +55,7 @@ const NOUNS: Partial<Record<LineKind, readonly [one: string, many?: string]>> = 
   factor: ['contributing factor'],
   guess: ['guess', 'guesses'],
   'ruled-out': ['ruled-out cause'],
+  tried: ['attempt'],
   lesson: ['lesson'],
   note: ['note'],
 }

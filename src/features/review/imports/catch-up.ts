@@ -19,9 +19,19 @@ import { withStore } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
+import type { Heard } from './heard.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { buildOfferAnswer, MOST_TICKS, newProposals, type Offer, previewBlocks, reviewHere } from './preview.ts'
-import { byRules, splitIntoItems } from './proposals.ts'
+import { likeliestSlots, MAY_BE_OUTAGE, pickedProposals, pickFor, scopeOf } from './picked.ts'
+import {
+  buildOfferAnswer,
+  inScope,
+  MOST_TICKS,
+  newProposals,
+  type Offer,
+  previewBlocks,
+  reviewHere,
+} from './preview.ts'
+import { splitIntoItems } from './proposals.ts'
 import { loadUploadForModel, modelFailed } from './read-file.ts'
 
 declare module '../../../declarations/thread.ts' {
@@ -59,17 +69,25 @@ async function loadMessages({ files, asker, readsThreads }: Context, clock: Cloc
 
 const changedAt = ({ at, editedAt = at }: Pick<ThreadMessage, 'at' | 'editedAt'>): Ms => editedAt
 
-interface ThreadFindings extends Pick<Offer, 'facts' | 'proposals'> {
+interface ThreadFindings extends Pick<Offer, 'facts' | 'proposals' | 'scope'> {
   readonly by: 'model' | 'rules'
+  /** What the picker has found, if it had the whole thread and that tells of an outage. */
+  readonly heard?: Heard | undefined
   /** The first message that the model had no room for. */
   readonly unread?: ThreadMessage | undefined
 }
 
 /**
- * Picks lines and facts from the messages, with the model if there is one that answers, and otherwise by rules. The
+ * Picks lines and facts from the messages, with the model if there is one that answers, and otherwise with the picker. The
  * model also gets old messages while there's room, because a new message may retract one of them.
  */
-async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<ThreadFindings> {
+async function read(
+  stretch: Stretch,
+  review: Review,
+  model: Model | undefined,
+  context: Context,
+): Promise<ThreadFindings> {
+  const { messages, since, after, cutAt } = stretch
   const size = (message: ThreadMessage): number => sizeForModel(splitIntoItems(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
@@ -80,9 +98,21 @@ async function read({ messages, since }: Stretch, review: Review, model: Model |
     .filter((message) => latest.includes(message) || fitting.includes(message))
     .flatMap(splitIntoItems)
   const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
-  if (picked) return { ...picked, by: 'model', unread }
-  return { proposals: byRules(messages.flatMap(splitIntoItems), review.clock.zone), by: 'rules' }
+  const all = messages.flatMap(splitIntoItems)
+  const found = await pickFor(all, review, context)
+  // A part of a thread has neither its start nor its end for sure.
+  const heard = after === 0 && cutAt === undefined && found.chance >= MAY_BE_OUTAGE ? found : undefined
+  const scope = heard ? await scopeOf(all, heard, review, context) : {}
+  if (picked) return { ...picked, by: 'model', unread, heard, scope }
+  const facts = heard ? [{ what: 'heard' as const, slots: likeliestSlots(heard, review) }] : []
+  return { facts, proposals: pickedProposals(all, found, review), by: 'rules', heard, scope }
 }
+
+const heardAnswer = ({ starts, ends, shares }: Heard) => ({
+  starts: starts.map(({ at }) => isoText(at)),
+  ends: ends.map(({ at }) => isoText(at)),
+  shares: shares.map(({ percent }) => percent / 100),
+})
 
 /** The messages that are read in one pass. */
 interface Stretch extends History {
@@ -106,9 +136,10 @@ const AGAIN: Readonly<Record<Stretch['source'], string>> = {
  * Offers what a pass found that the review lacks, or says that there was nothing. It also records where the pass
  * stopped, so that the next one can go on from there.
  */
-async function replyTo(stretch: Stretch, findings: ThreadFindings, review: Review, context: Context): Promise<Reply> {
+async function replyTo(stretch: Stretch, findings: ThreadFindings, here: Review, context: Context): Promise<Reply> {
   const { source, messages, cutAt, after, since, taken = [] } = stretch
-  const { by, unread, ...picked } = findings
+  const { by, unread, heard, scope = {}, ...picked } = findings
+  const review = await inScope(here, findings, context)
   const { facts, proposals: all } = newProposals(review, {
     ...picked,
     proposals: picked.proposals.filter((each) => changedAt(each) > since),
@@ -119,17 +150,18 @@ async function replyTo(stretch: Stretch, findings: ThreadFindings, review: Revie
   const offer: Offer = {
     facts,
     proposals,
+    scope,
     until: stoppedAt ?? Math.max(since, ...messages.map(changedAt)),
     hasMore: stoppedAt !== undefined && source === 'thread',
   }
 
   const count = messages.filter(({ at }) => at <= (stoppedAt ?? at)).length
-  const answer = buildOfferAnswer(offer, review, count, by)
+  const answer = { ...buildOfferAnswer(offer, review, count, by), ...(heard && { heard: heardAnswer(heard) }) }
   const rest =
     stoppedAt && `, but not those after ${isoText(stoppedAt).slice(0, 10)} ${clockText(stoppedAt, 'UTC')} UTC`
   const lead = `I read ${plural(count, since > 0 && after > 0 ? 'more message' : 'message')}${rest ?? ''}`
-  const how =
-    by === 'rules' ? ' I only look for alerts, labels like “cause:”, and messages that start with a time.' : ''
+  const hasPhases = by === 'rules' && heard?.phases && !review.incidents[0]
+  const how = hasPhases ? " It sounds like it came in phases, which I can't work out, so tell me those afterwards." : ''
   const readings =
     taken.length > 0
       ? ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
@@ -141,7 +173,7 @@ async function replyTo(stretch: Stretch, findings: ThreadFindings, review: Revie
       public: true,
       blocks: await previewBlocks(offer, review, `${lead}.`, `${readings}${how}${goOn}`, context),
       answer,
-      thread: { subject: review.subject, ...progress },
+      thread: { subject: here.subject, ...progress },
     }
   return {
     blocks: [
@@ -186,7 +218,7 @@ export const catchUpSubcommand = subcommand({
     const since = files.length === 0 || history.messages.some(({ at }) => at === decided) ? decided : 0
     const stretch: Stretch = { ...history, source: files.length > 0 ? 'transcript' : 'thread', after, since }
     const needsPress = model !== undefined && files.some(({ isPasted }) => !isPasted)
-    const findings = await read(stretch, review, needsPress ? undefined : model)
+    const findings = await read(stretch, review, needsPress ? undefined : model, context)
     const reply = await replyTo(stretch, findings, review, context)
     return {
       ...reply,
@@ -205,7 +237,7 @@ export const readHeldTranscript = subcommand({
     const review = await reviewHere(context)
     const { model, content } = await loadUploadForModel(`transcript/${upload}`, context)
     const stretch: Stretch = JSON.parse(content)
-    const findings = await read(stretch, review, model)
+    const findings = await read(stretch, review, model, context)
     if (findings.by !== 'model') throw modelFailed()
     return replyTo(stretch, findings, review, context)
   },

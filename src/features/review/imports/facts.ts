@@ -1,18 +1,33 @@
 // Turns facts that a thread or a document states about an incident, such as its phases or severity, into edits.
 
 import { isDeepStrictEqual } from 'node:util'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
+import { knownFactsText } from '../facts/facts-text.ts'
+import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
+import { RUNNING, type SlotTexts, withSlots } from '../facts/slots.ts'
 import { changesBetween, phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
+import { dateOf, type Facts, placeSpells } from '../record/facts.ts'
 import { loggedIncidents, nearestIncident, type Review } from '../record/review.ts'
 
 export type IncidentFact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[] }
+  /**
+   * What people said to each other, which only fills gaps. `later` has the phases after the first, and `told` what somebody has
+   * typed to correct it.
+   */
+  | {
+      readonly what: 'heard'
+      readonly slots: SlotTexts
+      readonly later?: readonly SlotTexts[] | undefined
+      readonly told?: readonly SlotTexts[]
+    }
   | { readonly what: 'detected'; readonly at: Ms }
   | { readonly what: 'severity' | 'lead' | 'service'; readonly value: string }
 ) & {
@@ -38,8 +53,45 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
   return [...join, { op: 'set-phases', id: kept.id, phases }]
 }
 
+type HeardFact = Extract<IncidentFact, { what: 'heard' }>
+
+/** The values that the review lacks. Of a logged incident, that's at most the end. */
+function gapsFilled({ start = '', end = '', share, detected = '' }: SlotTexts, review: Review): SlotTexts {
+  const { facts, incident } = toldOutageOf(review)
+  const { from, to } = placeSpells(facts).at(-1) ?? {}
+  // A length that somebody gave has no place for other people's times.
+  if (review.incidents[1] || (incident && !incident.clocked)) return {}
+  const isLogged = Boolean(incident?.number)
+  const lacksStart = from === undefined || (facts.origins?.start === 'assumed' && !isLogged)
+  const begins = lacksStart ? Date.parse(start) : from
+  const ends = to ?? (Date.parse(end) || Number.POSITIVE_INFINITY)
+  const isInside = begins <= Date.parse(detected) && Date.parse(detected) < ends
+  return omitUndefined({
+    start: lacksStart && begins < (to ?? Number.POSITIVE_INFINITY) ? start : undefined,
+    end: to === undefined && (end === RUNNING || Date.parse(end) > begins) ? end : undefined,
+    share: facts.share || isLogged ? undefined : share,
+    detected: !facts.detected && !isLogged && isInside ? detected : undefined,
+  })
+}
+
+/** Throws a Refusal if what was typed can't have happened. */
+function heardEdits({ slots, later = [], told = [] }: HeardFact, review: Review): Edit[] {
+  const outage = toldOutageOf(review)
+  const { clock } = review
+  const gaps = gapsFilled(slots, review)
+  const hasRange = told.some(({ start, end }) => start && end)
+  const day = gaps.start && (outage.facts.day ?? `${dateOf(Date.parse(gaps.start), clock.zone)}`)
+  const steps = [hasRange ? { ...gaps, end: undefined } : gaps, { day }, ...(gaps.start ? later : []), ...told]
+  if (!steps.some((step) => Object.values(step).some(Boolean))) return []
+  const facts = steps.reduce<Facts>((all, step) => withSlots(all, step, clock), outage.facts)
+  // That nobody has mentioned an end doesn't say that it's still down.
+  const isRunning = facts.isRunning && (outage.facts.isRunning || gaps.end === RUNNING)
+  return editsForFacts(outage, { ...facts, isRunning })
+}
+
 /** Returns the edits for one fact. A service only fills a gap, and a detail needs an incident to belong to. */
 function factEdits(fact: IncidentFact, review: Review): Edit[] {
+  if (fact.what === 'heard') return heardEdits(fact, review)
   if (fact.what === 'times') return timesEdits(fact.phases, review)
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
   const incident = fact.what === 'detected' ? nearestIncident(review.incidents, fact.at) : review.incidents[0]
@@ -63,9 +115,13 @@ export interface Step {
 export function factsToSteps(facts: readonly IncidentFact[], review: Review): Step[] {
   let before = review
   return facts.map((fact) => {
-    const edits = factEdits(fact, before)
-    const after = unlessRefused(() => applyEdits(before, edits))
-    if (!after) return { fact, edits: [], sentence: '' }
+    const isTyped = fact.what === 'heard' && fact.told?.[0] !== undefined
+    const attempt = () => {
+      const edits = factEdits(fact, before)
+      return { edits, after: applyEdits(before, edits) }
+    }
+    const { edits, after } = (isTyped ? attempt() : unlessRefused(attempt)) ?? {}
+    if (!edits || !after) return { fact, edits: [], sentence: '' }
     const sentences = changesBetween(before, after).map((change) => change.sentence)
     const added = after.incidents.find(({ id }) => !before.incidents.some((old) => old.id === id))
     // List the phases, because "down for 5 hours in 3 phases" wouldn't show what is being accepted.
@@ -73,6 +129,8 @@ export function factsToSteps(facts: readonly IncidentFact[], review: Review): St
       sentences.push(
         `That's ${listText(splitIntoPhases(added).map((phase) => phaseText(phase, added.startsAt, review.clock.zone)))}.`,
       )
+    else if (edits[0] && !sentences[0] && fact.what === 'heard')
+      sentences.push(`${knownFactsText(toldOutageOf(after).facts, review.clock)}.`)
     before = after
     return { fact, edits, sentence: sentences.join(' ') }
   })

@@ -1,6 +1,6 @@
 // Shows what was read in a thread or a document as one list of edits, and saves those that people keep. The rest is forgotten.
 
-import { randomBytes } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -22,6 +22,7 @@ import {
 } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention, personOf } from '../../../format/mentions.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { groupBySize } from '../../../replies/plain-text.ts'
@@ -32,13 +33,14 @@ import { withStore, writableSlo } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { addedReply, editReply, linesReply } from '../editing/reply.ts'
 import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
-import { threadReview } from '../record/load.ts'
+import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
 import { factsToSteps, type IncidentFact } from './facts.ts'
+import type { Scope } from './picked.ts'
 import type { Proposal } from './proposals.ts'
 
 declare module '../../../declarations/thread.ts' {
@@ -66,6 +68,10 @@ export const catchUpAnswer = z.strictObject({
   ),
   /** Descriptions of what the offer would change apart from adding lines. */
   changes: z.array(z.string()),
+  /** The likeliest values of the outage, the best first. */
+  heard: z
+    .strictObject({ starts: z.array(z.string()), ends: z.array(z.string()), shares: z.array(z.number()) })
+    .optional(),
 })
 
 /** The facts and lines that people are asked to keep. The preview numbers the facts first, then the lines. */
@@ -77,6 +83,7 @@ export interface Offer {
   readonly hasMore?: boolean
   /** The stored document that it's from, so that it's deleted with it. */
   readonly kept?: string | undefined
+  readonly scope?: Scope
 }
 
 /** The names of the form's groups of checkboxes. The smallest platform's form fits five groups of ten. */
@@ -100,7 +107,7 @@ export async function reviewHere(context: Context): Promise<Review> {
 }
 
 function proposalToDrafts(
-  { kind, text, happenedAt, author, link, at, action }: Proposal,
+  { kind, text, happenedAt, author, link, at, action, role }: Proposal,
   { clock: { zone } }: Review,
 ): LineDraft[] {
   const draft = {
@@ -110,6 +117,7 @@ function proposalToDrafts(
     zone: happenedAt === null ? null : zone,
     author: author || null,
     link: link ?? null,
+    ...(role && { role }),
   }
   if (kind !== 'action' || action) return [{ ...draft, ...action }]
   // In an action, "I" is the message's author, and "Friday" is the Friday after the message was written.
@@ -146,6 +154,21 @@ function proposalEdits(proposal: Proposal, review: Review): Edit[] {
   const set = Object.fromEntries(lacking.map((name) => [name, proposal.action?.[name]]))
   return lacking.length > 0 ? [{ op: 'change-line', id: twin.id, set }] : []
 }
+
+/** The thread's review on the offer's SLO, or with the logged incident that the offer is about. What the review has by now stays. */
+export async function inScope(review: Review, { scope = {} }: Pick<Offer, 'scope'>, context: Context): Promise<Review> {
+  const { subject } = review
+  const { slo, incidents = [], target, window } = scope
+  if (review.incidents[0] || (subject.slo ?? slo) !== slo || subject.service) return review
+  const objective = slo ? { slo, incidents } : { target: subject.target ?? target, window: subject.window ?? window }
+  return (slo ?? target) ? loadReview({ ...subject, ...objective }, context) : review
+}
+
+/** The edits that keep all of an offer that is ticked. */
+export const offerEdits = ({ facts = [], proposals }: Offer, review: Review): Edit[] => [
+  ...factsToSteps(facts, review).flatMap(({ edits }) => edits),
+  ...proposals.flatMap((each) => (each.isTicked ? proposalEdits(each, review) : [])),
+]
 
 /** Leaves out the proposals that the review has already. */
 export const newProposals = (
@@ -207,10 +230,17 @@ export function buildOfferAnswer(
   return { type: 'catch-up', read, by, proposals, changes: factTexts(offer, review) }
 }
 
-/**
- * Stores the offer for a day, and builds the preview that asks what to keep. `lead` says what was read, and `remark`
- * follows the question.
- */
+/** Stores an offer for a day, and returns its id. The same offer gets the same id, so asking again stores nothing more. */
+export async function holdOffer(offer: Offer, { key }: Review, context: Context): Promise<string> {
+  const { workspace, place, review } = key
+  const text = JSON.stringify({ ...offer, review }, (name, value) => (name === 'text' ? maskSecrets(value) : value))
+  const id = createHash('sha256').update(text).digest('base64url').slice(0, 12)
+  const at = context.asker.now.epochMilliseconds
+  await withStore(context, ({ imports }) => imports.hold({ workspace, place, id, at, text }))
+  return id
+}
+
+/** Holds the offer, and builds the preview that asks what to keep. `lead` says what was read, and `remark` follows the question. */
 export async function previewBlocks(
   offer: Offer,
   review: Review,
@@ -218,16 +248,7 @@ export async function previewBlocks(
   remark: string,
   context: Context,
 ): Promise<Block[]> {
-  const id = randomBytes(9).toString('base64url')
-  const { workspace, place, review: key } = review.key
-  const storedOffer = {
-    workspace,
-    place,
-    id,
-    at: context.asker.now.epochMilliseconds,
-    text: JSON.stringify({ ...offer, review: key }),
-  }
-  await withStore(context, ({ imports }) => imports.hold(storedOffer))
+  const id = await holdOffer(offer, review, context)
   const items = [
     ...factTexts(offer, review).map((fact) => spans(fact)),
     ...offer.proposals.map((each) => quote(each, review)),
@@ -252,7 +273,8 @@ export async function previewBlocks(
 
 const offerId = needed(freeText, 'The offer')
 
-async function heldOffer(id: string, review: Review, context: Context): Promise<Offer> {
+/** Throws a Refusal if the offer is gone. */
+export async function heldOffer(id: string, review: Review, context: Context): Promise<Offer> {
   const { workspace, place } = review.key
   const storedOffer = await withStore(context, ({ imports }) =>
     imports.held({ workspace, place, id }, context.asker.now.epochMilliseconds),
@@ -267,8 +289,9 @@ export const chooseQuotes = subcommand({
   hidden: 'plumbing',
   options: { offer: offerId },
   async run({ offer: id }, context, raw): Promise<Reply> {
-    const review = await reviewHere(context)
-    const offer = await heldOffer(id, review, context)
+    const here = await reviewHere(context)
+    const offer = await heldOffer(id, here, context)
+    const review = await inScope(here, offer, context)
     const options = [
       ...factTexts(offer, review).map((label) => ({ label })),
       ...offer.proposals.map((each) => ({
@@ -299,24 +322,29 @@ export const chooseQuotes = subcommand({
   },
 })
 
-/**
- * Saves the ticked edits and builds the reply. If timeline lines were added to a review without an incident, the reply
- * offers to work out the start and the end.
- */
-async function keptReply(
-  ofFacts: readonly Edit[],
-  ofLines: readonly Edit[],
-  review: Review,
-  context: Context,
-): Promise<Reply> {
-  if (ofFacts.length + ofLines.length === 0)
+/** If timeline lines were added to a review without an incident, the reply offers to work out the start and the end. */
+async function saveAndReply(edits: readonly Edit[], review: Review, context: Context): Promise<Reply> {
+  if (edits.length === 0)
     return linesReply("I haven't kept any of them.", 'none', [], threadAfter(review, context), context)
-  if (ofFacts.length > 0) return editReply(review, [...ofFacts, ...ofLines], context)
-  const saved = await saveEdits(review, ofLines, context)
+  if (edits.some(({ op }) => !op.endsWith('-line'))) return editReply(review, edits, context)
+  const saved = await saveEdits(review, edits, context)
   if (review.incidents.length > 0 || !saved.lines.some(({ kind }) => kind === 'timeline'))
     return addedReply(saved, context)
   const times = context.answerButton('Work them out', timesCall(review))
   return addedReply(saved, context, { remark: "The review doesn't have a start and an end yet.", next: times })
+}
+
+/** Saves what is left of a held offer, and forgets the rest. */
+export async function keepOffer(id: string, offer: Offer, here: Review, context: Context): Promise<Reply> {
+  const { until, hasMore } = offer
+  const review = await inScope(here, offer, context)
+  const reply = await saveAndReply(offerEdits(offer, review), review, context)
+  const { workspace, place } = review.key
+  await withStore(context, ({ imports }) => imports.release({ workspace, place, id }))
+  // Keep the later time, because an earlier offer may be answered after a later one.
+  const caughtUp = until !== undefined && { caughtUp: Math.max(until, context.thread.caughtUp ?? 0) }
+  const whole = { ...reply, thread: { ...reply.thread, ...caughtUp } }
+  return hasMore ? withParts(whole, ranked('first', context.button('Read on', sloCall('catch-up')))) : whole
 }
 
 const ticks = optional(freeText, 'Their numbers')
@@ -329,23 +357,15 @@ export const keepQuotes = subcommand({
   async run({ offer: id }, context, raw): Promise<Reply> {
     const review = await reviewHere(context)
     const offer = await heldOffer(id, review, context)
-    const { facts = [], proposals, until, hasMore } = offer
+    const { facts = [], proposals } = offer
     const numbers =
       raw.first === 'ticked' ? tickedNumbers(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
-    const ofFacts = factsToSteps(
-      facts.filter((_, at) => numbers.includes(at + 1)),
-      review,
-    ).flatMap(({ edits }) => edits)
-    const ofLines = proposals.flatMap((each, at) =>
-      numbers.includes(facts.length + at + 1) ? proposalEdits(each, review) : [],
-    )
-    const reply = await keptReply(ofFacts, ofLines, review, context)
-    await withStore(context, ({ imports }) =>
-      imports.release({ workspace: review.key.workspace, place: review.key.place, id }),
-    )
-    // Keep the later time, because an earlier offer may be answered after a later one.
-    const caughtUp = until !== undefined && { caughtUp: Math.max(until, context.thread.caughtUp ?? 0) }
-    const whole = { ...reply, thread: { ...reply.thread, ...caughtUp } }
-    return hasMore ? withParts(whole, ranked('first', context.button('Read on', sloCall('catch-up')))) : whole
+    const ticked: Offer = {
+      ...offer,
+      facts: facts.filter((_, at) => numbers.includes(at + 1)),
+      proposals: proposals.map((each, at) => ({ ...each, isTicked: numbers.includes(facts.length + at + 1) })),
+      ...(numbers.length === 0 && { scope: {} }),
+    }
+    return keepOffer(id, ticked, review, context)
   },
 })

@@ -1,4 +1,4 @@
-// Splits a thread's messages into quotes that a review could keep, and picks among them by rules if there's no language model.
+// Splits a thread's messages into quotes that a review could keep, and finds those that need no guess.
 
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import { cut } from '../../../format/text.ts'
@@ -19,7 +19,8 @@ export interface Proposal extends ThreadMessage {
   readonly happenedAt: Ms | null
   /** True if the text doesn't name `happenedAt`, so the model worked it out. */
   readonly isInferred?: boolean | undefined
-  /** An action's owner, day, ticket and state as the model read them. Without this, they're read from the text. */
+  readonly role?: ReviewLine['role']
+  /** An action's owner, day, ticket and state, if they were read already. Without this, they're read from the text. */
   readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
   readonly isTicked: boolean
 }
@@ -97,25 +98,23 @@ export function itemToProposal({ label: _, ...item }: Item, kind: LineKind, zone
   }
 }
 
-/**
- * Picks proposals without a model: labelled lines, lines that start with a time, and each alert when it first fires and
- * when it's last resolved.
- */
-export function byRules(items: readonly Item[], zone: string): readonly Proposal[] {
-  return items.flatMap((item, at) => {
-    const { label, text, isApp, author } = item
-    const [earlier, later] = [items.slice(0, at), items.slice(at + 1)]
-    if (isApp) {
-      const state = stateOfAlert(text)
-      const isSame = (each: Item) =>
-        each.author === author && stateOfAlert(each.text) === state && titleOfAlert(each.text) === titleOfAlert(text)
-      return state && !(state === 'firing' ? earlier : later).some(isSame) ? itemToProposal(item, 'timeline', zone) : []
-    }
-    if (text.endsWith('?') || !(label || startsWithTime(text))) return []
-    const proposal = itemToProposal(item, label?.kind ?? 'timeline', zone)
-    if (!label && !WORD.test(proposal.text.replace(/^\S*\d\S*/, ''))) return []
-    // If a later message names a cause too, this one may have been a guess. Untick it, or drop it if the later one replaces it.
-    const successor = label?.kind === 'cause' && later.find((each) => each.label?.kind === 'cause')
-    return successor ? (successor.label?.replaces ? [] : { ...proposal, isTicked: false }) : proposal
-  })
+function exactProposal(item: Item, at: number, items: readonly Item[], zone: string): Proposal | undefined {
+  const { label, text, isApp, author } = item
+  if (isApp) {
+    const [state, title] = [stateOfAlert(text), titleOfAlert(text)]
+    const isSame = (each: Item): boolean =>
+      each.author === author && stateOfAlert(each.text) === state && titleOfAlert(each.text) === title
+    const isRepeat = !state || (state === 'firing' ? items.findIndex(isSame) : items.findLastIndex(isSame)) !== at
+    return isRepeat ? undefined : itemToProposal(item, 'timeline', zone)
+  }
+  if (text.endsWith('?') || !(label || startsWithTime(text))) return undefined
+  const proposal = itemToProposal(item, label?.kind ?? 'timeline', zone)
+  if (!label && !WORD.test(proposal.text.replace(/^\S*\d\S*/, ''))) return undefined
+  // If a later message names a cause too, this one may have been a guess. Untick it, or drop it if the later one replaces it.
+  const successor = label?.kind === 'cause' && items.slice(at + 1).find((each) => each.label?.kind === 'cause')
+  return successor ? (successor.label?.replaces ? undefined : { ...proposal, isTicked: false }) : proposal
 }
+
+/** Labelled lines, lines that start with a time, and each alert when it first fires and when it's last resolved. */
+export const exactProposals = (items: readonly Item[], zone: string): ReadonlyMap<Item, Proposal | undefined> =>
+  new Map(items.map((item, at) => [item, exactProposal(item, at, items, zone)]))

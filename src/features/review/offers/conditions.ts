@@ -10,7 +10,7 @@ import { compact, type Reply, spans, type Text, text } from '../../../declaratio
 import { UNSAID } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { listText } from '../../../format/text.ts'
+import { listText, uncapitalized } from '../../../format/text.ts'
 import { sign, sub, toNumber } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -39,7 +39,7 @@ import { uncountedLabels } from '../record/waiting.ts'
 
 type Basis = NonNullable<Reply['restsOn']>
 
-const OF_TIMES = ['length', 'between', 'step', 'when', 'metrics', 'within', 'leaves', 'extent']
+export const OF_TIMES = ['length', 'between', 'step', 'when', 'metrics', 'within', 'leaves', 'extent']
 const VERDICTS = ['deploy', 'freeze', 'breach', 'met', 'verdict']
 const WITHOUT_FIGURES = ['cause', 'actions', 'lessons', 'notes', 'missing', 'card']
 
@@ -76,10 +76,15 @@ const standingText = (status: SloStatus): string =>
   `${status.met ? 'you have' : "you're"} ${leftText(status).toLowerCase()}`
 
 /** A reply's first lines with a condition before them. */
-function opened(condition: string, [first, ...rest]: Text, status: SloStatus | undefined): Text {
+export function opened(condition: string, [first, ...rest]: Text, status: SloStatus | undefined): Text {
   if (first?.kind !== 'bold' && first?.kind !== 'plain') return spans(`If ${condition}: `, ...compact([first]), ...rest)
-  const verb = status && first.text === leftText(status) ? `${status.met ? 'you have' : "you're"} ` : ''
-  const words = first.text.charAt(0).toLowerCase() + first.text.slice(1)
+  const isBalance = status && first.text === leftText(status)
+  const verb = isBalance
+    ? `${status.met ? 'you have' : "you're"} `
+    : Number.parseInt(first.text, 10) >= 0
+      ? "that's "
+      : ''
+  const words = uncapitalized(first.text)
   return spans(`If ${condition}, ${verb}`, { ...first, text: words }, ...rest)
 }
 
@@ -242,7 +247,7 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
 }
 
 /** Gives scripts the ledger's own figures beside those with an outage that was read from sentences. */
-function withLedgerFigures(reply: Reply): Reply {
+export function withLedgerFigures(reply: Reply): Reply {
   const status = reply.restsOn?.status
   if (!status || reply.answer.hypothetical) return reply
   const incidents = status.incidents.map((each) => (each.number > 0 ? each : { ...each, proposed: { instead: [] } }))

@@ -9,6 +9,7 @@ import { type Button, buttons, type Reply, text } from '../../../declarations/re
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { answerCall } from '../../../replies/calls.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
+import { yesOrNo } from '../../slo/options.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -82,10 +83,14 @@ export const prevent = subcommand({
 export const nameIt = subcommand({
   about: 'The failures that are nearest to a description',
   hidden: 'plumbing',
-  options: { text: needed(freeText, 'The description') },
-  async run({ text: description }, context): Promise<Reply> {
-    if (searchWords(description, []).length < 2 && !joinedCauses(await threadReview(context)))
-      return pickOne(NO_CAUSE, [])
+  options: {
+    text: needed(freeText, 'The description'),
+    cause: optional(yesOrNo, "Go by the review's cause, if it has one"),
+  },
+  async run({ text: words, cause }, context): Promise<Reply> {
+    const known = joinedCauses(await threadReview(context))
+    if (searchWords(words, []).length < 2 && !known) return pickOne(NO_CAUSE, [])
+    const description = (cause === 'yes' && known) || words
     const failures = rankFailures(description, context)
     const [best] = failures
     const offered = buttonsFor(failures, {}, context)

@@ -82,6 +82,7 @@ export function quoteLine(line: ReviewLine, review: Review): Text {
   return spans(
     bold(`${lineLabel(line, review)}:`),
     ` ${whole}`,
+    line.author !== line.owner && line.author && ` (${line.author})`,
     ...(line.link ? [' (', link('source', line.link), ')'] : []),
   )
 }

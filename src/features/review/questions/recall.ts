@@ -19,7 +19,7 @@ import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { linesOfKind } from '../record/review.ts'
+import { linesOfKind, openActions } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { sharedWords, timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
@@ -35,6 +35,7 @@ const OF_FACTS = {
 }
 
 const MOST_QUOTES = 3
+const MOST_STEPS = 5
 
 /** The lines that have at least this share of a question's words, the best first. */
 export function matchingLines(question: string, { lines }: Pick<Review, 'lines'>, share = 0.5): readonly ReviewLine[] {
@@ -112,9 +113,25 @@ function recallOwner(question: string, review: Review): Recalled {
   if (named[0]) return { lines: named }
   // "Who acked the page?" is about a step.
   const others = matchingLines(question, review)
+  if (!actions[0] && !others[0] && review.lines.some(({ author }) => author)) return recallPeople(question, review)
   return others[0]?.happenedAt || !actions[0]
     ? quotesOr('Nobody has told me who', others, review)
     : { lead: 'These are all the actions that I have.', lines: actions }
+}
+
+const recallTried = (_: string, review: Review): Recalled => {
+  const lines = linesOfKind(review, 'tried', 'fix').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  return lines[0] ? { lines: lines.slice(-MOST_STEPS) } : quotesOr("I can't find anything that was tried", [], review)
+}
+
+/** The open actions, and while people are still at it, each one's latest step. */
+function recallPeople(_: string, review: Review): Recalled {
+  const steps = review.lines.filter(({ author, kind }) => author && kind !== 'action' && kind !== 'impact')
+  const latest = [...new Map(steps.map((line) => [line.author, line])).values()].slice(-MOST_STEPS)
+  const actions = openActions(review)
+  if (actions[0] || !latest[0])
+    return actions[0] ? { lines: actions } : quotesOr('Nobody has an action yet', [], review)
+  return { lead: 'Nobody has an action yet. This is the latest from each person.', lines: latest }
 }
 
 function recallRuledOut(question: string, review: Review): Recalled {
@@ -126,7 +143,9 @@ function recallRuledOut(question: string, review: Review): Recalled {
 function recallState(_: string, review: Review): Recalled {
   const cause = linesOfKind(review, 'cause').at(-1)
   const suspect = review.lines.findLast(({ kind }) => kind === 'guess' || kind === 'ruled-out')
-  const steps = linesOfKind(review, 'timeline', 'fix').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  const steps = linesOfKind(review, 'timeline', 'tried', 'fix').toSorted(
+    (a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0),
+  )
   return {
     lead: `${storyText(review)}${cause ? '' : ` ${hiddenText(review) || "The cause isn't known yet."}`}`,
     lines: compact([cause ?? suspect, steps.at(-1)]),
@@ -151,6 +170,8 @@ const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => 
   fix: recallFix,
   ruledout: recallRuledOut,
   owner: recallOwner,
+  tried: recallTried,
+  people: recallPeople,
   state: recallState,
 }
 

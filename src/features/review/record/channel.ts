@@ -15,7 +15,13 @@ import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { uncoveredPart } from '../../slo/unlogged-budget.ts'
-import { isOnSlo, loadUnloggedOutages, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import {
+  isOnSlo,
+  isOverheardAgain,
+  loadUnloggedOutages,
+  outageText,
+  type UnloggedOutage,
+} from '../../slo/unlogged-reviews.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import type { Review } from './review.ts'
@@ -34,7 +40,7 @@ export async function loadUnloggedHistory(context: Context, name?: string): Prom
   const logged = await loadUnplannedIncidents(hit, from, clock.now.epochMilliseconds + 1, context)
   const isLogged = (outage: UnloggedOutage): boolean => {
     const others = logged.flatMap(({ slo, incident }) => (isOnSlo(outage, slo) ? incident : []))
-    return outage.incident !== undefined && !uncoveredPart(outage.incident, others, clock)
+    return outage.incident ? !uncoveredPart(outage.incident, others, clock) : isOverheardAgain(outage, others)
   }
   const wanted = name && nameKey(findName(name, slos)?.name ?? name)
   const keys = all.map(({ review }) => review)

@@ -41,6 +41,13 @@ import {
 } from './review.ts'
 import { unconfirmedLabels } from './waiting.ts'
 
+declare module '../../../declarations/context.ts' {
+  interface Context {
+    /** The thread's review with what was heard there. It takes the record's place while one question is answered. */
+    readonly heardReview?: Review
+  }
+}
+
 export const isShown = (line: NewLine, asker: Asker): boolean => !line.removed && mayRead(audienceOf(asker), line)
 
 /** Derives a new review's key. It isn't random, so that two replicas that start the same review at once agree. */
@@ -221,7 +228,8 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
 
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
 export async function loadReview(given: Subject, context: Context): Promise<Review> {
-  const { asker, thread } = context
+  const { asker, thread, heardReview } = context
+  if (heardReview && heardReview.key.review === given.review) return heardReview
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
   const slo = findSubjectSlo(given, slos, key.place)

@@ -127,7 +127,11 @@ export function timelineItems(
 ): readonly { readonly time: string; readonly event: TimelineEvent }[] {
   const { zone } = review.clock
   const implied = phaseEvents(review).filter((change) => !recorded.some(({ at }) => isSameMinute(at, change.at)))
-  const events = [...recorded, ...implied].sort((a, b) => a.at - b.at)
+  // A thread's findings and remedies are whole messages, and its story has gaps without them.
+  const steps = linesOfKind(review, 'impact', 'tried', 'cause', 'fix').flatMap((line) =>
+    line.author && line.happenedAt !== null ? { at: line.happenedAt, text: line.text, role: undefined, line } : [],
+  )
+  const events = [...recorded, ...implied, ...steps].sort((a, b) => a.at - b.at)
   const days = events.map(({ at }) => dateText(at, zone))
   return events.map((event, nth) => ({
     event,

@@ -42,7 +42,9 @@ import {
   toFormattedSpans,
   WORDED_MARK,
 } from './postmortem-parts.ts'
-import { causeText, detectionText } from './summary-text.ts'
+import { causeText, detectionText, lineWords } from './summary-text.ts'
+
+const byAuthor = ({ author }: Pick<ReviewLine, 'author'>): Span[] => [...spans(author && `${author}: `)]
 
 const lineText = (line: Pick<ReviewLine, 'text' | 'link' | 'isWorded'>): Span[] => [
   ...toFormattedSpans(line.text),
@@ -94,7 +96,7 @@ function withoutRepeats(review: Review): Review {
 function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Span[] {
   const { happenedAt: at } = line
   const time = at === null ? [] : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
-  return [...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
+  return [...byAuthor(line), ...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
 }
 
 const listItems = (review: Review, kind: LineKind): Span[][] =>
@@ -125,7 +127,7 @@ const timelineBlocks = (review: Review): Block[] =>
       const mark = roleMark(event)
       return spans(
         `${time}: `,
-        line?.author ? `${line.author}: ` : '',
+        ...byAuthor(line ?? {}),
         ...lineText(line ?? event),
         ...(mark ? [' ', bold(`(${mark})`)] : []),
       )
@@ -158,7 +160,9 @@ function summaryBlock({ review, costs, repeats }: Postmortem): Block {
   const firstOf = (kind: 'impact' | 'fix'): Span[] =>
     linesOfKind(review, kind)
       .slice(0, 1)
-      .flatMap((line) => toFormattedSpans(` ${KINDS[kind].title}: ${withStop(line.text)}`))
+      .flatMap((line) =>
+        toFormattedSpans(` ${KINDS[kind].title}: ${withStop(line.author ? lineWords(line) : line.text)}`),
+      )
   return text(
     `${storyText(review)}${detectionText(review)}`,
     cost &&
@@ -199,7 +203,8 @@ function looseEnds(review: Review): (string | false)[] {
 const WORDED_NOTE = `Lines with a ${WORDED_MARK} were worded by a language model, from the team's messages.`
 
 /** The file travels without the reply that it came with, so it says itself what it assumes. */
-function conditionBlocks({ incidents, clock }: Review): Block[] {
+function conditionBlocks({ incidents, clock, subject }: Review): Block[] {
+  if (subject.isHeard) return [text("This was sorted from the team's chat, and nobody has checked it yet.")]
   const proposed = incidents.filter((each) => each.proposed)
   return proposed[0] ? [text(`This only holds if ${conditionText(proposed, clock)}, which nobody has confirmed.`)] : []
 }
@@ -221,10 +226,14 @@ export function buildDocument(postmortem: Postmortem): string {
       'Guesses that nobody has confirmed',
       bullets(openGuesses(review).map((line) => timedText(line, review))),
     ),
+    ...section(KINDS.tried.title, bullets(listItems(review, 'tried'))),
     ...section('Fix', linesBlock(listItems(review, 'fix'))),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),
     ...[...LESSONS, 'note' as const].flatMap((kind) =>
-      section(KINDS[kind].title, bullets(linesOfKind(review, kind).map(lineText))),
+      section(
+        KINDS[kind].title,
+        bullets(linesOfKind(review, kind).map((line) => [...byAuthor(line), ...lineText(line)])),
+      ),
     ),
     ...section('Actions', actionTable(review, lineText)),
     ...earlierSection(postmortem),

@@ -90,7 +90,9 @@ export const fileName = ({ incidents: [first], clock }: Review, kind: string): s
 
 /** The postmortem's title. By default it says what failed, for how long, and why if the cause is short. */
 export function headline(review: Review): string {
-  const cause = linesOfKind(review, ...CAUSES)[0]?.text ?? incidentNotes(review)
+  const [line] = linesOfKind(review, ...CAUSES)
+  // Somebody's whole message is no title.
+  const cause = line?.author ? '' : (line?.text ?? incidentNotes(review))
   const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''
   return `${reviewTitle(review)}${review.title ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
 }

@@ -1,11 +1,18 @@
 // The sentences that sum up a review's detection, cause and actions.
 
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, shortened, withStop } from '../../../format/text.ts'
+import { capitalized, oneLine, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { CAUSES, KINDS, kindOfLabel } from '../../../values/review/kinds.ts'
-import { hasSeveralServices, incidentNotes, linesOfKind, openActions, type Review } from '../record/review.ts'
+import { CAUSES, KINDS, kindOfLabel, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
+import {
+  hasSeveralServices,
+  incidentNotes,
+  isRunning,
+  linesOfKind,
+  openActions,
+  type Review,
+} from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
 import { timeToDetect } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
@@ -18,8 +25,29 @@ export function detectionText(review: Review): string {
     : ''
 }
 
-const joinedText = (lines: readonly ReviewLine[], most: number): string =>
-  withStop(lines.map((line) => shortened(line.text.replace(/\.$/, ''), Math.max(60, most / lines.length))).join('; '))
+/** A line in running text. Somebody's whole message only reads well as a quote. */
+export const lineWords = ({ text, author }: Pick<ReviewLine, 'text' | 'author'>, most = text.length): string =>
+  author ? `“${shortened(oneLine(text), most)}” (${author})` : shortened(text.replace(/\.$/, ''), most)
+
+const joinedText = (lines: readonly Pick<ReviewLine, 'text' | 'author'>[], most: number): string =>
+  withStop(lines.map((line) => lineWords(line, Math.max(line.author ? 160 : 60, most / lines.length))).join('; '))
+
+/** How far people have got, for whoever joins them: what's broken, and either the fix or what they've tried and suspect. */
+export function progressText(review: Review): string {
+  const quoted = (kind: LineKind): readonly ReviewLine[] => linesOfKind(review, kind).filter(({ author }) => author)
+  const labelled = (lines: readonly ReviewLine[]): string =>
+    lines[0] ? `\n${lineTitle(lines[0].kind)}: ${joinedText(lines, 160)}` : ''
+  const [report] = [...quoted('timeline'), ...quoted('impact')]
+    .filter(({ happenedAt }) => happenedAt !== null && happenedAt >= (review.incidents[0]?.startsAt ?? 0))
+    .sort((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  const isOver = review.incidents[0] && !isRunning(review)
+  if (isOver) return labelled(quoted('fix').slice(-1))
+  const suspects = linesOfKind(review, 'cause')[0]
+    ? []
+    : review.lines.filter(({ kind, author }) => author && SUSPECTS.includes(kind))
+  const steps = [quoted('tried').slice(-2), suspects.slice(-1), quoted('fix').slice(-1)]
+  return `${report ? `\nFirst report: ${joinedText([report], 160)}` : ''}${steps.map(labelled).join('')}`
+}
 
 /**
  * States the cause in about `most` characters. Without a cause it falls back on the incidents' notes, or says that none
@@ -30,7 +58,7 @@ export function causeText(review: Review, most: number): string {
   const causes = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
   // A line such as "The reason was that …" already says what it is, so it needs no label.
   if (causes)
-    return causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
+    return !causes.startsWith('“') && causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
       ? capitalized(causes)
       : `${KINDS[kind].title}: ${causes}`
   return incidentNotes(review)
@@ -47,7 +75,7 @@ export function actionsText(review: Review): string {
       ? 'All actions are done.'
       : hiddenText(review) || 'There are no actions yet.'
   return `${plural(open.length, 'action is', 'actions are')} open${open.length > 3 ? ', such as' : ':'} ${joinedText(
-    open.slice(0, 3).map((line) => ({ ...line, text: actionText(line, review.clock) })),
+    open.slice(0, 3).map((line) => ({ text: actionText(line, review.clock) })),
     260,
   )}`
 }

@@ -45,6 +45,7 @@ import { oneOf } from '../record/options.ts'
 import {
   hasOutage,
   hasSeveralServices,
+  isRunning,
   joinedCauses,
   linesOfKind,
   loggedIncidents,
@@ -60,7 +61,7 @@ import { assumedText, hiddenText } from '../wording/caveats.ts'
 import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
 import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
 import { noCauseText } from './no-cause.ts'
-import { actionsText, causeText, detectionText } from './summary-text.ts'
+import { actionsText, causeText, detectionText, lineWords, progressText } from './summary-text.ts'
 
 const PARTS = [
   'summary',
@@ -115,7 +116,9 @@ function partlyToldText(review: Review): string {
 }
 
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
-  const lines = linesOfKind(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
+  const lines = linesOfKind(review, ...kinds).map(
+    (line) => `${lineTitle(line.kind)}: ${line.author ? lineWords(line) : line.text}`,
+  )
   return [lines.length > 1 ? listOrFile('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
 }
 
@@ -163,12 +166,15 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
     text(
       `${storyText(review) || partlyToldText(review)}${detectionText(review)}`,
       ...(review.incidents[0] ? balances : []).flatMap((balance) => balanceSpans(balance, balances, review, context)),
-      `\n${causeText(review, 240)}\n${actionsText(review)}`,
+      `${isRunning(review) ? progressText(review) : ''}\n${causeText(review, 240)}${isRunning(review) ? '' : progressText(review)}`,
+      !(review.subject.isHeard && !linesOfKind(review, 'action')[0]) && `\n${actionsText(review)}`,
     ),
   ],
   customers: (review) => [text(review.incidents.length > 0 ? customerText(review) : NO_OUTAGE)],
   timeline(review) {
-    const items = timelineItems(review).map(({ time, event }) => `${time}: ${event.text}`)
+    const items = timelineItems(review).map(
+      ({ time, event }) => `${time}: ${event.line?.author ? `${event.line.author}: ` : ''}${event.text}`,
+    )
     if (items.length === 0)
       return [text('The timeline is empty. Paste one, or say “timeline: 14:22 rollback started”.')]
     return [
@@ -178,7 +184,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   },
   cause: (review, _, { thread }) => keptLines(review, CAUSES, noCauseText(review, thread)),
   lessons: (review) => keptLines(review, LESSONS, 'There are no lessons yet. Say “lesson: …” or “went well: …”.'),
-  notes: (review) => keptLines(review, ['impact', 'fix', 'note'], 'There are no notes yet. Say “note: …”.'),
+  notes: (review) => keptLines(review, ['impact', 'tried', 'fix', 'note'], 'There are no notes yet. Say “note: …”.'),
   actions(review) {
     const open = openActions(review)
     const done = linesOfKind(review, 'action').length - open.length

@@ -7,7 +7,7 @@ import { logButton } from '../record/log-choice.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 
 export function withExpiryNote(reply: Reply, review: Review, context: Context): Reply {
-  if (loggedIncidents(review).length > 0) return reply
+  if (loggedIncidents(review).length > 0 || review.subject.isHeard) return reply
   const hasOpenAction = review.lines.some(({ kind, done }) => kind === 'action' && !done)
   const when = hasOpenAction ? 'its actions are done, or in a year' : 'its last change'
   const expiry = caveat(`This review isn't logged, so I'll delete it 30 days after ${when}.`)

@@ -1,0 +1,162 @@
+// Training data for the picker, from the threads in `training/reviews/chat`.
+
+import { outageFeatures, phaseFeatures, shareCandidates } from '../../src/english/overheard/extent.ts'
+import { HEADINGS, headingFeatures } from '../../src/english/overheard/lines.ts'
+import { readThread } from '../../src/english/overheard/pick.ts'
+import {
+  type JudgedItem,
+  SIGNS,
+  type Sign,
+  signFeatures,
+  signsOf,
+  type TaggedItem,
+  tagItem,
+} from '../../src/english/overheard/signs.ts'
+import {
+  endCandidates,
+  noEndFeatures,
+  type ReadThread,
+  startCandidates,
+  type TimeCandidate,
+} from '../../src/english/overheard/times.ts'
+import type { LinearModel } from '../../src/math/regression.ts'
+import type { Ms } from '../../src/store/schema.ts'
+import { FOLDS, type TrainingData } from './build.ts'
+import { type LabelledThread, parseThread } from './chat-threads.ts'
+import type { RankerDataset, Ranking } from './ranker.ts'
+import { textsIn } from './reviews.ts'
+import { type Dataset, type Example, train } from './train.ts'
+
+export interface TaggedThread extends LabelledThread {
+  /** The number of its file. */
+  readonly voice: number
+  readonly tagged: readonly TaggedItem[]
+  readonly features: readonly (readonly number[])[]
+}
+
+export const chatThreads = (): TaggedThread[] =>
+  textsIn('chat').flatMap((text, voice) =>
+    text.split(/\n\n+/).map((each) => {
+      const thread = parseThread(each)
+      const tagged = thread.items.map(tagItem)
+      return { ...thread, voice, tagged, features: tagged.map((_, at) => signFeatures(tagged, at)) }
+    }),
+  )
+
+const signDataset = (threads: readonly TaggedThread[]): Dataset => ({
+  examples: threads.flatMap(({ features, kinds }) =>
+    features.flatMap((each, at) => (kinds[at] ?? []).map((kind) => ({ features: each, label: SIGNS.indexOf(kind) }))),
+  ),
+  training: { classes: SIGNS.length, least: 2, most: 16_000, rounds: 8, rate: 0.07, decay: 1e-3, dropout: 0.3 },
+})
+
+export const judged = ({ tagged, features }: TaggedThread, model: LinearModel): JudgedItem[] =>
+  tagged.map((each, at) => ({ ...each, signs: signsOf(model, features[at] ?? []) }))
+
+/** A thread as far as it had gone when somebody might have asked. */
+interface Beginning extends LabelledThread {
+  readonly read: ReadThread
+  readonly isWhole: boolean
+}
+
+/** People ask during an outage too, and a ranker that only knew whole threads would always find an end. */
+function beginningsOf(thread: TaggedThread, all: readonly JudgedItem[]): Beginning[] {
+  const reported = thread.kinds.findIndex((kinds) => kinds.includes('impact') || kinds.includes('detected'))
+  const least = Math.max(3, reported + 2)
+  const lengths = [0.2, 0.5, 1].map((part) => Math.round(least + part * (all.length - least)))
+  return [...new Set(lengths.map((length) => Math.min(length, all.length)))].map((length) => ({
+    ...thread,
+    kinds: thread.kinds.slice(0, length),
+    read: readThread(all.slice(0, length), thread.zone),
+    isWhole: length === all.length,
+  }))
+}
+
+const has = ({ kinds }: Beginning, ...wanted: Sign[]): boolean => kinds.flat().some((kind) => wanted.includes(kind))
+
+/** Those at the true time, and of them the ones in a message that is marked for it, if there are any. */
+function rightTimes(
+  candidates: readonly TimeCandidate[],
+  at: Ms | undefined,
+  edge: Sign,
+  { kinds }: Beginning,
+): number[] {
+  const places = candidates.flatMap((each, place) => (each.at === at ? place : []))
+  const marked = places.filter((place) => kinds[candidates[place]?.nth ?? 0]?.includes(edge))
+  return marked.length > 0 ? marked : places
+}
+
+function startRanking(thread: Beginning): Ranking {
+  const candidates = has(thread, 'start') ? startCandidates(thread.read) : []
+  return {
+    candidates: candidates.map(({ features }) => features),
+    right: rightTimes(candidates, thread.start, 'start', thread),
+  }
+}
+
+function endRanking(thread: Beginning): Ranking {
+  const { read, start = 0, end, hasPhases } = thread
+  const times = endCandidates(read, start)
+  const candidates = [noEndFeatures(read, start), ...times.map(({ features }) => features)]
+  const isGoingOn = end === undefined || (end > (read.all.at(-1)?.item.at ?? 0) && !hasPhases)
+  if (isGoingOn) return { candidates, right: [0] }
+  return { candidates, right: has(thread, 'end') ? rightTimes(times, end, 'end', thread).map((at) => at + 1) : [] }
+}
+
+function shareRanking(thread: Beginning): Ranking {
+  const candidates = shareCandidates(thread.read)
+  const isTold = thread.percent === 100 || has(thread, 'share')
+  const right = candidates.flatMap(({ percent }, at) => (isTold && Math.abs(percent - thread.percent) < 0.7 ? at : []))
+  return { candidates: candidates.map(({ features }) => features), right }
+}
+
+const rankerDataset = (rankings: readonly Ranking[]): RankerDataset => ({
+  examples: rankings.filter(({ candidates, right }) => right.length > 0 && candidates.length > 1),
+  training: { least: 4, most: 8000, rounds: 12, rate: 0.08, decay: 3e-3, dropout: 0.2 },
+  ranks: true,
+})
+
+const phaseExamples = ({ read, kinds }: Beginning): Example[] =>
+  phaseFeatures(read).map((features, at) => ({
+    features,
+    label: Number(kinds[at]?.some((kind) => kind === 'relapse' || kind === 'sharenow')),
+  }))
+
+function headingExamples(thread: Beginning): Example[] {
+  const { read, kinds, start = 0, end } = thread
+  return headingFeatures(read, { start, end: has(thread, 'end') ? end : undefined }).map((features, at) => ({
+    features,
+    label: HEADINGS.findIndex(([, ...signs]) => signs.some((sign) => kinds[at]?.includes(sign))),
+  }))
+}
+
+/** The later models learn from the signs of a model that hasn't seen the thread, since in use it never has. */
+export function chatData(threads: readonly TaggedThread[] = chatThreads()): TrainingData {
+  const folds = [...Array(FOLDS).keys()].map((fold) =>
+    train(signDataset(threads.filter(({ voice }) => voice % FOLDS !== fold))),
+  )
+  const all = threads.flatMap((thread) =>
+    beginningsOf(thread, judged(thread, folds[thread.voice % FOLDS] as LinearModel)),
+  )
+  const outages = all.filter(({ start }) => start !== undefined)
+  const training = { least: 3, most: 6000, rounds: 8, rate: 0.05, decay: 3e-3, dropout: 0.2 }
+  const outageExamples = all.map(({ read, start }) => ({
+    features: outageFeatures(read),
+    label: Number(start !== undefined),
+  }))
+  const ofHeadings = outages.filter((each, at) => each.isWhole || at % 2 === 0).flatMap(headingExamples)
+  return {
+    datasets: [
+      signDataset(threads),
+      rankerDataset(outages.map(startRanking)),
+      rankerDataset(outages.map(endRanking)),
+      rankerDataset(outages.map(shareRanking)),
+      { examples: outageExamples, training: { ...training, classes: 2 } },
+      {
+        examples: outages.filter(({ isWhole }) => isWhole).flatMap(phaseExamples),
+        training: { ...training, classes: 2 },
+      },
+      { examples: ofHeadings, training: { ...training, classes: HEADINGS.length } },
+    ],
+  }
+}

@@ -1,0 +1,65 @@
+// Reads a request again in the light of what people wrote to each other in its thread, if it may be about their incident.
+
+import { type Call, isDeclined, sloCall } from '../../declarations/call.ts'
+import { type Hearing, isCalculation, type Overhearing } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import { asksAboutIncident } from '../../english/overheard/question.ts'
+import type { Request } from '../turn/input.ts'
+import type { CallRequest } from '../turn/turn.ts'
+
+export interface HeardRequest {
+  readonly request: CallRequest
+  readonly hearing?: Hearing | undefined
+  /** Its call is answered from the thread, so none of its values may be stored. */
+  readonly isOfCopy?: boolean
+}
+
+/** Terms, sums that stand by themselves, and incidents that are named by their number don't need the thread. */
+function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
+  if (overhearing.concerns(call, context)) return true
+  const { commands, thread } = context
+  const isOwnSum = isCalculation(commands, call) && message.report.outages[0] && message.targets[0]
+  if (isOwnSum || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
+  const mayFollowUp = thread.wasHeard && (call.command === 'slo' || isDeclined(call) || message.values.length > 0)
+  return mayFollowUp || asksAboutIncident(message)
+}
+
+/** A value that somebody tells after an answer from the thread gets that answer again. */
+function withNewFigure(request: CallRequest, { thread: { subject } }: Context): CallRequest {
+  const what = (subject?.slo ?? subject?.target) ? 'cost' : 'length'
+  const following = request.following?.filter(({ ask }) => !ask) ?? []
+  const hasAnswer = following.some(({ call }) => call.form === 'measure')
+  return { ...request, following: hasAnswer ? following : [...following, { call: sloCall('measure', { what }) }] }
+}
+
+/**
+ * @param isPressed a button or a form made the request
+ * @param read reads the message in another context. Missing if it has been read for good, as a language model's is.
+ */
+export async function readOverheard(
+  request: CallRequest,
+  isPressed: boolean,
+  context: Context,
+  read?: (context: Context) => Promise<Request>,
+): Promise<HeardRequest> {
+  const overhearing = context.commands.find((command) => command.overhearing)?.overhearing
+  const { call, message, isAnswer } = request
+  if (!overhearing || !context.asker.recent) return { request }
+  const mayReread = read && message && !isAnswer
+  // The button of a typed command's answer stays with the ledger, as that answer did.
+  const isMeant = !isPressed || context.thread.wasHeard || overhearing.isOfIncident(call)
+  const isNeeded = mayReread
+    ? mayNeedThread(call, message, overhearing, context)
+    : isMeant && overhearing.concerns(call, context)
+  const hearing = isNeeded ? await overhearing.hear(context, isPressed) : undefined
+  if (!hearing) return { request }
+  const reread = mayReread && hearing.context !== context ? await read(hearing.context) : undefined
+  for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
+    const meant = hearing.meant(each.call)
+    if (meant?.form === 'facts') return { request: withNewFigure({ ...each, call: meant }, hearing.context) }
+    const { next, ask, carried, ...rest } = each
+    if (meant) return { request: { ...rest, call: meant }, hearing, isOfCopy: true }
+  }
+  return { request, hearing }
+}

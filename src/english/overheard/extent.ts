@@ -1,0 +1,92 @@
+// The features that say how much a thread's outage hit: its share, whether it came in phases, and whether there was one at all.
+
+import { toNumber } from '../../math/rational.ts'
+import { exact } from '../../values/scan/numbers.ts'
+import { hashOf, mix } from '../models/tokens.ts'
+import { type JudgedItem, levels, SIGNS, signLevels, strongest } from './signs.ts'
+import { type ReadThread, valueFeatures } from './times.ts'
+
+export interface ShareCandidate {
+  readonly percent: number
+  /** Its message's place in the thread. Undefined for "no number was given". */
+  readonly nth: number | undefined
+  readonly features: readonly number[]
+}
+
+const typedShares = (all: readonly JudgedItem[]) =>
+  all.flatMap((message, nth) =>
+    message.values.flatMap((roled) =>
+      roled.value.kind === 'share' ? { message, nth, roled, percent: 100 * toNumber(roled.value.share) } : [],
+    ),
+  )
+
+/** Each typed share, its rest, and that none of them is the outage's. */
+export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
+  const shares = typedShares(all).filter(({ percent }) => percent >= 0 && percent <= 100)
+  const ofTyped = shares.flatMap(({ message, nth, roled, percent }, place) => {
+    const later = shares.slice(place + 1, place + 10).filter((each) => each.nth > nth && each.percent !== percent)
+    const own = [
+      ...valueFeatures(roled, message),
+      ...signLevels(200, message.signs),
+      ...levels(201, 'rival', Math.max(0, ...later.map((each) => each.message.signs.share))),
+      ...levels(201, 'corrected', Math.max(0, ...later.map((each) => each.message.gist.corrects))),
+      mix(202, Math.floor(percent / 20), Number(percent >= 99)),
+    ]
+    return [
+      { percent: exact(percent), nth, features: own },
+      { percent: exact(100 - percent), nth, features: [...own, mix(203, 0), ...own.map((each) => mix(204, each))] },
+    ]
+  })
+  const everybody = strongest(all, (signs) => signs.everybody)?.signs.everybody ?? 0
+  const untold = { percent: 100, nth: undefined, features: [mix(205, 0), ...levels(206, 'everybody', everybody)] }
+  return [untold, ...ofTyped.filter(({ percent }) => percent > 0)]
+}
+
+/** The most that a thread has of each sign, and how much of it in all. */
+function totalFeatures(all: readonly JudgedItem[]): number[] {
+  return [...SIGNS, 'trouble' as const].flatMap((sign) => {
+    const chances = all.map(({ signs }) => signs[sign])
+    const total = chances.reduce((sum, each) => sum + each, 0)
+    return [...levels(210, sign, Math.max(0, ...chances)), ...levels(211, sign, sign === 'talk' ? 0 : total / 4)]
+  })
+}
+
+/** A thread's subject shows in its first messages. */
+const OPENING = 12
+
+/** For the model that says whether a thread tells of the team's own outage. */
+export function outageFeatures({ all }: ReadThread): number[] {
+  const opens = all.map(({ gist }) => gist.opens * (1 - gist.isLookAlike))
+  const features = [
+    ...totalFeatures(all),
+    ...levels(212, 'opens', Math.max(0, ...opens)),
+    ...levels(212, 'tells', Math.max(0, ...all.map(({ gist }) => gist.tells))),
+    ...all.slice(0, OPENING).flatMap(({ tokens }) => tokens.slice(0, 30).map(({ stem }) => mix(213, stem))),
+  ]
+  return [...new Set(features)]
+}
+
+/** For the model that says whether a message tells of a relapse or of a changed share. */
+export function phaseFeatures({ all, around }: ReadThread): number[][] {
+  const shares = typedShares(all)
+  let [toldShare, recovery, recoveredAt, ranges] = [0, 0, 0, 0]
+  return all.map(({ signs, words, parts, gist, item, values }, nth) => {
+    const own = values.filter(({ value }) => value.kind === 'time' && value.edge === 'to').length
+    const hasShare = shares.some((each) => each.nth === nth)
+    const features = [
+      ...words,
+      ...signLevels(220, signs),
+      ...(around[nth] ?? []),
+      ...parts.flatMap(({ kind, chance }) => levels(221, kind, chance)),
+      ...levels(222, 'another share', hasShare ? toldShare : 0),
+      ...levels(222, 'corrects', hasShare ? gist.corrects : 0),
+      ...levels(222, 'trouble again', Math.min(recovery, signs.trouble)),
+      mix(223, hashOf(`${recovery > 0.4} ${item.at - recoveredAt > 180_000}`)),
+      mix(224, Math.min(2, own), Math.min(2, ranges)),
+    ]
+    ranges += own
+    toldShare = Math.max(toldShare, signs.share + signs.everybody)
+    if (signs.end > recovery) [recovery, recoveredAt] = [signs.end, item.at]
+    return features
+  })
+}

@@ -1,0 +1,172 @@
+// The picker: reads what people wrote to each other, and picks an outage's start, end and share, and a heading for each message.
+//
+// Its weights are learned from `training/reviews/chat`. After a change to any feature in this folder, run `npm run learn -- chat`.
+
+import { join } from 'node:path'
+import { setImmediate as turn } from 'node:timers/promises'
+import { compact } from '../../declarations/reply.ts'
+import type { Clock } from '../../declarations/values.ts'
+import type { Heard, HeardShare, HeardTime } from '../../features/review/imports/heard.ts'
+import type { Item } from '../../features/review/imports/proposals.ts'
+import { inDays } from '../../features/slo/set.ts'
+import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
+import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { openModels } from '../../runtime/weights.ts'
+import type { Ms } from '../../store/schema.ts'
+import { periodIn } from '../../values/period.ts'
+import { targetsIn, typedTarget } from '../../values/values.ts'
+import { LIKELY } from '../tagger/parts.ts'
+import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
+import { linesOf } from './lines.ts'
+import { type JudgedItem, signFeatures, signsOf, strongest, surroundings, type TaggedItem, tagItem } from './signs.ts'
+import {
+  endCandidates,
+  noEndFeatures,
+  type ReadThread,
+  startCandidates,
+  type TimeCandidate,
+  typedValues,
+} from './times.ts'
+
+export const CHAT_WEIGHTS = join(REVIEW_TRAINING, 'chat/weights.bin')
+
+/** The models in the order of their file. */
+export const MODELS = ['signs', 'start', 'end', 'share', 'outage', 'phases', 'heading'] as const
+export type Models = Readonly<Record<(typeof MODELS)[number], LinearModel>>
+
+export const namedModels = (models: readonly LinearModel[]): Models =>
+  Object.fromEntries(MODELS.map((name, at) => [name, models[at]])) as Models
+
+export const readThread = (all: readonly JudgedItem[], zone: string): ReadThread => ({
+  all,
+  around: surroundings(all),
+  typed: typedValues(all, zone),
+})
+
+const MOST_OFFERED = 5
+/** A wrong figure costs more than a question, so a lesser chance of phases is enough. */
+const HAS_PHASES = 0.2
+const REPORTS_TROUBLE = 0.5
+const HINTS_AT_TROUBLE = 0.25
+
+/** Candidates with the same value add up their chances, and the best of them stands for all. The likeliest comes first. */
+function merged<T>(candidates: readonly T[], chances: readonly number[], keyOf: (candidate: T) => number) {
+  const weighed = candidates.map((candidate, at) => ({ candidate, chance: chances[at] ?? 0 }))
+  const groups = Map.groupBy(
+    weighed.sort((a, b) => b.chance - a.chance),
+    ({ candidate }) => keyOf(candidate),
+  )
+  return [...groups.values()]
+    .map((same) => ({ ...(same[0]?.candidate as T), chance: same.reduce((sum, { chance }) => sum + chance, 0) }))
+    .sort((a, b) => b.chance - a.chance)
+    .slice(0, MOST_OFFERED)
+}
+
+const featuresOf = ({ features }: { readonly features: readonly number[] }): readonly number[] => features
+
+function bestTimes(candidates: readonly TimeCandidate[], chances: readonly number[], { all }: ReadThread): HeardTime[] {
+  const best = merged(candidates, chances, ({ at }) => at)
+  return best.map(({ at, nth, isTyped, chance }) => ({ at, isTyped, chance, source: (all[nth] as JudgedItem).item }))
+}
+
+function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Pick<Heard, 'ends' | 'hasEnd'> {
+  const candidates = endCandidates(thread, start)
+  const [none = 1, ...chances] = rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
+  return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
+}
+
+function pickShares(model: LinearModel, thread: ReadThread): HeardShare[] {
+  const { all } = thread
+  const candidates = shareCandidates(thread)
+  const everybody = strongest(all, (signs) => signs.everybody)
+  const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
+  return merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent).map(
+    ({ percent, nth }) => ({ percent, source: nth === undefined ? saysAll : all[nth]?.item }),
+  )
+}
+
+/** When the team first learned of it: the time that the message on that names, or else its own. */
+function detectedIn({ all, typed }: ReadThread, start: Ms, end = Number.POSITIVE_INFINITY): Ms | undefined {
+  const told = typed
+    .filter(({ roled }) => roled.role === 'detected' && roled.chance >= LIKELY)
+    .flatMap(({ readings }) => readings.map(({ at }) => at))
+  const reports = all.filter(({ signs }) => signs.trouble >= REPORTS_TROUBLE).slice(0, 1)
+  const times = [...told, ...reports.map(({ item }) => item.at - (item.at % 60_000))]
+  const during = times.filter((at) => start <= at && at < end)
+  return during.length > 0 ? Math.min(...during) : undefined
+}
+
+/** The target that somebody mentions, unless there are several. */
+function objectiveIn(all: readonly JudgedItem[]): Heard['objective'] {
+  const mentions = all.flatMap(({ parts }) => parts.filter(({ kind, chance }) => kind === 'slo' && chance >= LIKELY))
+  const objectives = mentions.flatMap(({ text }) => {
+    const period = periodIn(text)?.period
+    const window = period && inDays(period)
+    return targetsIn(text).map((each) => ({ target: Number.parseFloat(typedTarget(each)), window }))
+  })
+  const [first] = objectives
+  return first && objectives.every(({ target }) => target === first.target) ? first : undefined
+}
+
+function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
+  const chances = phaseFeatures(thread).map((features) => chancesOf(model, features)[1] ?? 0)
+  return thread.all[chances.indexOf(Math.max(HAS_PHASES, ...chances))]?.item
+}
+
+/** How many messages are tagged before other people's commands get a turn. */
+const AT_ONCE = 10
+
+/** Picks from messages that have their signs. Each step lets other work run first. */
+export async function pickFrom(
+  all: readonly JudgedItem[],
+  models: Models,
+  zone: string,
+  toldStart?: Ms,
+): Promise<Heard> {
+  const thread = readThread(all, zone)
+  await turn()
+  const candidates = startCandidates(thread)
+  const starts = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
+  const start = toldStart ?? starts[0]?.at ?? 0
+  await turn()
+  const { ends, hasEnd } = pickEnds(models.end, thread, start)
+  const end = hasEnd ? ends[0]?.at : undefined
+  await turn()
+  const edges = [
+    starts[0]?.source,
+    hasEnd && ends[0]?.source,
+    all.find(({ signs }) => signs.trouble >= REPORTS_TROUBLE)?.item,
+  ]
+  const lines = linesOf(models.heading, thread, { start, end }, compact(edges), zone)
+  await turn()
+  // A bare time only answers a question, and reports nothing.
+  const worded = all.filter(({ tokens, values }) => tokens.length > values.length)
+  const report = strongest(worded, ({ trouble }) => trouble)
+  return {
+    // The model has seen few threads of one or two messages, and would take any for the beginning of an outage.
+    chance:
+      (report?.signs.trouble ?? 0) < HINTS_AT_TROUBLE ? 0 : (chancesOf(models.outage, outageFeatures(thread))[1] ?? 0),
+    report: report && report.signs.trouble >= REPORTS_TROUBLE ? report.item : undefined,
+    starts,
+    ends,
+    hasEnd,
+    shares: pickShares(models.share, thread),
+    detected: detectedIn(thread, start, end),
+    phases: phasesIn(models.phases, thread),
+    objective: objectiveIn(all),
+    lines,
+  }
+}
+
+export async function pick(items: readonly Item[], { zone }: Clock, start?: Ms): Promise<Heard> {
+  const models = namedModels(openModels(CHAT_WEIGHTS).models)
+  const tagged: TaggedItem[] = []
+  const judged: JudgedItem[] = []
+  for (const [nth, item] of items.entries()) {
+    if (nth % AT_ONCE === 0) await turn()
+    const own = tagItem(item)
+    tagged.push(own)
+    judged.push({ ...own, signs: signsOf(models.signs, signFeatures(tagged, nth)) })
+  }
+  return pickFrom(judged, models, zone, start)
+}

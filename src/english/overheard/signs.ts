@@ -1,0 +1,134 @@
+// Judges each message of a thread by its words: does it report trouble, a recovery, a cause? The picker's rankers build on these signs.
+
+import type { Item } from '../../features/review/imports/proposals.ts'
+import { cut } from '../../format/text.ts'
+import { chancesOf, type LinearModel } from '../../math/regression.ts'
+import { stateOfAlert } from '../../values/review/alert.ts'
+import { EDGE, hashOf, mix } from '../models/tokens.ts'
+import { type Token, tokensOf } from '../tagger/features.ts'
+import { type Gist, gistFeatures, gistOf } from '../tagger/gist.ts'
+import { type MessagePart, partsOf } from '../tagger/parts.ts'
+import { type RoledValue, rolesOf } from '../tagger/roles.ts'
+
+/** The kinds of `training/reviews/chat`. `everybody` is a message that gives the share as all. */
+export const SIGNS = [
+  ...['talk', 'start', 'end', 'share', 'everybody', 'detected', 'impact', 'cause', 'fix', 'guess', 'ruledout'],
+  ...['tried', 'factor', 'action', 'lesson', 'event', 'relapse', 'sharenow'],
+] as const
+export type Sign = (typeof SIGNS)[number]
+/** `trouble` adds up the signs that something is broken. */
+export type Signs = Readonly<Record<Sign | 'trouble', number>>
+
+/** A message with what the tagger makes of it. */
+export interface TaggedItem {
+  readonly item: Item
+  /** The part of its text that is read. */
+  readonly text: string
+  readonly tokens: readonly Token[]
+  readonly parts: readonly MessagePart[]
+  readonly values: readonly RoledValue[]
+  readonly gist: Gist
+  readonly words: readonly number[]
+}
+
+export interface JudgedItem extends TaggedItem {
+  readonly signs: Signs
+}
+
+/** A longer message is a log or a stack trace, whose beginning says enough. */
+const LONGEST_READ = 600
+
+export function tagItem(item: Item): TaggedItem {
+  const text = cut(item.text, LONGEST_READ)
+  const parts = partsOf(text)
+  const values = rolesOf(text, parts, { filled: [] })
+  return { item, text, tokens: tokensOf(text), parts, values, gist: gistOf(text), words: gistFeatures(text) }
+}
+
+const LEVELS = [0.003, 0.01, 0.03, 0.08, 0.16, 0.3, 0.5, 0.7, 0.9]
+
+/** A feature for each level that a chance reaches, since the models only have features that are there or not. */
+export function levels(template: number, name: string, chance: number, variant = 0): number[] {
+  const key = hashOf(name) + variant
+  const features: number[] = []
+  for (let nth = 0; chance >= (LEVELS[nth] ?? Number.NaN); nth++) features.push(mix(template, key, nth))
+  return features
+}
+
+/** A length of time on a rough scale, with its sign. */
+export const roughLength = (ms: number): number => Math.sign(ms) * Math.round(Math.log2(1 + Math.abs(ms) / 60_000))
+
+const opinionFeatures = (template: number, { parts, gist }: TaggedItem): number[] => [
+  ...parts.flatMap(({ ranked, kind, detail }) => [
+    mix(template, hashOf(kind), hashOf(detail)),
+    ...ranked.slice(0, 3).flatMap((each) => levels(template + 1, each.kind, each.chance)),
+  ]),
+  ...Object.entries(gist).flatMap(([name, chance]) => levels(template + 2, name, chance)),
+]
+
+/** It never looks ahead, so a message has the same signs however the thread goes on. */
+export function signFeatures(all: readonly TaggedItem[], at: number): number[] {
+  const [own, before] = [all[at] as TaggedItem, all[at - 1]]
+  const { item, tokens, values } = own
+  const isShort = Number(tokens.length < 6)
+  const ofBefore = before
+    ? [
+        ...opinionFeatures(110, before),
+        // A bare "14:05" or "yep" only means something by the question above it.
+        ...before.tokens.slice(-12).map(({ stem }) => mix(101, stem, isShort)),
+        mix(102, Number(before.item.author === item.author), roughLength(item.at - before.item.at)),
+      ]
+    : []
+  const features = [
+    ...own.words,
+    ...opinionFeatures(120, own),
+    ...ofBefore,
+    ...values.flatMap(({ value, role, chance, sense }) => levels(103, `${value.kind} ${role} ${sense}`, chance)),
+    mix(104, Math.round(Math.log2(1 + at))),
+    mix(105, hashOf(item.isApp ? (stateOfAlert(item.text) ?? 'app') : 'person')),
+    mix(106, tokens[0]?.word ?? EDGE, tokens[1]?.word ?? EDGE),
+  ]
+  return [...new Set(features)]
+}
+
+export function signsOf(model: LinearModel, features: readonly number[]): Signs {
+  const chances = chancesOf(model, features)
+  const signs = Object.fromEntries(SIGNS.map((sign, at) => [sign, chances[at] ?? 0])) as Record<Sign, number>
+  return { ...signs, trouble: signs.start + signs.detected + signs.impact + signs.everybody + signs.relapse }
+}
+
+export const signLevels = (template: number, signs: Signs, variant = 0): number[] =>
+  Object.entries(signs).flatMap(([sign, chance]) => (chance < 0.01 ? [] : levels(template, sign, chance, variant)))
+
+const OF_THE_STORY = ['trouble', 'start', 'end', 'cause', 'fix', 'tried', 'relapse', 'action'] as const
+
+/** For each message, the features of what stands around it: its neighbours' signs, and the strongest of all before and after it. */
+export function surroundings(all: readonly JudgedItem[]): number[][] {
+  const features = all.map((): number[] => [])
+  for (const sign of OF_THE_STORY)
+    for (const step of [1, -1]) {
+      // `lately` fades with each sign of trouble, so that a false hope doesn't count against the real recovery.
+      let [most, total, lately] = [0, 0, 0]
+      for (let at = step > 0 ? 0 : all.length - 1; all[at]; at += step) {
+        const chance = all[at]?.signs[sign] ?? 0
+        features[at]?.push(
+          ...levels(130, sign, most, step),
+          ...levels(131, sign, total / 4, step),
+          ...levels(132, sign, all[at - step]?.signs[sign] ?? 0, step),
+          ...levels(133, sign, chance - most, step),
+          ...(sign === 'end' || sign === 'fix' ? levels(134, sign, lately, step) : []),
+        )
+        lately = Math.max(chance, lately * (1 - (all[at]?.signs.trouble ?? 0) - (all[at]?.signs.tried ?? 0)))
+        most = Math.max(most, chance)
+        total += chance
+      }
+    }
+  return features
+}
+
+/** The message that has most of a sign. */
+export const strongest = (all: readonly JudgedItem[], chanceOf: (signs: Signs) => number): JudgedItem | undefined =>
+  all.reduce<JudgedItem | undefined>(
+    (best, each) => (best && chanceOf(best.signs) >= chanceOf(each.signs) ? best : each),
+    undefined,
+  )

@@ -1,0 +1,103 @@
+// The copy of a review that has what was heard. Answers read it like any review, and nothing of it is stored.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Call } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import { HOUR_MS } from '../../../values/time.ts'
+import { haveSamePhases } from '../../slo/phases.ts'
+import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
+import { RUNNING, withSlots } from '../facts/slots.ts'
+import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
+import { applyEdits } from '../record/edits.ts'
+import { type Facts, placeSpells } from '../record/facts.ts'
+import { loggedIncidents, type Review } from '../record/review.ts'
+import { threadAboutReview } from '../record/thread.ts'
+import type { Findings } from './listen.ts'
+
+export type HeardSlot = 'start' | 'end' | 'share'
+
+export interface Copy extends Findings {
+  readonly record: Review
+  readonly review: Review
+  /** The slots that only the thread's talk fills. */
+  readonly filled: readonly HeardSlot[]
+  /** Nobody has said that it's over, so the copy supposes that it isn't. */
+  readonly supposesRunning: boolean
+  /** Whether a press would keep anything. */
+  readonly hasNews: boolean
+}
+
+/** After a longer silence, or in a thread that began this long after the start, nobody is waiting for a recovery. */
+const LIVE_MS = 3 * HOUR_MS
+
+const slotValues = (facts: Facts): Record<HeardSlot, unknown> => ({
+  start: placeSpells(facts)[0].from,
+  end: placeSpells(facts).at(-1)?.to,
+  share: facts.share,
+})
+
+/** Once people have kept lines, those that they've left out or dropped stay out. */
+function withoutDecided(offer: Offer, { lines }: Review, { caughtUp = 0 }: Thread): Offer {
+  const since = lines.some(({ author }) => author) ? caughtUp : 0
+  return { ...offer, proposals: offer.proposals.filter(({ at, editedAt = at }) => editedAt > since) }
+}
+
+export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
+  const { items, heard } = found
+  const record = await inScope(real, found.offer, context)
+  const offer = withoutDecided(found.offer, record, context.thread)
+  const edits = offerEdits(offer, record)
+  const kept = applyEdits(record, edits)
+  const outage = toldOutageOf(kept)
+  const [before, after] = [slotValues(toldOutageOf(record).facts), slotValues(outage.facts)]
+  const filled = (['start', 'end', 'share'] as const).filter((slot) => !isDeepStrictEqual(before[slot], after[slot]))
+  const { from, to } = placeSpells(outage.facts).at(-1) ?? {}
+  const now = record.clock.now.epochMilliseconds
+  const isLive = now - (items.at(-1)?.at ?? 0) < LIVE_MS && (items[0]?.at ?? now) - (from ?? 0) < LIVE_MS
+  const supposesRunning = isLive && !to && !outage.facts.isRunning && !heard.phases && !found.isPart
+  const facts = supposesRunning ? withSlots(outage.facts, { end: RUNNING }, kept.clock) : outage.facts
+  // Whatever somebody tells Nines replaces what was only heard, without a question.
+  const origins = { ...facts.origins, ...Object.fromEntries(filled.map((slot) => [slot, 'derived'])) }
+  const review = applyEdits(kept, editsForFacts(outage, { ...facts, origins }))
+  return { ...found, offer, record, review, filled, supposesRunning, hasNews: edits.length > 0 }
+}
+
+/** The context in which the thread's review is this copy. */
+export function contextOf(review: Review, record: Review, context: Context): Context {
+  const corrected = loggedIncidents(review).flatMap(({ id, detected, reported, service, ...incident }) => {
+    const logged = record.incidents.find((each) => each.id === id)
+    return logged && !haveSamePhases(logged, incident) ? incident : []
+  })
+  const subject = { ...review.subject, ...(corrected[0] && { corrected }), isHeard: true as const }
+  const copy = { ...review, subject }
+  const { scenario } = context.thread
+  return {
+    ...context,
+    heardReview: copy,
+    thread: { ...context.thread, ...threadAboutReview(copy), scenario },
+    subjectWrite: () => undefined,
+  }
+}
+
+/** The same context, but only with the buttons that pass a test. */
+export function withButtonsFor(context: Context, isOffered: (call: Call) => boolean): Context {
+  const filtered =
+    (make: Context['button']): Context['button'] =>
+    (label, call) =>
+      isOffered(call) ? make(label, call) : undefined
+  return { ...context, button: filtered(context.button), answerButton: filtered(context.answerButton) }
+}
+
+/** What the real thread keeps of an answer from the copy: its topic, and a target that the asker has named. */
+export function withoutHeard(changes: Thread, { review, record }: Copy, { subject: real }: Thread): Thread {
+  const { subject, question, scenario, about, calculation, listed, ...topic } = changes
+  const { target, window } = subject ?? review.subject
+  const hasNewTarget = target !== review.subject.target && !record.slo
+  return {
+    ...topic,
+    scenario: scenario?.change && { change: scenario.change },
+    ...(hasNewTarget && { subject: { incidents: [], told: [], ...real, target, window } }),
+    wasHeard: true,
+  }
+}

@@ -1,0 +1,188 @@
+// **Keep this review** and **Change**: the offer that an answer from the thread holds for a day, and the one form that corrects it.
+
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { needed, optional } from '../../../declarations/option.ts'
+import { quoted } from '../../../declarations/refusal.ts'
+import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import { toNumber } from '../../../math/rational.ts'
+import { badWhen } from '../../../values/outage/report.ts'
+import { namedEventIn } from '../../../values/review/named-event.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
+import { exact } from '../../../values/scan/numbers.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
+import { targetKind } from '../../../values/target.ts'
+import { percentText } from '../../slo/assumptions.ts'
+import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
+import type { IncidentFact } from '../imports/facts.ts'
+import type { HeardTime } from '../imports/heard.ts'
+import { instantText } from '../imports/picked.ts'
+import { heldOffer, holdOffer, keepOffer, type Offer, reviewHere } from '../imports/preview.ts'
+import type { Item } from '../imports/proposals.ts'
+import { MILESTONES } from '../record/instants.ts'
+import { freeText } from '../record/options.ts'
+import type { Copy } from './copy.ts'
+import { quotedWords, timeText } from './quotes.ts'
+
+declare module '../imports/preview.ts' {
+  interface Offer {
+    /** The fields of the form behind **Change**. */
+    readonly fields?: readonly Field[]
+  }
+}
+
+/** A menu's label and its description each have this many characters. */
+const LONGEST_OPTION = 75
+
+const heardSlots = ({ facts = [] }: Offer): SlotTexts => facts.find((fact) => fact.what === 'heard')?.slots ?? {}
+
+function option(value: string, title: string, source?: Item): NonNullable<Field['options']>[number] {
+  if (!source) return { value, label: title }
+  const label = `${title}: “${quotedWords(source, LONGEST_OPTION - title.length - 5)}”`
+  return { value, label, ...(source.author && { about: source.author }) }
+}
+
+/** The menus with the likeliest values. A value that somebody has told has none. */
+function menusFor({ heard, review, record, offer, filled }: Copy): Field[] {
+  const slots = heardSlots(offer)
+  const times = (all: readonly HeardTime[]) =>
+    all.map(({ at, source }) => option(instantText(at, review), timeText(at, review), source))
+  const shares = heard.shares.map(({ percent, source }) =>
+    option(`${percent}%`, percent === 100 ? 'Everybody' : percentText(percent), source),
+  )
+  const ends = [...times(heard.ends), option(RUNNING, "It's still down"), option(UNKNOWN_TIME, "I don't know")]
+  const menus = [
+    { name: 'start', label: 'When did it start?', options: times(heard.starts) },
+    { name: 'end', label: 'When was it back?', options: ends },
+    { name: 'share', label: 'How many did it hit?', options: [...shares, option(UNKNOWN_TIME, "I don't know")] },
+  ] as const
+  return menus.flatMap(({ name, label, options }): Field | Field[] => {
+    if (record.incidents[0] && !filled.includes(name) && !(name === 'end' && record.incidents[0].endsAt === null))
+      return []
+    const value = slots[name] ?? (name === 'start' ? options[0]?.value : UNKNOWN_TIME)
+    if (value === undefined) return []
+    // A language model may have read a value that the picker hasn't.
+    const own = option(value, name === 'share' ? value : timeText(Date.parse(value) || 0, review))
+    return {
+      name,
+      label,
+      picks: 'choice',
+      value,
+      options: options.some((each) => each.value === value) ? options : [own, ...options],
+    }
+  })
+}
+
+const OTHER: Field = {
+  name: 'other',
+  label: 'Other times, another share, or its phases',
+  placeholder: 'started 14:03, 20%. Or: 14:02-14:20 100%, 14:20-14:50 30%',
+  optional: true,
+}
+
+async function objectiveField({ review }: Copy, context: Context): Promise<Field | undefined> {
+  if (review.slo || review.service) return undefined
+  const slos = usualSlos(await loadSlos(context), placeOf(context.asker)).slice(0, 25)
+  const options = slos.map(({ name }) => option(name, name))
+  return options[0]
+    ? { name: 'name', label: 'Which service was it?', picks: 'choice', options, optional: true }
+    : { name: 'target', label: "What's your SLO?", placeholder: '99.9', value: review.target ?? '', optional: true }
+}
+
+/** Holds what was heard for a day, and returns the calls of the two buttons. */
+export async function keepingCalls(copy: Copy, context: Context): Promise<Record<'keep' | 'change', Call>> {
+  const fields = compact([...menusFor(copy), OTHER, await objectiveField(copy, context)])
+  const offer = await holdOffer({ ...copy.offer, fields }, copy.record, context)
+  return { keep: sloCall('keep-heard', { offer }), change: sloCall('change-heard', { offer }) }
+}
+
+/**
+ * Reads the form's free field. Each of its clauses is a named time, a range, a length, a share or a day, and a further range is a
+ * further phase. Throws a Refusal for a clause that it can't use.
+ */
+export function parseCorrections(text: string): SlotTexts[] {
+  let lastEnd: number | undefined
+  const clauses = text.split('\n').flatMap((line) => line.split(';').flatMap((part) => part.split(', ')))
+  return compact(clauses.map((clause) => clause.trim())).map((clause) => {
+    const values = chatValuesIn(clause)
+    const [from, to, extra] = values.filter((value) => value.kind === 'time')
+    const { day = [], length = [], share = [], time = [] } = Object.groupBy(values, ({ kind }) => kind)
+    const [part] = share.filter((value) => value.kind === 'share')
+    const rest = { day: day[0]?.text, length: length[0]?.text, share: part && `${exact(100 * toNumber(part.share))}%` }
+    const isUsed = time.length + [day, length, share].filter((each) => each[0]).length === values.length
+    const { role } = namedEventIn(clause)
+    const slot = to ? 'start' : MILESTONES.find((each) => each === role)
+    if (!values[0] || !isUsed || extra)
+      throw badWhen(`I can't read ${quoted(clause)}. Write it like “${OTHER.placeholder}”.`)
+    if (!from) return rest
+    if (!slot)
+      throw badWhen(`Is ${from.text} the start or the end? Write “started ${from.text}” or “ended ${from.text}”.`)
+    if (!to) return { ...rest, [slot]: from.text }
+    const opens = lastEnd === undefined ? 'start' : lastEnd === from.minutes ? 'since' : 'relapse'
+    lastEnd = to.minutes
+    return { ...rest, [opens]: compact([from.text, !from.text.includes(' ') && to.zone]).join(' '), end: to.text }
+  })
+}
+
+const OFFER = { offer: needed(freeText, 'The offer') }
+
+export const changeHeard = subcommand({
+  about: 'A form to correct what I read in the thread, and keep it',
+  hidden: 'plumbing',
+  options: OFFER,
+  async run({ offer: id }, context, raw): Promise<Reply> {
+    const { fields = [] } = await heldOffer(id, await reviewHere(context), context)
+    const about = "Pick what's right. I'll then keep the review, with the lines that I've sorted from this thread."
+    const form = context.form(
+      'Change and keep',
+      about,
+      fields,
+      sloCall('keep-heard', raw),
+      sloCall('change-heard', raw),
+    )
+    return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  },
+})
+
+export const keepHeard = subcommand({
+  about: 'Keep what I read in the thread as its review',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    ...OFFER,
+    start: optional(freeText, 'When it started'),
+    end: optional(freeText, 'When it was back'),
+    share: optional(freeText, 'How many it hit'),
+    other: optional(freeText, 'Any other values'),
+    name: optional(freeText, 'Its SLO'),
+    target: optional(targetKind('target'), 'Its target, if no SLO is saved'),
+  },
+  async run({ offer: id, other = '', name, target, ...picked }, context): Promise<Reply> {
+    const review = await reviewHere(context)
+    const offer = await heldOffer(id, review, context)
+    const { heard: [read] = [], others = [] } = Object.groupBy(offer.facts ?? [], ({ what }) =>
+      what === 'heard' ? what : 'others',
+    )
+    const known = heardSlots(offer)
+    const chosen = Object.entries(picked).flatMap(([slot, value]) =>
+      value ? [[slot, value === UNKNOWN_TIME ? undefined : value]] : [],
+    )
+    const slots: SlotTexts = { ...known, ...Object.fromEntries(chosen) }
+    const told = parseCorrections(other)
+    const hasRanges = told.some(({ start, end }) => start && end)
+    const later = read?.what === 'heard' && !hasRanges ? read.later : undefined
+    const outage: IncidentFact = { what: 'heard', slots, later, told }
+    const slo = findName(name ?? '', await loadSlos(context))?.name
+    const scope = { ...offer.scope, ...(slo && { slo }), ...(target && { target: Number(targetToPercent(target)) }) }
+    const whole = {
+      ...offer,
+      scope,
+      facts: [outage, ...others],
+      proposals: offer.proposals.filter(({ isTicked }) => isTicked),
+    }
+    return keepOffer(id, whole, review, context)
+  },
+})

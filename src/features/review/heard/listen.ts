@@ -1,0 +1,86 @@
+// Reads the thread that a question was asked in, and makes an offer of what its people said. Nothing is stored here.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { Recent } from '../../../declarations/history.ts'
+import { toNumber } from '../../../math/rational.ts'
+import type { Phase } from '../../../store/schema.ts'
+import { stateOfAlert } from '../../../values/review/alert.ts'
+import { exact } from '../../../values/scan/numbers.ts'
+import { shareAsRatio } from '../../slo/phases.ts'
+import { isUnderReview } from '../facts/plan.ts'
+import type { SlotTexts } from '../facts/slots.ts'
+import type { IncidentFact } from '../imports/facts.ts'
+import type { Heard } from '../imports/heard.ts'
+import { readWithModel, roomForItems, sizeForModel } from '../imports/model-reading.ts'
+import { instantText, likeliestSlots, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
+import type { Offer } from '../imports/preview.ts'
+import { type Item, splitIntoItems } from '../imports/proposals.ts'
+import type { Review } from '../record/review.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** An answer here has rested on what people said to each other, so the thread is known to be about an outage. */
+    readonly wasHeard?: true | undefined
+  }
+}
+
+export interface Findings {
+  readonly items: readonly Item[]
+  readonly heard: Heard
+  readonly offer: Offer
+  /** The thread is about an outage, whether or not the question is. */
+  readonly isOutage: boolean
+  /** Some of its messages couldn't be read. */
+  readonly isPart: boolean
+}
+
+/** From this chance on, a question about the budget at large counts the thread's outage. */
+const IS_OUTAGE = 0.75
+
+/** The slots of a language model's phases: those of the first, and then one set for each relapse or change of the share. */
+function slotsOfPhases(phases: readonly Phase[], review: Review): SlotTexts[] {
+  return phases.map((phase, nth) => {
+    const { startsAt, endsAt, shareOf } = phase
+    const slot = nth === 0 ? 'start' : phases[nth - 1]?.endsAt === startsAt ? 'since' : 'relapse'
+    const goesOn = phases[nth + 1]?.startsAt === endsAt
+    const share = `${exact(100 * toNumber(shareAsRatio(phase)))}%${shareOf ? ` of ${shareOf}` : ''}`
+    return {
+      [slot]: instantText(startsAt, review),
+      share,
+      end: endsAt && !goesOn ? instantText(endsAt, review) : undefined,
+    }
+  })
+}
+
+/** A model reads better than the picker, and can do phases. If it fails or has no room, the picker's findings stand. */
+export async function withModelReading(found: Findings, review: Review, { model }: Context): Promise<Findings> {
+  const { items, heard, offer } = found
+  const reading = model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model))
+  if (!reading) return found
+  const phases = reading.facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
+  const [slots, ...later] = slotsOfPhases(phases, review)
+  const outage: readonly IncidentFact[] = slots ? [{ what: 'heard', slots, later }] : (offer.facts ?? [])
+  const facts = [...outage, ...reading.facts.filter(({ what }) => what !== 'times')]
+  return {
+    ...found,
+    heard: slots ? { ...heard, phases: undefined } : heard,
+    offer: { ...offer, facts: found.isPart ? [] : facts, proposals: reading.proposals },
+  }
+}
+
+export async function listen({ messages, missing }: Recent, review: Review, context: Context): Promise<Findings> {
+  const items = messages.flatMap(splitIntoItems)
+  const heard = await pickFor(items, review, context)
+  const { thread } = context
+  const hasAlert = items.some(({ isApp, text }) => isApp && stateOfAlert(text) === 'firing')
+  const isOutage = heard.chance >= IS_OUTAGE || hasAlert || thread.wasHeard === true || isUnderReview(review, thread)
+  const isPart = missing !== undefined
+  const offer: Offer = {
+    facts: isPart ? [] : [{ what: 'heard', slots: likeliestSlots(heard, review) }],
+    proposals: pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
+    scope: await scopeOf(items, heard, review, context),
+    // Catching up still has to read what was left out.
+    ...(!isPart && { until: Math.max(...messages.map(({ at, editedAt = at }) => editedAt)) }),
+  }
+  return { items, heard, offer, isOutage, isPart }
+}

@@ -1,0 +1,160 @@
+// Decides which calls are answered from what people wrote to each other in a thread, and what the others have to say about it.
+
+import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
+import { findSubcommand, type Hearing, type Overhearing } from '../../../declarations/command.ts'
+import type { Asker, Context } from '../../../declarations/context.ts'
+import { isJoinedLate } from '../../../declarations/history.ts'
+import { cachePerObject } from '../../../runtime/recent.ts'
+import { nameKey } from '../../../values/slo-names.ts'
+import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
+import { MAY_BE_OUTAGE } from '../imports/picked.ts'
+import { placeSpells } from '../record/facts.ts'
+import { threadReview } from '../record/load.ts'
+import { isRunning, type Review } from '../record/review.ts'
+import { answerFromCopy, askToKeepFirst } from './answer.ts'
+import { type Copy, contextOf, copyOf, withButtonsFor, withoutHeard } from './copy.ts'
+import { type Findings, listen, withModelReading } from './listen.ts'
+import { leaveTrace } from './trace.ts'
+import { type Unseen, unseenIncident, withUnseen } from './unseen.ts'
+
+/** Whoever asks one of these has said that there was an incident. */
+const OF_THE_INCIDENT = ['measure', 'what-if', 'review', 'postmortem', 'write', 'working', 'recall', 'name-it']
+/** These make sense in any thread, and only use one that tells of an outage. */
+const GENERAL = [
+  'show',
+  'deploy',
+  'freeze',
+  'would',
+  'balance',
+  'why',
+  'ask',
+  'prevent',
+  'similar',
+  'remark',
+  'cannot',
+  'suggestion',
+]
+const GENERAL_MEASURES = [
+  'left',
+  'used',
+  'deploy',
+  'freeze',
+  'recovery',
+  'fits',
+  'availability',
+  'breach',
+  'met',
+  'verdict',
+]
+/** These need a review that is stored. */
+const AFTER_KEEPING = ['log', 'log-review', 'line']
+
+const isOfIncident = ({ form, raw }: Call): boolean =>
+  OF_THE_INCIDENT.includes(form) && !GENERAL_MEASURES.includes(raw.what ?? '') && raw.part !== 'actions' && !raw.another
+
+const needsKeeping = ({ form, raw }: Call): boolean => AFTER_KEEPING.includes(form) && !(raw.when ?? raw.phases)
+
+function concerns(call: Call, { thread }: Context): boolean {
+  const { incident = thread.subject?.incidents.join(), part, unsure, count } = call.raw
+  const isOwn = incident === thread.subject?.incidents.join() && part !== 'card' && !unsure && !count
+  return (
+    call.command === 'slo' &&
+    isOwn &&
+    (OF_THE_INCIDENT.includes(call.form) || GENERAL.includes(call.form) || needsKeeping(call))
+  )
+}
+
+/** The ledger's own calls would leave out an outage that isn't logged. */
+function forReview(call: Call): Call {
+  const { form, raw } = call
+  if (form === 'show') return sloCall('measure', { what: 'left', period: raw.period })
+  return form === 'deploy' || form === 'freeze' ? sloCall('measure', { what: form }) : call
+}
+
+/** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
+function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, context: Context): Hearing {
+  const isKnown = isUnderReview(record, context.thread) || record.incidents.length > 0
+  const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call)
+  const facts = [{ ...toldOutageOf(record).facts, service: '' }]
+  return {
+    context: isKnown ? context : contextOf({ ...record, facts }, record, context),
+    meant: (call) => (takes(call) ? call : undefined),
+    async answer(call, known, run) {
+      if (takes(call)) throw await unseenIncident(why, call, record, context)
+      const reply = await run(known, false)
+      const mayDiffer = isWorthSaying && (isRunning(record) || !isKnown)
+      return mayDiffer ? withUnseen(reply, why, call, isRunning(record), context) : reply
+    },
+  }
+}
+
+function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing {
+  const { review, record, heard, isOutage } = copy
+  const there = contextOf(review, record, context)
+  const otherwise = withoutOutage('none', record, heard.report !== undefined && heard.chance >= MAY_BE_OUTAGE, context)
+  function takes(call: Call): boolean {
+    const { name = record.slo?.name } = call.raw
+    if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
+    if (needsKeeping(call))
+      return isOutage && copy.hasNews && (call.form === 'line' ? !record.lines[0] : copy.filled.length > 0)
+    return isOutage || (isOfIncident(call) && (isInsisted || heard.chance >= MAY_BE_OUTAGE))
+  }
+  /** A button that changes the review or opens its form would find none of this in the record. */
+  const isOffered = (call: Call): boolean =>
+    !findSubcommand(context.commands, call)?.changes && !['record', 'add', 'publish', 'share-lines'].includes(call.form)
+  return {
+    context: there,
+    meant(call) {
+      if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call) : call
+      // What somebody tells Nines after an answer is stored, and Nines has no need to ask for the rest.
+      if (call.form === 'facts' && context.thread.wasHeard && copy.filled[0]) return withArguments(call, { ask: 'no' })
+      return isOutage ? undefined : otherwise.meant(call)
+    },
+    async answer(call, known, run) {
+      if (!takes(call)) return isOutage ? run(known, false) : otherwise.answer(call, known, run)
+      if (needsKeeping(call)) return askToKeepFirst(call, copy, context)
+      const isPlain = !copy.hasNews && !copy.supposesRunning
+      const inCopy = {
+        ...known,
+        ...withButtonsFor(there, isOffered),
+        omitsYesOrNo: known.omitsYesOrNo,
+        isInWords: true,
+      }
+      const reply = await answerFromCopy(call, copy, context, (bare) =>
+        run(isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy, bare),
+      )
+      if (isPlain && context.thread.subject?.review) return reply
+      if (isOutage || isInsisted) await leaveTrace(copy, context)
+      return { ...reply, thread: withoutHeard(reply.thread ?? {}, copy, context.thread) }
+    },
+  }
+}
+
+/** One message may make several calls, and each would read the thread again. A told start changes what the picker finds. */
+const findingsOf = cachePerObject((_: Asker) => new Map<number | undefined, Promise<Findings>>())
+
+async function hear(context: Context, isInsisted: boolean): Promise<Hearing | undefined> {
+  const { asker, overhears, thread } = context
+  if (!asker.recent || !asker.conversation || asker.direct) return undefined
+  if (!overhears) {
+    const mayRun = thread.subject?.told.some(({ running }) => running) || thread.subject?.incidents[0] !== undefined
+    if (!mayRun && !isJoinedLate(context)) return undefined
+    const record = await threadReview(context)
+    return isRunning(record) || isJoinedLate(context) ? withoutOutage('off', record, true, context) : undefined
+  }
+  const recent = await asker.recent()
+  if (!recent.messages[0] && !recent.missing) return undefined
+  const record = await threadReview(context)
+  if (!recent.messages[0])
+    return withoutOutage(recent.missing === 'refused' ? 'refused' : 'slow', record, true, context)
+  async function find(): Promise<Findings> {
+    const found = await listen(recent, record, context)
+    return found.isOutage ? withModelReading(found, record, context) : found
+  }
+  const start = context.model ? undefined : placeSpells(toldOutageOf(record).facts)[0].from
+  const found = findingsOf(asker).get(start) ?? find()
+  findingsOf(asker).set(start, found)
+  return withOutage(await copyOf(await found, record, context), isInsisted, context)
+}
+
+export const overhearing: Overhearing = { concerns, isOfIncident, hear }

@@ -1,0 +1,87 @@
+// Words what an answer from the thread rests on: the times and the share, what kind of value each is, and who said so.
+
+import { compact, link, spans, type Text } from '../../../declarations/reply.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
+import { listText, oneLine, shortened } from '../../../format/text.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { dateText } from '../../../values/day.ts'
+import { percentText } from '../../slo/assumptions.ts'
+import { clockText } from '../../slo/incident-time.ts'
+import { basisText } from '../facts/facts-text.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import type { HeardTime } from '../imports/heard.ts'
+import { type Item, saidAt } from '../imports/proposals.ts'
+import { placeSpells } from '../record/facts.ts'
+import { timeBeside } from '../record/instants.ts'
+import type { Review } from '../record/review.ts'
+import { isSameMinute } from '../timeline/events.ts'
+import type { Copy } from './copy.ts'
+
+const LONGEST_QUOTE = 160
+
+export const quotedWords = ({ text }: Item, most = LONGEST_QUOTE): string => shortened(oneLine(maskSecrets(text)), most)
+
+/** Such as: Ana, 14:11: “graphs say since 14:05”. */
+export function quote(item: Item, { clock }: Review): Text {
+  const time = clockText(saidAt(item), clock.zone)
+  return spans(item.author && `${item.author}, `, item.link ? link(time, item.link) : time, `: “${quotedWords(item)}”`)
+}
+
+export const quoteLines = (items: readonly Item[], review: Review): Text =>
+  [...new Set(items)].sort((a, b) => a.at - b.at).flatMap((item) => spans('\n', ...quote(item, review)))
+
+/** The message behind a time. A language model's time may be none of the picker's, and is then most likely a message's own. */
+function sourceOf(at: Ms | undefined, picked: readonly HeardTime[], items: readonly Item[]) {
+  if (at === undefined) return undefined
+  const written = items.find((item) => isSameMinute(saidAt(item), at))
+  return picked.find((each) => isSameMinute(each.at, at)) ?? (written && { source: written, isTyped: false })
+}
+
+function sourcesOf({ review, heard, items, filled }: Copy) {
+  const { facts } = toldOutageOf(review)
+  const spells = placeSpells(facts)
+  const [from, to] = [spells[0].from, spells.at(-1)?.to]
+  const percent = facts.share && (facts.share.percent ?? 100)
+  const share = heard.shares.find((each) => Math.abs(each.percent - (percent ?? 0)) < 0.5)
+  return {
+    from,
+    to,
+    percent,
+    start: filled.includes('start') ? sourceOf(from, heard.starts, items) : undefined,
+    end: filled.includes('end') ? sourceOf(to, heard.ends, items) : undefined,
+    share: filled.includes('share') ? share : undefined,
+  }
+}
+
+/** The messages that the copy's times and share come from. */
+export function sourceItems(copy: Copy): Item[] {
+  const { start, end, share } = sourcesOf(copy)
+  return compact([start?.source, end?.source, share?.source])
+}
+
+/** A time with its day, unless that's today. */
+export const timeText = (at: Ms, { clock }: Review): string => timeBeside(at, clock.now.epochMilliseconds, clock.zone)
+
+/** "at 14:05", or "at 23:38 on 2 Nov" if that isn't the day of `beside`. */
+function whenText(at: Ms, beside: Ms, { clock: { zone } }: Review, preposition = 'at'): string {
+  const day = dateText(at, zone)
+  return `${preposition} ${clockText(at, zone)}${day === dateText(beside, zone) ? '' : ` on ${day}`}`
+}
+
+/**
+ * Says when it was, as far as the thread tells. A message's own time is only a bound, and is worded so.
+ * @param withShare false if the answer doesn't depend on the share
+ */
+export function heardText(copy: Copy, withShare: boolean): string {
+  const { review } = copy
+  const { from, to, percent, start, end } = sourcesOf(copy)
+  const [incident] = review.incidents
+  if (from === undefined) return ''
+  if (incident?.phases) return `That's ${basisText(incident, review.clock)}.`
+  const began = `It ${start && !start.isTyped ? 'was first reported' : 'began'} ${whenText(from, review.clock.now.epochMilliseconds, review)}`
+  const ended =
+    to && (end && !end.isTyped ? `was back ${whenText(to, from, review, 'by')}` : `ended ${whenText(to, from, review)}`)
+  const hit = withShare && percent !== undefined && `hit ${percent === 100 ? 'everybody' : percentText(percent)}`
+  const untold = withShare && !hit ? " I can't find how many it hit, so that's if it hit everybody." : ''
+  return `${listText(compact([began, hit, ended || undefined]))}.${untold}`
+}

@@ -1,0 +1,76 @@
+// What an answer says if the thread may tell of an outage that it doesn't count: the thread can't be read, or seems to have none.
+
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { uncapitalized } from '../../../format/text.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { NEW, RECENT_DAYS, whichIncident } from '../record/find.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
+import type { Review } from '../record/review.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** An answer here has said that Nines doesn't see what people write to each other. */
+    readonly knowsUnseen?: true | undefined
+  }
+}
+
+const WHY = {
+  off: 'I only see the messages that mention me',
+  slow: "I couldn't read this thread in time",
+  refused: "I'm not allowed to read this thread",
+  none: "I can't find an outage in this thread",
+}
+export type Unseen = keyof typeof WHY
+
+const THERE_WAS_ONE = { label: 'There was one', call: sloCall('measure', { what: 'cost' }) }
+
+/** The reply to a question about "this" incident. The ledger's figure would be taken for the incident's. */
+export async function unseenIncident(why: Unseen, call: Call, { clock }: Review, context: Context): Promise<Refusal> {
+  const now = clock.now.epochMilliseconds
+  const recent = await loadUnplannedIncidents(await loadSlos(context), now - RECENT_DAYS * DAY_MS, now + 1, context)
+  const mayName = ['measure', 'review', 'postmortem', 'write', 'recall'].includes(call.form)
+  const logged = whichIncident(mayName ? recent.slice(-1) : [], call, clock, false).choices
+  const message = `${WHY[why]}${why === 'none' ? '' : ", so I don't know what happened here"}. When was it down?`
+  return new Refusal('no-incident', message, '/slo log checkout 14:02-14:49').offering(
+    compact([
+      { label: 'Fill in the times', call: sloCall('record', { incident: NEW }) },
+      why !== 'none' &&
+        why !== 'refused' &&
+        context.readsThreads && { label: 'Catch up on this thread', call: sloCall('catch-up') },
+      ...logged,
+    ]),
+  )
+}
+
+/** A verdict with what it rests on before it: "By the logged incidents, yes". */
+function byLedger({ blocks: [first, ...rest], restsOn }: Reply, { form, raw }: Call): Reply['blocks'] | undefined {
+  const [lead, ...words] = first?.kind === 'text' ? first.text : []
+  const isVerdict = ['deploy', 'freeze'].includes(form) || raw.deploy !== undefined
+  if (!isVerdict || lead?.kind !== 'bold' || restsOn?.status?.measured) return undefined
+  const verdict = { ...lead, text: uncapitalized(lead.text) }
+  return [text(...spans('By the logged incidents, ', verdict, ...words)), ...rest]
+}
+
+/** Adds to a budget that it leaves out whatever the thread tells. Unread messages are only mentioned once in a thread. */
+export function withUnseen(reply: Reply, why: Unseen, call: Call, isRunning: boolean, context: Context): Reply {
+  const hasBudget = ['error-budget', 'review-measure', 'slos'].includes(reply.answer.type)
+  // Prometheus has counted the outage, whoever has talked about it.
+  if (!hasBudget || reply.restsOn?.status?.measured) return reply
+  const outcome = isRunning ? "so tell me when it's back" : "so an outage that people talk about here isn't counted"
+  const sentence = why === 'none' ? `${WHY.none}, so I haven't counted one.` : `${WHY[why]}, ${outcome}.`
+  const isSaid = why === 'off' && context.thread.knowsUnseen
+  const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: sentence }]
+  const whole: Reply = {
+    ...reply,
+    blocks: (!isRunning && byLedger(reply, call)) || reply.blocks,
+    answer: { ...reply.answer, doubts },
+    thread: { ...reply.thread, ...(why === 'off' && { knowsUnseen: true }) },
+  }
+  const button = why === 'none' && context.answerButton(THERE_WAS_ONE.label, THERE_WAS_ONE.call)
+  return withParts(whole, !isSaid && caveat(sentence), ranked('first', button))
+}

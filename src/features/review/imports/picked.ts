@@ -1,0 +1,94 @@
+// Turns what the picker has found in a thread into an offer: the outage for the review's gaps, its lines, and the SLO that it's on.
+
+import type { Context } from '../../../declarations/context.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import { words } from '../../../values/scan/words.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import type { SlotTexts } from '../facts/slots.ts'
+import { placeSpells } from '../record/facts.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
+import type { Review } from '../record/review.ts'
+import type { Heard, HeardLine } from './heard.ts'
+import { exactProposals, type Item, itemToProposal, type Proposal } from './proposals.ts'
+
+/** What an offer adds to the thread's subject. */
+export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'window'>>
+
+/** Below this chance of an outage, even somebody who asks about one is told that the thread has none. */
+export const MAY_BE_OUTAGE = 0.1
+
+/** Another company's words are never picked from, though a member may keep a line that they've labelled. */
+export const pickFor = (items: readonly Item[], review: Review, { pick }: Context): Promise<Heard> =>
+  pick(
+    items.filter(({ isOutsider, text }) => !isOutsider && text !== ''),
+    review.clock,
+    placeSpells(toldOutageOf(review).facts)[0].from,
+  )
+
+/** A clock that is a little fast mustn't put a value in the future. */
+export const instantText = (at: Ms, { clock }: Review): string =>
+  new Date(Math.min(at, clock.now.epochMilliseconds)).toISOString()
+
+/** The likeliest values. With signs of phases, only the start and the detection hold. */
+export function likeliestSlots({ starts, ends, hasEnd, shares, detected, phases }: Heard, review: Review): SlotTexts {
+  const [[start], [end], [share]] = [starts, ends, shares]
+  return omitUndefined({
+    start: start && instantText(start.at, review),
+    end: hasEnd && end && !phases ? instantText(end.at, review) : undefined,
+    share: share?.source && !phases ? `${share.percent}%` : undefined,
+    detected: detected === undefined ? undefined : instantText(detected, review),
+  })
+}
+
+function lineToProposals({ source, kind, happenedAt, mayBeCause, actions }: HeardLine, zone: string): Proposal[] {
+  const proposal = { ...itemToProposal(source, kind, zone), happenedAt, ...(mayBeCause && { role: 'cause' as const }) }
+  if (!actions) return [proposal]
+  return actions.map(({ text, owner = null, due = null }) => ({
+    ...proposal,
+    ...(actions[1] && { text }),
+    action: { owner, due, ticket: null, done: 0 },
+  }))
+}
+
+/** The lines for a review, in the thread's order. Labelled lines and alerts are taken as they are, and the picker sorts the rest. */
+export function pickedProposals(items: readonly Item[], { lines, chance }: Heard, { clock }: Review): Proposal[] {
+  const exact = exactProposals(items, clock.zone)
+  const picked = new Map(chance < MAY_BE_OUTAGE ? [] : lines.map((line) => [line.source, line]))
+  return items.flatMap((item) => {
+    const [own, line] = [exact.get(item), item.isApp || item.label ? undefined : picked.get(item)]
+    const all = own ? [own] : line ? lineToProposals(line, clock.zone) : []
+    const lacksPin = item.isPinned && item.text !== '' && !all.some(({ kind }) => kind === 'timeline')
+    return lacksPin ? [...all, itemToProposal(item, 'timeline', clock.zone)] : all
+  })
+}
+
+/** The one SLO that the thread names far more often than any other. */
+function sloNamedIn(items: readonly Item[], slos: readonly SloRow[]): SloRow | undefined {
+  const said = ` ${items.map(({ text }) => words(text).join(' ')).join(' | ')} `
+  const [first, second] = slos
+    .map((slo) => ({ slo, count: said.split(` ${words(slo.name).join(' ')} `).length - 1 }))
+    .sort((a, b) => b.count - a.count)
+  return first && first.count > 2 * (second?.count ?? 0) ? first.slo : undefined
+}
+
+/** A logged incident this close to what was heard is the same one. */
+const NEAR_MS = 10 * 60_000
+
+/** Finds the SLO or the target of a thread that has none yet, and the logged incident that it tells of. */
+export async function scopeOf(items: readonly Item[], heard: Heard, review: Review, context: Context): Promise<Scope> {
+  const { subject, clock } = review
+  const usual = usualSlos(await loadSlos(context), placeOf(context.asker))
+  const isOpen = (subject.slo ?? subject.service ?? subject.target) === undefined
+  const slo = review.slo ?? (isOpen ? sloNamedIn(items, usual) : undefined)
+  if (!slo) return usual[0] || subject.target ? {} : omitUndefined({ ...heard.objective })
+  const [start] = heard.starts
+  if (review.incidents[0] || !start) return { slo: slo.name }
+  const end = (heard.hasEnd && heard.ends[0]?.at) || Math.min(clock.now.epochMilliseconds, items.at(-1)?.at ?? 0)
+  const near = await loadUnplannedIncidents([slo], start.at - NEAR_MS, Math.max(start.at, end) + NEAR_MS, context)
+  const incidents = near.map(({ incident }) => incident.number)
+  return { slo: slo.name, ...(incidents[0] && { incidents }) }
+}
