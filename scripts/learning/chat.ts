@@ -28,18 +28,16 @@ import { textsIn } from './reviews.ts'
 import { type Dataset, type Example, train } from './train.ts'
 
 export interface TaggedThread extends LabelledThread {
-  /** The number of its file. */
-  readonly voice: number
   readonly tagged: readonly TaggedItem[]
   readonly features: readonly (readonly number[])[]
 }
 
 export const chatThreads = (): TaggedThread[] =>
-  textsIn('chat').flatMap((text, voice) =>
+  textsIn('chat').flatMap((text) =>
     text.split(/\n\n+/).map((each) => {
       const thread = parseThread(each)
       const tagged = thread.items.map(tagItem)
-      return { ...thread, voice, tagged, features: tagged.map((_, at) => signFeatures(tagged, at)) }
+      return { ...thread, tagged, features: tagged.map((_, at) => signFeatures(tagged, at)) }
     }),
   )
 
@@ -47,11 +45,35 @@ const signDataset = (threads: readonly TaggedThread[]): Dataset => ({
   examples: threads.flatMap(({ features, kinds }) =>
     features.flatMap((each, at) => (kinds[at] ?? []).map((kind) => ({ features: each, label: SIGNS.indexOf(kind) }))),
   ),
-  training: { classes: SIGNS.length, least: 2, most: 16_000, rounds: 8, rate: 0.07, decay: 1e-3, dropout: 0.3 },
+  training: { classes: SIGNS.length, least: 2, most: 16_000, rounds: 8, rate: 0.05, decay: 1e-3, dropout: 0.3 },
 })
 
 export const judged = ({ tagged, features }: TaggedThread, model: LinearModel): JudgedItem[] =>
   tagged.map((each, at) => ({ ...each, signs: signsOf(model, features[at] ?? []) }))
+
+interface JudgedThread extends LabelledThread {
+  readonly all: readonly JudgedItem[]
+}
+
+/** So many messages of other talk are put before a thread, and after it. */
+const NOISE = 4
+
+/** Real channels talk about other things around an outage, with times and percentages of their own. */
+function withNoise(thread: JudgedThread, { all: other }: JudgedThread): JudgedThread {
+  const [first = 0, last = 0] = [thread.items[0]?.at, thread.items.at(-1)?.at]
+  const moved = (messages: readonly JudgedItem[], from: Ms): JudgedItem[] =>
+    messages.map((each, nth) => ({ ...each, item: { ...each.item, at: from + nth * 180_000 } }))
+  const [before, after] = [
+    moved(other.slice(0, NOISE), first - 1_200_000),
+    moved(other.slice(NOISE, 2 * NOISE), last + 60_000),
+  ]
+  const talk = (messages: readonly JudgedItem[]): Sign[][] => messages.map(() => ['talk'])
+  return {
+    ...thread,
+    all: [...before, ...thread.all, ...after],
+    kinds: [...talk(before), ...thread.kinds, ...talk(after)],
+  }
+}
 
 /** A thread as far as it had gone when somebody might have asked. */
 interface Beginning extends LabelledThread {
@@ -60,7 +82,8 @@ interface Beginning extends LabelledThread {
 }
 
 /** People ask during an outage too, and a ranker that only knew whole threads would always find an end. */
-function beginningsOf(thread: TaggedThread, all: readonly JudgedItem[]): Beginning[] {
+function beginningsOf(thread: JudgedThread): Beginning[] {
+  const { all } = thread
   const reported = thread.kinds.findIndex((kinds) => kinds.includes('impact') || kinds.includes('detected'))
   const least = Math.max(3, reported + 2)
   const lengths = [0.2, 0.5, 1].map((part) => Math.round(least + part * (all.length - least)))
@@ -133,11 +156,14 @@ function headingExamples(thread: Beginning): Example[] {
 /** The later models learn from the signs of a model that hasn't seen the thread, since in use it never has. */
 export function chatData(threads: readonly TaggedThread[] = chatThreads()): TrainingData {
   const folds = [...Array(FOLDS).keys()].map((fold) =>
-    train(signDataset(threads.filter(({ voice }) => voice % FOLDS !== fold))),
+    train(signDataset(threads.filter((_, at) => at % FOLDS !== fold))),
   )
-  const all = threads.flatMap((thread) =>
-    beginningsOf(thread, judged(thread, folds[thread.voice % FOLDS] as LinearModel)),
-  )
+  const read = threads.map((thread, at) => ({ ...thread, all: judged(thread, folds[at % FOLDS] as LinearModel) }))
+  const quiet = read.filter(({ start }) => start === undefined)
+  const all = read.flatMap((thread, at) => {
+    const isNoisy = at % 2 === 0 && thread.start !== undefined && !thread.header.includes('retro')
+    return beginningsOf(isNoisy ? withNoise(thread, quiet[at % quiet.length] as JudgedThread) : thread)
+  })
   const outages = all.filter(({ start }) => start !== undefined)
   const training = { least: 3, most: 6000, rounds: 8, rate: 0.05, decay: 3e-3, dropout: 0.2 }
   const outageExamples = all.map(({ read, start }) => ({

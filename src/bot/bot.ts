@@ -46,7 +46,7 @@ import { withDigests } from './run/stale-buttons.ts'
 import { listInChannel, withWayBack } from './run/unlogged-review.ts'
 import { withoutQuestions } from './thread/answered-question.ts'
 import { loadThread, subjectWrite } from './thread/conversation.ts'
-import { keptByThread, withoutThread, withUnsavedWarning } from './thread/kept.ts'
+import { keptByThread, withLateJoin, withoutThread, withUnsavedWarning } from './thread/kept.ts'
 import { createThreadOrder } from './thread/order.ts'
 import { createProgress } from './thread/progress.ts'
 import { withWaiting } from './thread/waiting.ts'
@@ -241,11 +241,12 @@ export function createBot(options: BotOptions): Bot {
     const listed = withWaiting(answered, turn)
     answered = await withWayBack(listed.answered, turn)
     answered = await withDigests(await withLayout(answered, input, turn), turn)
-    const kept = {
+    const changes = {
       ...keptByThread(answered, turn.input, asker, thread),
       waiting: listed.waiting,
       ...buttonsAfter(answered, context),
     }
+    const kept = withLateJoin(changes, thread, asker)
     const isSaved = !lookups.failure && (await progress.finish(kept, answered.outcome))
     if (!isSaved) answered = await withLayout(withUnsavedWarning(answered, thread, kept), input, turn)
     if (isSaved) await listInChannel(answered, kept, { ...context, asker: progress.keeper }).catch(onStoreProblem)

@@ -18,7 +18,9 @@ export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
   // One change among several calls has only a part of the facts.
   const isPartial = reply.receipts !== undefined && candidatesOf(request).length > 1
-  const mayAnswer = !isPartial && ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
+  // A plain yes mustn't rest on what was only overheard, or on a thread that wasn't read.
+  const isOfThread = reply.answer.doubts?.some((doubt) => 'slot' in doubt && doubt.slot === 'thread')
+  const mayAnswer = !isPartial && !isOfThread && ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
   const lead = compact([
     mayAnswer && message && yesOrNo(reply, request, message, verdict?.meetsGoal),
     verdict?.sentence,

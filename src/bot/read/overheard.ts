@@ -1,7 +1,7 @@
 // Reads a request again in the light of what people wrote to each other in its thread, if it may be about their incident.
 
 import { type Call, isDeclined, sloCall } from '../../declarations/call.ts'
-import { type Hearing, isCalculation, type Overhearing } from '../../declarations/command.ts'
+import type { Hearing, Overhearing } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
@@ -17,12 +17,18 @@ export interface HeardRequest {
 
 /** Terms, sums that stand by themselves, and incidents that are named by their number don't need the thread. */
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
-  if (overhearing.concerns(call, context)) return true
-  const { commands, thread } = context
-  const isOwnSum = isCalculation(commands, call) && message.report.outages[0] && message.targets[0]
+  const { thread, library } = context
+  const isOwnSum = message.report.outages[0] && message.targets[0] && message.mood !== 'hypothetical'
   if (isOwnSum || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
   const mayFollowUp = thread.wasHeard && (call.command === 'slo' || isDeclined(call) || message.values.length > 0)
-  return mayFollowUp || asksAboutIncident(message)
+  // Without its thread, a question about the incident may well seem to be about nothing that Nines knows.
+  const isOpen = isDeclined(call) || (call.command === 'concept' && library.namesIn(message.text).length === 0)
+  return (
+    overhearing.concerns(call, context) ||
+    mayFollowUp ||
+    (isOpen && (message.asks || message.mood === 'order')) ||
+    asksAboutIncident(message)
+  )
 }
 
 /** A value that somebody tells after an answer from the thread gets that answer again. */

@@ -48,6 +48,12 @@ function verdictOf({ request, outcome, writes, whole }: TurnResult, before: Thre
   return OF_A_BUDGET.includes(call.form) && hasBudget && !(step ?? unsure ?? count ?? again) ? call : undefined
 }
 
+/** Notes that Nines was called into the thread late. One that stays empty needs no note, since it's taken for such a thread anyway. */
+export function withLateJoin(kept: Thread, thread: Thread, asker: Asker): Thread {
+  const { answered, ...stored } = kept
+  return isJoinedLate({ thread, asker }) && Object.values(stored).some(Boolean) ? { ...kept, isJoinedLate: true } : kept
+}
+
 /** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
 export function keptByThread(answered: TurnResult, input: Input, asker: Asker, before: Thread): Thread {
   const { outcome, changes = {}, calculates } = answered
@@ -65,10 +71,7 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   // Another document takes the alert's place. Otherwise a thread stays under its alert, but a direct conversation moves on.
   const isOtherDocument = type === 'documents' && (changes.document ?? '') !== before.document
   const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
-  // A thread that stays empty is still taken for one that is joined late.
-  const isLate = isJoinedLate({ thread: before, asker }) && Object.values(changes).some(Boolean)
   return {
-    ...(isLate && { isJoinedLate: true }),
     shown: undefined,
     verdict: verdictOf(answered, before),
     answered: type,

@@ -53,7 +53,9 @@ export function headingFeatures({ all, around }: ReadThread, { start, end }: Spa
 }
 
 /** The chance from which a message is quoted under a heading that the team will take for a finding. */
-const SURE: Partial<Record<LineKind, number>> = { cause: 0.5, fix: 0.5, 'ruled-out': 0.5, action: 0.45 }
+const SURE: Partial<Record<LineKind, number>> = { cause: 0.7, fix: 0.6, 'ruled-out': 0.6, tried: 0.4, action: 0.45 }
+/** The same for any heading, if the message is a single word such as "nope". */
+const SURE_OF_A_WORD = 0.7
 /** A message with less of any heading is talk. */
 const WORTH_KEEPING = 0.5
 const MAY_BE_CAUSE = 0.15
@@ -85,14 +87,20 @@ function actionsIn(
   return [{ text: message.item.text, owner, due }]
 }
 
-function headingOf(chances: readonly number[]): LineKind | undefined {
+function headingOf(chances: readonly number[], { tokens }: JudgedItem, { end }: Span): LineKind | undefined {
   const worth = chances.slice(0, -1)
   const best = Math.max(...worth)
   const [kind] = HEADINGS[worth.indexOf(best)] ?? []
-  if (!kind || 1 - (chances.at(-1) ?? 0) < WORTH_KEEPING) return undefined
+  const isWord = tokens.filter(({ isMark }) => !isMark).length < 2
+  if (!kind || 1 - (chances.at(-1) ?? 0) < WORTH_KEEPING || (isWord && best < SURE_OF_A_WORD)) return undefined
   // The timeline claims nothing of a message but its time.
-  return best >= (SURE[kind] ?? 0.3) ? kind : 'timeline'
+  if (best < (SURE[kind] ?? 0.3)) return 'timeline'
+  return kind === 'fix' && end === undefined ? 'tried' : kind
 }
+
+/** "Yep, next week" answers the action above it, and is none of its own. */
+const acceptsAction = ({ parts }: JudgedItem, before: readonly (LineKind | undefined)[]): boolean =>
+  before.includes('action') && !parts.some(({ kind }) => kind === 'action')
 
 /** What led up to an outage or followed it belongs in its timeline, up to this far from it. */
 const MARGIN_MS = { before: 6 * HOUR_MS, after: HOUR_MS / 2 }
@@ -130,7 +138,13 @@ export function linesOf(
   const { all } = thread
   const chances = headingFeatures(thread, span).map((features) => chancesOf(model, features))
   const ofCause = chances.map((each) => each[HEADINGS.findIndex(([kind]) => kind === 'cause')] ?? 0)
-  const kinds = chances.map(headingOf)
+  const kinds = all
+    .map((message, nth) => headingOf(chances[nth] ?? [], message, span))
+    .map((kind, nth, each) =>
+      kind === 'action' && acceptsAction(all[nth] as JudgedItem, each.slice(Math.max(0, nth - 1), nth))
+        ? undefined
+        : kind,
+    )
   const likeliest = kinds.includes('cause') ? -1 : ofCause.indexOf(Math.max(MAY_BE_CAUSE, ...ofCause))
   return all.flatMap((message, nth): HeardLine | HeardLine[] => {
     const source = message.item

@@ -45,7 +45,7 @@ export const readThread = (all: readonly JudgedItem[], zone: string): ReadThread
 
 const MOST_OFFERED = 5
 /** A wrong figure costs more than a question, so a lesser chance of phases is enough. */
-const HAS_PHASES = 0.2
+const HAS_PHASES = 0.35
 const REPORTS_TROUBLE = 0.5
 const HINTS_AT_TROUBLE = 0.25
 

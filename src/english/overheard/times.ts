@@ -9,6 +9,7 @@ import { atMinutes } from '../../values/clock-time.ts'
 import { pastDayOf } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
+import { withoutDenied } from '../../values/values.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
 import { QUESTION_MARK } from '../tagger/features.ts'
 import { isWithin, type RoledValue } from '../tagger/roles.ts'
@@ -45,18 +46,18 @@ interface NamedDay {
   readonly date: Temporal.PlainDate
   readonly part: string
   readonly nth: number
-  /** The tagger takes it for the outage's day. */
+  /** It opens the thread or goes with the trouble, so it may date other messages' times too. */
   readonly isOfOutage: boolean
 }
 
 const toMinute = (at: Ms): Ms => at - (at % MINUTE_MS)
 
 function daysNamed(all: readonly JudgedItem[], zone: string): NamedDay[] {
-  return all.flatMap(({ item, values }, nth) =>
-    values.flatMap(({ value, role, chance }) => {
+  return all.flatMap(({ item, values, signs }, nth) =>
+    values.flatMap(({ value }) => {
       const clock = { now: Temporal.Instant.fromEpochMilliseconds(item.at), zone: item.zone ?? zone }
       const date = value.kind === 'day' && pastDayOf(value.day, clock)
-      return date ? { date, part: value.part ?? '', nth, isOfOutage: role === 'day' && chance >= 0.3 } : []
+      return date ? { date, part: value.part ?? '', nth, isOfOutage: nth < 3 || signs.trouble >= 0.2 } : []
     }),
   )
 }
@@ -112,8 +113,9 @@ function readingsOf(
   const meant = [
     ...own.map((day): [string, NamedDay] => ['own', day]),
     ...days
+      .filter(({ isOfOutage }) => isOfOutage)
       .slice(0, MOST_DAYS)
-      .map((day, at): [string, NamedDay] => [`${at} ${day.nth <= nth} ${own.length} ${day.isOfOutage}`, day]),
+      .map((day, at): [string, NamedDay] => [`${at} ${day.nth <= nth} ${own.length}`, day]),
   ]
   return clockReadings(value, item.at, value.zone ?? zone, meant)
 }
@@ -121,10 +123,23 @@ function readingsOf(
 /** The times and lengths that people typed in a thread. */
 export function typedValues(all: readonly JudgedItem[], zone: string): TypedValue[] {
   const days = daysNamed(all, zone)
-  return all.flatMap((message, nth) =>
-    message.values
-      .filter(({ value }) => ['time', 'minute', 'length'].includes(value.kind))
-      .map((roled) => ({ nth, roled, readings: readingsOf(roled.value, nth, message, days, zone) })),
+  const values = all.flatMap((message, nth) => {
+    const timed = message.values.filter(({ value }) => ['time', 'minute', 'length'].includes(value.kind))
+    const standing = timed[1] ? withoutDenied(message.text) : message.text
+    return timed.map((roled) => {
+      const readings = readingsOf(roled.value, nth, message, days, zone)
+      return { nth, roled, readings, isDenied: standing[roled.value.from] === ' ' }
+    })
+  })
+  // "5:45, not 6:45" takes back every earlier 6:45 too.
+  const denied = new Map(
+    values.flatMap(({ isDenied, roled: { value }, nth }) =>
+      isDenied && value.kind === 'time' ? [[value.minutes % HALF_DAY, nth] as const] : [],
+    ),
+  )
+  return values.filter(
+    ({ isDenied, roled: { value }, nth }) =>
+      !isDenied && !(value.kind === 'time' && nth < (denied.get(value.minutes % HALF_DAY) ?? -1)),
   )
 }
 

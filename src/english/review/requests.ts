@@ -94,7 +94,11 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const asksPlainly = words(text)[0]?.startsWith('what') || namedEventIn(text).role === 'cause'
   if (detail === 'cause' && !asksPlainly && linesOfKind(review, 'cause')[0] && namesUnknownSubject(text, tagged))
     return sloCall('recall', { what: 'cause', question: text })
-  const shown = { cause: 'cause', lessons: 'lessons', state: isRunning(review) ? undefined : 'summary' }[detail]
+  const shown = {
+    cause: 'cause',
+    lessons: 'lessons',
+    state: isRunning(review) && !review.subject.isHeard ? undefined : 'summary',
+  }[detail]
   return shown ? sloCall('review', { part: shown }) : sloCall('recall', { what: detail, question: text })
 }
 

@@ -43,7 +43,8 @@ const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>
 /** The logged and the unlogged incidents that a call may mean, each as that call. The latest comes first. */
 async function loadChoices(call: Call, period: Period | undefined, context: Context) {
   const { name } = call.raw
-  const history = await loadUnloggedHistory(context, name)
+  // A thread that was only overheard has nothing stored to answer from.
+  const history = (await loadUnloggedHistory(context, name)).filter(({ overheard }) => !overheard)
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
   const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1

@@ -55,7 +55,7 @@ const NOUNS: Partial<Record<LineKind, readonly [one: string, many?: string]>> = 
   factor: ['contributing factor'],
   guess: ['guess', 'guesses'],
   'ruled-out': ['ruled-out cause'],
-  tried: ['attempt'],
+  tried: ['step that was tried', 'steps that were tried'],
   lesson: ['lesson'],
   note: ['note'],
 }

@@ -163,7 +163,7 @@ async function costClause(outage: ToldOutage, after: Review, values: Values, con
 function receiptText(
   outage: ToldOutage,
   facts: Facts,
-  { target, window }: Values,
+  { target, window, ask }: Values,
   { thread: { subject } }: Context,
 ): string {
   const { review, service } = outage
@@ -176,7 +176,7 @@ function receiptText(
       : `SLO ${targetToPercent(target)}%${window ? ` over ${window}` : ''}`)
   const zone = review.subject.zone !== subject?.zone && `times in ${zoneLabel(review.clock.zone)}`
   const changes = compact([...changeTexts(outage.facts, facts, review.clock), zone, objective]).join(', ')
-  if (isNamed && !changes && !service && outage.incident) return `This review is about ${name}.`
+  if (isNamed && !changes && !service && (outage.incident || ask === 'no')) return `This review is about ${name}.`
   return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
 }
 

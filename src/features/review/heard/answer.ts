@@ -13,7 +13,7 @@ import { OF_TIMES, opened, withLedgerFigures } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
 import type { Copy } from './copy.ts'
 import { keepingCalls } from './keep.ts'
-import { heardText, quoteLines, sourceItems, timeText } from './quotes.ts'
+import { hasOwnTime, heardText, quoteLines, sourceItems, timeText } from './quotes.ts'
 
 const CONDITION = "I've read this thread right"
 /** An end with less of a chance isn't worth a button. */
@@ -70,6 +70,24 @@ function openQuestion(copy: Copy, call: Call): Question | undefined {
     : undefined
 }
 
+/** A second best value with this chance gets a button. */
+const CLOSE_SECOND = 0.12
+
+/** The start or the end that was nearly picked instead. */
+function runnerUp({ heard, review, filled }: Copy, call: Call): Choice[] {
+  const rivals = [
+    { slot: 'start', label: 'Started at', time: heard.starts[1] },
+    { slot: 'end', label: 'Back at', time: heard.ends[1] },
+  ] as const
+  const [best] = rivals
+    .filter(({ slot, time }) => filled.includes(slot) && (time?.chance ?? 0) >= CLOSE_SECOND)
+    .sort((a, b) => (b.time?.chance ?? 0) - (a.time?.chance ?? 0))
+  const at = best?.time?.at
+  return best && at
+    ? [tellAndAsk(`${best.label} ${timeText(at, review)}`, { [best.slot]: instantText(at, review) }, call)]
+    : []
+}
+
 async function serviceQuestion({ review }: Copy, call: Call, context: Context): Promise<Question | undefined> {
   const isOpen = !review.slo && !review.target && !review.service && !call.raw.target
   const slos = isOpen ? usualSlos(await loadSlos(context), placeOf(context.asker)) : []
@@ -104,7 +122,7 @@ async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy,
     context.button('Change', change),
   ]
   // Only one of the two may have room beside the answers, and the form keeps too.
-  const row = answers[1] ? [...answers, changing] : [...answers, keeping, changing]
+  const row = answers[1] ? [...answers, changing] : [keeping, changing, ...answers]
   return { ...reply, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
 }
 
@@ -123,7 +141,7 @@ function askBack({ sentence, quotes, choices }: Question, copy: Copy, context: C
     `${known ? `${known} ` : ''}${sentence}`,
     ...quoteLines([...sourceItems(copy), ...quotes], copy.review),
   )
-  const blocks = [text(...(known ? opened(CONDITION, words, undefined) : words))]
+  const blocks = [text(...(known ? opened(CONDITION, words) : words))]
   return withButtons(doubted({ blocks, answer: { type: 'review-offer' } }, [sentence]), choices, copy, context)
 }
 
@@ -133,12 +151,19 @@ function withBasis(reply: Reply, call: Call, question: Question | undefined, cop
   const outage = toldOutageOf(review)
   const condition = `${CONDITION}${supposesRunning ? " and it's still down" : ''}`
   const isStory = call.raw.part === 'summary' || call.raw.what === 'state' || call.raw.what === 'extent'
-  const basis = isStory ? '' : heardText(copy, !OF_TIMES.includes(call.raw.what ?? '') && call.form !== 'recall')
+  // A length comes with its times, so only a message's own time needs a word.
+  const isSaid = isStory || (call.raw.what === 'length' && !hasOwnTime(copy))
+  const basis = isSaid ? '' : heardText(copy, !OF_TIMES.includes(call.raw.what ?? '') && call.form !== 'recall')
   const told = (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, outage)?.text ?? [])
   const [first, ...rest] = reply.blocks
   const isOwnSentence =
-    first?.kind === 'text' && !('words' in reply.answer) && !['postmortem', 'write'].includes(call.form)
-  const blocks = isOwnSentence ? [text(...opened(condition, first.text, reply.restsOn?.status)), ...rest] : reply.blocks
+    first?.kind === 'text' &&
+    !('words' in reply.answer) &&
+    !['postmortem', 'write'].includes(call.form) &&
+    !['timeline', 'customers'].includes(call.raw.part ?? '')
+  const blocks = isOwnSentence
+    ? [text(...opened(condition, first.text, reply.restsOn?.status, reply.answer.hypothetical)), ...rest]
+    : reply.blocks
   const sentences = compact([!isOwnSentence && `That's if ${condition}.`, basis, question?.sentence, ...told]).join(' ')
   const quotes = quoteLines([...sourceItems(copy), ...(question?.quotes ?? [])], review)
   const whole = doubted({ ...(record.slo ? withLedgerFigures(reply) : reply), blocks }, [
@@ -164,8 +189,9 @@ export async function answerFromCopy(
   if (asked) return askBack(asked, copy, context)
   const isHeard = copy.filled.length > 0 || copy.supposesRunning || question !== undefined
   const reply = await run(isHeard)
+  const choices = [...(question?.choices ?? []), ...(context.model ? [] : runnerUp(copy, call))].slice(0, MOST_ENDS)
   if (isHeard && statesFigures(call, reply))
-    return withButtons(withBasis(reply, call, question, copy), question?.choices ?? [], copy, context)
+    return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const source = `That's from ${copy.isPart ? 'the part of this thread that I could read' : 'this thread'}, and isn't kept yet.`

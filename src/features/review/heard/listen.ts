@@ -58,11 +58,18 @@ export async function withModelReading(found: Findings, review: Review, { model 
   const reading = model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model))
   if (!reading) return found
   const phases = reading.facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
-  const [slots, ...later] = slotsOfPhases(phases, review)
+  const [first, ...later] = slotsOfPhases(phases, review)
+  // The model gives 100% if nobody says, so that only counts if the picker has found somebody who does.
+  const isUntold =
+    first?.share?.startsWith('100%') &&
+    !later[0] &&
+    !heard.shares.some(({ percent, source }) => percent === 100 && source)
+  const slots = isUntold ? { ...first, share: undefined } : first
   const outage: readonly IncidentFact[] = slots ? [{ what: 'heard', slots, later }] : (offer.facts ?? [])
   const facts = [...outage, ...reading.facts.filter(({ what }) => what !== 'times')]
   return {
     ...found,
+    isOutage: found.isOutage || slots !== undefined,
     heard: slots ? { ...heard, phases: undefined } : heard,
     offer: { ...offer, facts: found.isPart ? [] : facts, proposals: reading.proposals },
   }
@@ -73,7 +80,11 @@ export async function listen({ messages, missing }: Recent, review: Review, cont
   const heard = await pickFor(items, review, context)
   const { thread } = context
   const hasAlert = items.some(({ isApp, text }) => isApp && stateOfAlert(text) === 'firing')
-  const isOutage = heard.chance >= IS_OUTAGE || hasAlert || thread.wasHeard === true || isUnderReview(review, thread)
+  const isOutage =
+    (heard.chance >= IS_OUTAGE && heard.report !== undefined) ||
+    hasAlert ||
+    thread.wasHeard === true ||
+    isUnderReview(review, thread)
   const isPart = missing !== undefined
   const offer: Offer = {
     facts: isPart ? [] : [{ what: 'heard', slots: likeliestSlots(heard, review) }],

@@ -7,7 +7,7 @@ import { isJoinedLate } from '../../../declarations/history.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
-import { MAY_BE_OUTAGE } from '../imports/picked.ts'
+import { mayBeOutage } from '../imports/picked.ts'
 import { placeSpells } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
@@ -91,13 +91,13 @@ function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, cont
 function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing {
   const { review, record, heard, isOutage } = copy
   const there = contextOf(review, record, context)
-  const otherwise = withoutOutage('none', record, heard.report !== undefined && heard.chance >= MAY_BE_OUTAGE, context)
+  const otherwise = withoutOutage('none', record, heard.report !== undefined, context)
   function takes(call: Call): boolean {
     const { name = record.slo?.name } = call.raw
     if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
     if (needsKeeping(call))
       return isOutage && copy.hasNews && (call.form === 'line' ? !record.lines[0] : copy.filled.length > 0)
-    return isOutage || (isOfIncident(call) && (isInsisted || heard.chance >= MAY_BE_OUTAGE))
+    return isOutage || (isOfIncident(call) && (isInsisted || mayBeOutage(heard)))
   }
   /** A button that changes the review or opens its form would find none of this in the record. */
   const isOffered = (call: Call): boolean =>
@@ -149,7 +149,7 @@ async function hear(context: Context, isInsisted: boolean): Promise<Hearing | un
     return withoutOutage(recent.missing === 'refused' ? 'refused' : 'slow', record, true, context)
   async function find(): Promise<Findings> {
     const found = await listen(recent, record, context)
-    return found.isOutage ? withModelReading(found, record, context) : found
+    return found.isOutage || mayBeOutage(found.heard) ? withModelReading(found, record, context) : found
   }
   const start = context.model ? undefined : placeSpells(toldOutageOf(record).facts)[0].from
   const found = findingsOf(asker).get(start) ?? find()

@@ -59,6 +59,12 @@ export function sourceItems(copy: Copy): Item[] {
   return compact([start?.source, end?.source, share?.source])
 }
 
+/** Whether the start or the end is only the time at which somebody wrote. */
+export function hasOwnTime(copy: Copy): boolean {
+  const { start, end } = sourcesOf(copy)
+  return [start, end].some((time) => time && !time.isTyped)
+}
+
 /** A time with its day, unless that's today. */
 export const timeText = (at: Ms, { clock }: Review): string => timeBeside(at, clock.now.epochMilliseconds, clock.zone)
 

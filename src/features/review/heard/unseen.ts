@@ -51,7 +51,7 @@ export async function unseenIncident(why: Unseen, call: Call, { clock }: Review,
 function byLedger({ blocks: [first, ...rest], restsOn }: Reply, { form, raw }: Call): Reply['blocks'] | undefined {
   const [lead, ...words] = first?.kind === 'text' ? first.text : []
   const isVerdict = ['deploy', 'freeze'].includes(form) || raw.deploy !== undefined
-  if (!isVerdict || lead?.kind !== 'bold' || restsOn?.status?.measured) return undefined
+  if (!isVerdict || (lead?.kind !== 'bold' && lead?.kind !== 'plain') || restsOn?.status?.measured) return undefined
   const verdict = { ...lead, text: uncapitalized(lead.text) }
   return [text(...spans('By the logged incidents, ', verdict, ...words)), ...rest]
 }

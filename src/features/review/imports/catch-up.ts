@@ -21,7 +21,7 @@ import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard } from './heard.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { likeliestSlots, MAY_BE_OUTAGE, pickedProposals, pickFor, scopeOf } from './picked.ts'
+import { likeliestSlots, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
 import {
   buildOfferAnswer,
   inScope,
@@ -101,7 +101,7 @@ async function read(
   const all = messages.flatMap(splitIntoItems)
   const found = await pickFor(all, review, context)
   // A part of a thread has neither its start nor its end for sure.
-  const heard = after === 0 && cutAt === undefined && found.chance >= MAY_BE_OUTAGE ? found : undefined
+  const heard = after === 0 && cutAt === undefined && mayBeOutage(found) ? found : undefined
   const scope = heard ? await scopeOf(all, heard, review, context) : {}
   if (picked) return { ...picked, by: 'model', unread, heard, scope }
   const facts = heard ? [{ what: 'heard' as const, slots: likeliestSlots(heard, review) }] : []

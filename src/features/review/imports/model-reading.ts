@@ -62,7 +62,7 @@ const INSTRUCTIONS = `These are the numbered items of a chat or a document about
 Reply with JSON only, and "" for what doesn't apply or nobody says:
 {"lines":[{"item":4,"kind":"action","part":"","time":"","owner":"@2","due":"2026-12-11","ticket":"","done":false}],"phases":[{"start":"2026-11-16 19:02","end":"2026-11-16 23:20","percent":100,"of":""}],"fields":[{"name":"detected","value":"2026-11-16 19:05"}]}
 lines: each thing once, under the one kind that fits best, in its last corrected version. Leave out jokes, questions, headings and repeats.
-- kind: timeline (a change, symptom, alert, finding, remedy that was tried, or recovery), cause (only a confirmed one), trigger, factor (made it worse or longer), guess (never confirmed), ruled-out, impact, fix, well, badly, lucky, lesson, note, action (work for afterwards, unless it was dropped).
+- kind: timeline (a change, symptom, alert, finding or recovery), tried (a remedy that didn't help), cause (only a confirmed one), trigger, factor (made it worse or longer), guess (never confirmed), ruled-out, impact, fix, well, badly, lucky, lesson, note, action (work for afterwards, unless it was dropped).
 - part: if an item holds several things, give a line for each, with its clauses copied exactly. "" keeps the whole item.
 - time: when it happened or was found, for the timeline and for any other line from while the incident ran. That's when the item was written, unless it says otherwise.
 - owner, due, ticket and done are for actions. "I" is the item's author, and a later item may name the owner or change the day.

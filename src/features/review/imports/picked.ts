@@ -18,8 +18,8 @@ import { exactProposals, type Item, itemToProposal, type Proposal } from './prop
 /** What an offer adds to the thread's subject. */
 export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'window'>>
 
-/** Below this chance of an outage, even somebody who asks about one is told that the thread has none. */
-export const MAY_BE_OUTAGE = 0.1
+/** Whoever asks about an outage has said that there was one, so little is needed to believe them. */
+export const mayBeOutage = ({ chance, report }: Heard): boolean => chance >= 0.1 || report !== undefined
 
 /** Another company's words are never picked from, though a member may keep a line that they've labelled. */
 export const pickFor = (items: readonly Item[], review: Review, { pick }: Context): Promise<Heard> =>
@@ -55,9 +55,9 @@ function lineToProposals({ source, kind, happenedAt, mayBeCause, actions }: Hear
 }
 
 /** The lines for a review, in the thread's order. Labelled lines and alerts are taken as they are, and the picker sorts the rest. */
-export function pickedProposals(items: readonly Item[], { lines, chance }: Heard, { clock }: Review): Proposal[] {
+export function pickedProposals(items: readonly Item[], heard: Heard, { clock }: Review): Proposal[] {
   const exact = exactProposals(items, clock.zone)
-  const picked = new Map(chance < MAY_BE_OUTAGE ? [] : lines.map((line) => [line.source, line]))
+  const picked = new Map(mayBeOutage(heard) ? heard.lines.map((line) => [line.source, line]) : [])
   return items.flatMap((item) => {
     const [own, line] = [exact.get(item), item.isApp || item.label ? undefined : picked.get(item)]
     const all = own ? [own] : line ? lineToProposals(line, clock.zone) : []

@@ -76,14 +76,11 @@ const standingText = (status: SloStatus): string =>
   `${status.met ? 'you have' : "you're"} ${leftText(status).toLowerCase()}`
 
 /** A reply's first lines with a condition before them. */
-export function opened(condition: string, [first, ...rest]: Text, status: SloStatus | undefined): Text {
+export function opened(condition: string, [first, ...rest]: Text, status?: SloStatus, isImagined = false): Text {
   if (first?.kind !== 'bold' && first?.kind !== 'plain') return spans(`If ${condition}: `, ...compact([first]), ...rest)
   const isBalance = status && first.text === leftText(status)
-  const verb = isBalance
-    ? `${status.met ? 'you have' : "you're"} `
-    : Number.parseInt(first.text, 10) >= 0
-      ? "that's "
-      : ''
+  const [have, are] = isImagined ? ["you'd have ", "you'd be "] : ['you have ', "you're "]
+  const verb = isBalance ? (status.met ? have : are) : Number.parseInt(first.text, 10) >= 0 ? "that's " : ''
   const words = uncapitalized(first.text)
   return spans(`If ${condition}, ${verb}`, { ...first, text: words }, ...rest)
 }

@@ -178,7 +178,10 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
     if (items.length === 0)
       return [text('The timeline is empty. Paste one, or say “timeline: 14:22 rollback started”.')]
     return [
-      text(bold('Timeline'), ` (${zoneLabel(review.clock.zone)}), kept with the review:`),
+      text(
+        bold('Timeline'),
+        ` (${zoneLabel(review.clock.zone)}${review.subject.isHeard ? ')' : '), kept with the review'}:`,
+      ),
       listOrFile('timeline', items),
     ]
   },
