@@ -3,12 +3,14 @@
 import type { ReaderContext } from '../declarations/context.ts'
 import { type Clause, type Message, NAME } from '../declarations/message.ts'
 import type { TextRange } from '../declarations/values.ts'
+import { addressesIn, withoutAddresses } from '../format/text.ts'
 import { CAUSE, clausesIn, noteStart } from '../values/outage/clauses.ts'
 import { otherServiceIn } from '../values/outage/extent.ts'
 import { readReport } from '../values/outage/report.ts'
 import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { periodIn } from '../values/period.ts'
 import { findName, mentionsIn, nameKey, type SloName } from '../values/slo-names.ts'
+import { overlap } from '../values/spots.ts'
 import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { speechOf } from './models/speech.ts'
 
@@ -77,7 +79,8 @@ export function analyse(
 ): Message {
   const unquotedText = withoutQuotations(text)
   const mentions = slos.length > 0 ? namesIn(text, slos) : []
-  const values = valuesIn(text)
+  const links = addressesIn(text)
+  const values = valuesIn(text).filter((value) => !links.some((link) => overlap(link, value)))
   function clauseAt({ from, to }: TextRange): Clause {
     const isInside = (each: TextRange): boolean => from <= each.from && each.to <= to
     const named = mentions.filter(isInside)
@@ -102,7 +105,9 @@ export function analyse(
     return {
       range,
       clause,
-      asks: QUESTION.test(isPolite ? clause.masked.replace(POLITE, '').replaceAll('?', '') : clause.masked),
+      asks: QUESTION.test(
+        isPolite ? clause.masked.replace(POLITE, '').replaceAll('?', '') : withoutAddresses(clause.masked),
+      ),
     }
   })
   const asks = parts.some((each) => each.asks)
@@ -111,6 +116,7 @@ export function analyse(
     withoutDenied(
       blankOut(asks ? text : head, [
         ...mentions,
+        ...links.filter(({ to }) => asks || to <= head.length),
         ...parts.flatMap(({ range, clause }) => (CAUSE.test(clause.text) ? range : [])),
       ]),
     ),
@@ -132,6 +138,7 @@ export function analyse(
       ...mentions,
       ...unknown.filter(({ from }) => from >= 0),
       ...questions,
+      ...links,
       ...targets(),
       ...[period() ?? []].flat(),
     ])

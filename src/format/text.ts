@@ -53,6 +53,17 @@ export const hasBlockQuote = (message: string): boolean => /^\s*>/m.test(message
 export const matchesInAnyScript = (pattern: RegExp, text: string): boolean =>
   pattern.test(text.replace(/[[\p{L}\p{Nd}]--\w]/gv, 'q'))
 
+/** An address, or the query of one that was written without its "https://". A mark behind it belongs to the sentence. */
+const ADDRESS = /(?::\/\/|\?(?=[\w-]{1,40}=))\S*[^\s,.;:!?)]/g
+
+/** Where a text has links. Their "?" asks nothing, and their numbers are no values. */
+export const addressesIn = (text: string): { from: number; to: number }[] =>
+  [...text.matchAll(ADDRESS)].map(({ 0: link, index }) => ({ from: index, to: index + link.length }))
+
+export const withoutAddresses = (text: string): string => text.replace(ADDRESS, '')
+
+export const hasQuestionMark = (text: string): boolean => text.includes('?') && withoutAddresses(text).includes('?')
+
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** For a sentence that goes on from another. "I" and "SLO" keep their capitals. */

@@ -8,6 +8,7 @@ import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Button } from '../../declarations/reply.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
+import { hasQuestionMark } from '../../format/text.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { unreadableOptions } from '../thread/ask-back.ts'
@@ -100,7 +101,7 @@ export async function typedPress(turn: Turn): Promise<Input | undefined> {
   const token = shown?.tokens[key] ?? HELP_TOKENS[key] ?? (isReview(thread) ? CARD_TOKENS[key] : undefined)
   if (token === undefined) return undefined
   const mayDecide =
-    shown?.waitsFor === asker.person && asker.now.epochMilliseconds <= shown.waitsUntil && !input.say.includes('?')
+    shown?.waitsFor === asker.person && asker.now.epochMilliseconds <= shown.waitsUntil && !hasQuestionMark(input.say)
   return mayDecide || !(await decides(token, turn)) ? { press: token, on: 'public' } : undefined
 }
 

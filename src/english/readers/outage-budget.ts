@@ -7,6 +7,7 @@ import type { Message, OutageReport } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Clock, ScannedValue } from '../../declarations/values.ts'
+import { hasQuestionMark } from '../../format/text.ts'
 import { findMistypedValue } from '../../typed/typos.ts'
 import { CAUSE, phrasesIn } from '../../values/outage/clauses.ts'
 import { outagesText } from '../../values/outage/print.ts'
@@ -32,7 +33,7 @@ const OTHER_QUESTION =
 export function asksForMore(text: string, { roles }: Pick<OutageReport, 'roles'>): boolean {
   const asides = roles.flatMap(({ role, value }) => (role === 'aside' ? value.from : []))
   const told = phrasesIn(text).filter(
-    ({ from, to }) => asides.some((at) => from <= at && at < to) && !text.slice(from, to).includes('?'),
+    ({ from, to }) => asides.some((at) => from <= at && at < to) && !hasQuestionMark(text.slice(from, to)),
   )
   return OTHER_QUESTION.test(blankOut(text, told))
 }

@@ -15,6 +15,7 @@ import type { Review } from '../../features/review/record/review.ts'
 import { isRunning, loggedIncidents } from '../../features/review/record/review.ts'
 import { serviceNamed } from '../../features/review/record/services.ts'
 import { scopeSchema } from '../../features/review/record/undo.ts'
+import { hasQuestionMark } from '../../format/text.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { strangerIn } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
@@ -146,7 +147,7 @@ function followsUpSum(parts: readonly MessagePart[], message: Message, { questio
 export function isSum(parts: readonly MessagePart[], message: Message, thread: Thread): boolean {
   const asksFigure =
     hasPart(parts, 'cost', 'availability', 'deploy', 'credit') ||
-    (message.text.includes('?') &&
+    (hasQuestionMark(message.text) &&
       !hasPart(parts, 'history', 'open', 'other', 'nines', 'guess', 'prevent', 'postmortem', 'howto'))
   const hasBareLength = message.report.outages.some(({ from, day }) => (from ?? day) === undefined)
   if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && (message.targets[0] ?? hasBareLength))) return true

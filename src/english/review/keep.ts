@@ -63,7 +63,7 @@ function isLabelled({ text }: Message): boolean {
   const [first] = linesToKeep(text)
   const head = text.slice(0, Math.max(0, text.indexOf(first?.text.split(' ', 1)[0] ?? '', text.search(MARK))))
   const remark = text.slice(0, text.search(MARK)).replace(/[^.!,]*$/, '')
-  const endsInMark = /(?:[:–—\]】>=-]|^#\w+)[\s"*_•◦\d.)[\]-]*$/.test(head)
+  const endsInMark = /(?:[:–—\]】>=-]|^#\w+)[\s"`*_•◦\d.)[\]-]*$/.test(head)
   const isAside = first?.replaces || (keywords(remark).length < 3 && !REWORDS.test(head))
   return endsInMark && isAside && !/[.!] [^.!]*\?$/.test(text)
 }

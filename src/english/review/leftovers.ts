@@ -9,6 +9,7 @@ import { findAnswer, toldIn } from '../../features/concepts/answer.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
 import type { Review } from '../../features/review/record/review.ts'
+import { hasQuestionMark } from '../../format/text.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { beginsWithVerb } from '../../values/actions.ts'
 import { words } from '../../values/scan/words.ts'
@@ -98,7 +99,7 @@ function unmetKind(message: Message, readerContext: ReaderContext): string | und
     return 'guess'
   if (asks && hasKind(message, 'action')) return 'do'
   // A long statement may open like a question, as in "when the cache filled up, …".
-  if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'
+  if (asks && !hasQuestionMark(text) && words(text).length > 2 * FEW_WORDS) return 'place'
   if (asks) return hasKind(message, 'howto') || parseQuestion(text).aspect === 'check' ? 'steps' : 'know'
   const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
   // "Take care" is too short to be an order.

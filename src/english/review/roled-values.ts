@@ -4,6 +4,7 @@ import { isStated } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
 import { missingSlots, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
 import { MILESTONES } from '../../features/review/record/instants.ts'
+import { hasQuestionMark } from '../../format/text.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
@@ -81,7 +82,7 @@ function byOldValue(text: string, parts: readonly MessagePart[], facts: Facts): 
     !old ||
     !next ||
     values[2] ||
-    text.includes('?') ||
+    hasQuestionMark(text) ||
     (part && (!isOf('fact', part) || (part.kind === 'event' && part.chance >= SURE)))
   )
     return undefined

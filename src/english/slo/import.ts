@@ -6,7 +6,7 @@ import type { TextFile } from '../../declarations/context.ts'
 import { tellingLines } from '../../features/documents/query.ts'
 import { isDocumentFile, isImportable, isLogFile, unsupportedFormat } from '../../features/slo/import/recognise.ts'
 import { isSloFile } from '../../features/slo/import/slo-files.ts'
-import { LONGEST_PASTE } from '../../format/text.ts'
+import { hasQuestionMark, LONGEST_PASTE } from '../../format/text.ts'
 import { isMostlyTimed, isPostmortem, isProse } from '../../values/review/document.ts'
 import { hasTimes } from '../../values/table/columns.ts'
 import { findHeader } from '../../values/table/table.ts'
@@ -50,7 +50,7 @@ export function isForSearch(file: TextFile, said: string): boolean {
   const isLong = file.text.length > LONGEST_PASTE
   if (file.name.toLowerCase().endsWith('.log') && (hasLevels || isLong)) return true
   if (isForImport(file, said) || isForImport(file, '')) return false
-  return hasLevels || (isLong && said.includes('?') && !isMostlyTimed(file.text))
+  return hasLevels || (isLong && hasQuestionMark(said) && !isMostlyTimed(file.text))
 }
 
 const isStory = (file: TextFile): boolean => isProse(file) && !isImportable(file.text) && !findHeader(file.text)
@@ -90,7 +90,7 @@ export const IMPORT: Intent = {
     const table = isAsked ? undefined : tableBeside(text)
     if (table) return found(table)
     const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text
-    const isBare = isSloFile(paste) || (!paste.includes('?') && findHeader(paste)?.line === 0)
+    const isBare = isSloFile(paste) || (!hasQuestionMark(paste) && findHeader(paste)?.line === 0)
     return (isAsked || isBare) && isImportable(paste.replace(/^```\w*\n/, '')) ? found(paste) : undefined
   },
 }

@@ -5,6 +5,7 @@
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { PHRASES } from './phrases.ts'
 import { SLOTS, type SlotName } from './slots.ts'
 
@@ -80,13 +81,23 @@ function slotEnds(slot: SlotName, at: number, message: Message, readerContext: R
   return ends
 }
 
+const EMOJI = /:([\w+'-]+):|(\p{Extended_Pictographic})|\p{Emoji_Modifier}|\ufe0f|\u200d|:-?[)D]/gu
+/** These deny, doubt or mock what stands before them. */
+const TAKES_BACK = wordSet(
+  'x ❌ ✖ heavy_multiplication_x no_entry ⛔ no_entry_sign 🚫 -1 thumbsdown 👎 question ❓ grey_question ❔',
+  'thinking thinking_face 🤔 shrug 🤷 joy 😂 rofl 🤣 wink 😉 upside_down upside_down_face 🙃 clown clown_face 🤡',
+)
+
+const withoutEmoji = (text: string): string =>
+  text.replace(EMOJI, (emoji, name, picture) => (TAKES_BACK.has(name ?? picture) ? emoji : ''))
+
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
 export function matchWhole(template: string, message: Message, readerContext: ReaderContext): SlotValues | undefined {
   const { text } = message
   const end = /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/
 
   function match(step: Step | undefined, from: number, filled: SlotValues): SlotValues | undefined {
-    if (!step) return end.test(text.slice(from)) ? filled : undefined
+    if (!step) return end.test(withoutEmoji(text.slice(from))) ? filled : undefined
     let at = from
     while (text[at] === ' ') at++
     if ('word' in step)
@@ -96,7 +107,8 @@ export function matchWhole(template: string, message: Message, readerContext: Re
       match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
     )
   }
-  return match(firstStep(template), 0, {})
+  const [first = ''] = text.split(' ', 1)
+  return match(firstStep(template), withoutEmoji(first) === '' ? first.length : 0, {})
 }
 
 function firstResult<T>(options: readonly T[], attempt: (option: T) => SlotValues | undefined): SlotValues | undefined {

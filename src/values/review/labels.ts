@@ -1,6 +1,6 @@
 // Finds the lines that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
 
-import { matchesInAnyScript } from '../../format/text.ts'
+import { matchesInAnyScript, oneLine } from '../../format/text.ts'
 import { withoutTypos } from '../scan/slips.ts'
 import { keywords } from './keywords.ts'
 import { BARE_LABELS, KINDS, kindOfLabel, LABEL, type LineKind } from './kinds.ts'
@@ -126,11 +126,26 @@ function labelledIn(line: string): LineToKeep | undefined {
   }
 }
 
+const FENCED = /```(?:\w*\n)?([\s\S]*?)```/g
+
+/** A kept line has no code blocks, so code becomes a quote. Under a bare label it's a list, and only loses its fence. */
+const withoutFences = (message: string): string =>
+  message.replace(FENCED, (block, code: string, at: number) => {
+    if (at === 0) return block
+    const isList =
+      message.slice(0, at).trimEnd().endsWith(':') &&
+      code.trim().includes('\n') &&
+      !message.slice(0, at).trim().includes(': ')
+    return isList ? `\n${code}\n` : `"${oneLine(code)}"`
+  })
+
 /** Empty unless the first line has a label. Under a label, each item of a list is a line of its own. */
 export function linesToKeep(message: string): readonly LineToKeep[] {
   const found: LineToKeep[] = []
   let isList = false
-  for (const line of message.split('\n').filter((each) => each.trim() !== '')) {
+  for (const line of withoutFences(message)
+    .split('\n')
+    .filter((each) => each.trim() !== '')) {
     const last = found.at(-1)
     const labelled = labelledIn(line)
     if (labelled) {
