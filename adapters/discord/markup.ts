@@ -10,10 +10,13 @@ const MENTIONS = /<(?:@[!&]?|#|id:)\w+>/g
 export const withMentions = (text: string): string =>
   text.replace(/<(?:@!?(&?\d+)|(#\d+))>/g, (_, someone, channel) => mention(someone ?? channel))
 
+/** A text with Discord's timestamps as ISO times. */
+export const withTimes = (text: string): string =>
+  text.replace(/<t:(\d{1,11})(?::\w)?>/g, (_, seconds) => new Date(seconds * 1000).toISOString().replace(/\.000/, ''))
+
 /** The text as people see it: emoji and command mentions as their names, other mentions removed. */
 export function decode(text: string): string {
-  const named = text
-    .replace(/<t:(\d{1,11})(?::\w)?>/g, (_, seconds) => new Date(seconds * 1000).toISOString().replace(/\.000/, ''))
+  const named = withTimes(text)
     .replace(/<a?:(\w+):\d+>/g, ':$1:')
     .replace(MENTIONS, ' ')
     .replace(/<\/([\w -]+):\d+>/g, '/$1')

@@ -5,10 +5,13 @@ import type { Input } from '../../src/bot/turn/input.ts'
 import { asCall, type Call, HOME, type Raw } from '../../src/declarations/call.ts'
 import { type Commands, findCommand, overflowSubcommands, VALUES } from '../../src/declarations/command.ts'
 import { type Asker, INSIDER } from '../../src/declarations/context.ts'
+import { compact, type Maybe } from '../../src/declarations/reply.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { splitMerged } from '../../src/typed/command-line.ts'
+import { stateOfAlert } from '../../src/values/review/alert.ts'
+import { hasTime } from '../../src/values/values.ts'
 import { LIMITS } from './limits.ts'
-import { decode, withMentions } from './markup.ts'
+import { decode, withMentions, withTimes } from './markup.ts'
 import { USER_SELECT } from './render.ts'
 
 /** An option of a command as Discord sends it: a value, or a subcommand with options of its own. */
@@ -93,7 +96,7 @@ export function readCommand(
 }
 
 const readRaw = (options: readonly CommandOption[]): Raw =>
-  Object.fromEntries(options.map(({ name, value }) => [name, withMentions(String(value ?? ''))]))
+  Object.fromEntries(options.map(({ name, value }) => [name, withTimes(withMentions(String(value ?? '')))]))
 
 /** The option that is being typed, wherever it is nested. */
 export function readFocused(options: readonly CommandOption[]): { name: string; typed: string } | undefined {
@@ -158,6 +161,9 @@ interface TargetFields {
     readonly title: string | null
     readonly url?: string | null
     readonly description: string | null
+    readonly author?: { readonly name: string } | null
+    readonly footer?: { readonly text: string } | null
+    readonly timestamp?: string | null
     readonly fields: readonly { readonly name: string; readonly value: string }[]
   }[]
   readonly components: readonly { toJSON(): unknown }[]
@@ -172,22 +178,38 @@ export const isPreview = ({ data }: Pick<TargetFields['embeds'][number], 'data'>
 /** All text of a message, without link previews. */
 export const readTarget = (message: TargetFields): string => textOf(message, false)
 
-/** If it `isWhole`, it has the addresses of titles and buttons too. */
-function textOf({ content, embeds, components, messageSnapshots }: TargetFields, isWhole: boolean): string {
+/** An embed's author stands on top, but an alert is known by its first line. So it only leads if the title can't, or it has the state. */
+function textsOfEmbed(embed: TargetFields['embeds'][number], isWhole: boolean): Maybe<string>[] {
+  const { title, description, fields, url, author, footer, timestamp } = embed
+  const leads = !title || stateOfAlert(author?.name ?? '') !== undefined
+  const texts = [
+    leads && author?.name,
+    title ?? undefined,
+    description ?? undefined,
+    ...fields.flatMap(({ name, value }) => [name, value]),
+    !leads && author?.name,
+    footer?.text,
+  ]
+  // Nothing says what the timestamp is the time of. Beside another time, it would be taken for the outage's other end.
+  const words = compact(texts).join('\n')
+  const at =
+    timestamp && (stateOfAlert(words) === 'firing' || !hasTime(words)) ? new Date(timestamp).toJSON() : undefined
+  return [...texts, at?.replace(/\.\d+/, ''), isWhole && (url ?? undefined)]
+}
+
+/**
+ * If it `isWhole`, it has the addresses of titles and buttons too.
+ * @param own is applied to each text that isn't forwarded
+ */
+function textOf(message: TargetFields, isWhole: boolean, own = (text: string): string => text): string {
+  const { content, embeds, components, messageSnapshots } = message
   const texts = [
     content,
-    ...embeds
-      .filter((embed) => !isPreview(embed))
-      .flatMap(({ title, description, fields, url }) => [
-        title,
-        description,
-        ...fields.flatMap(({ name, value }) => [name, value]),
-        isWhole && url,
-      ]),
+    ...embeds.filter((embed) => !isPreview(embed)).flatMap((embed) => textsOfEmbed(embed, isWhole)),
     ...components.flatMap((component) => textsIn(component.toJSON(), isWhole)),
-    ...[...(messageSnapshots?.values() ?? [])].map((each) => textOf(each, isWhole)),
-  ]
-  return texts.flatMap((text) => (text ? decode(text) : [])).join('\n')
+  ].map((text) => text && own(text))
+  const forwarded = [...(messageSnapshots?.values() ?? [])].map((each) => textOf(each, isWhole))
+  return [...texts, ...forwarded].flatMap((text) => (text ? decode(text) : [])).join('\n')
 }
 
 interface Component {
@@ -206,8 +228,7 @@ function textsIn(component: unknown, isWhole: boolean): string[] {
 }
 
 /** The same with all addresses, and the mentions in its own words. */
-export const readWhole = ({ content, embeds, components, messageSnapshots = new Map() }: TargetFields): string =>
-  textOf({ content: withMentions(content), embeds, components, messageSnapshots }, true)
+export const readWhole = (message: TargetFields): string => textOf(message, true, withMentions)
 
 /** What discord.js gives for an input of a form. */
 interface FilledField {

@@ -163,6 +163,7 @@ export const shortcut = interaction.safeExtend({
     attachments: z.unknown().optional(),
     user: z.string().optional(),
     username: z.string().optional(),
+    bot_id: z.string().nullish(),
     thread_ts: z.string().optional(),
   }),
   response_url: z.string(),

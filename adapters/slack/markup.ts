@@ -29,6 +29,7 @@ export function decode(text: string, isWhole = false): string {
     ? text
         .replace(LABELLED_LINK, withAddress)
         .replace(/<@(\w+)(?:\|[^<>]*)?>|<(#\w+)\|?>/g, (_, person, channel) => mention(person ?? channel))
+        .replace(/<!subteam\^(\w+)\|?>/g, (_, group) => mention(`&${group}`))
     : text
   return (
     kept
@@ -62,11 +63,14 @@ const READABLE_FIELDS = [
   'subtitle',
   'text',
   'body',
+  'details',
+  'output',
   'value',
   'fields',
   'elements',
   'blocks',
   'child_blocks',
+  'tasks',
 ]
 
 /** Where an alert has the address of its runbook, besides its text. */
@@ -78,10 +82,19 @@ const forwardedBlocks = ({ message_blocks, text }: Fields): readonly unknown[] =
     .flatMap((each) => listOf(((each as Fields | null)?.message as Fields | undefined)?.blocks))
     .filter((block) => !text || (block as Fields | null)?.type !== 'rich_text')
 
-/** The text of blocks or attachments. A table has a line for each row, with tabs between its cells. If it `isWhole`, it keeps addresses. */
-function shownText(value: unknown, isWhole = false): string {
-  const inner = (each: unknown): string => shownText(each, isWhole)
-  if (typeof value === 'string') return decodeFormatted(isWhole ? value.replace(LABELLED_LINK, withAddress) : value)
+/** What a text keeps besides its words. With its mentions it keeps its addresses too. */
+type Keeps = 'words' | 'addresses' | 'mentions'
+
+/** The text of blocks or attachments. A table has a line for each row, with tabs between its cells. */
+function shownText(value: unknown, keeps: Keeps = 'words'): string {
+  const isWhole = keeps !== 'words'
+  const inner = (each: unknown): string => shownText(each, keeps)
+  const mentioned = (id: string): string => (keeps === 'mentions' ? mention(id) : '')
+  if (typeof value === 'string')
+    return decodeFormatted(
+      keeps === 'addresses' ? value.replace(LABELLED_LINK, withAddress) : value,
+      keeps === 'mentions',
+    )
   if (Array.isArray(value)) return lines(value.map(inner))
   if (typeof value !== 'object' || value === null) return ''
   const part = value as Fields
@@ -94,6 +107,16 @@ function shownText(value: unknown, isWhole = false): string {
       return address ? `${inner(part.text)} (${address})` : ''
     case 'date':
       return isoTime(part.timestamp)
+    case 'user':
+      return mentioned(`${part.user_id}`)
+    case 'usergroup':
+      return mentioned(`&${part.usergroup_id}`)
+    case 'channel':
+      return mentioned(`#${part.channel_id}`)
+    case 'broadcast':
+      return `@${part.range}`
+    case 'emoji':
+      return decodeFormatted(`:${part.name}:`)
     case 'text':
     case 'link':
     case 'raw_text':
@@ -117,7 +140,12 @@ function shownText(value: unknown, isWhole = false): string {
     default: {
       // The footer of a forward only says where it's from.
       const fields = [...READABLE_FIELDS, ...(isWhole && !isShared(part) ? LINKING_FIELDS : [])]
-      return inner([...fields.map((field) => part[field]), forwardedBlocks(part), part.attachments])
+      const shown: Fields = { ...part, title: part.rich_text_title ?? part.title }
+      // Whom a forward mentions isn't addressed by it.
+      return shownText(
+        [...fields.map((field) => shown[field]), forwardedBlocks(part), part.attachments],
+        isWhole && isShared(part) ? 'addresses' : keeps,
+      )
     }
   }
 }
@@ -126,7 +154,13 @@ interface MessageFields {
   readonly text: string
   readonly blocks?: unknown
   readonly attachments?: unknown
+  readonly bot_id?: unknown
 }
+
+/** Other subtypes are joins, pins and what is left of a deleted message. */
+export const WRITTEN = [undefined, 'bot_message', 'file_share', 'thread_broadcast', 'me_message']
+
+const lettersOf = (text: string): string => text.replace(/[^\p{L}]/gu, '')
 
 const attachmentsIn = (attachments: unknown): readonly Fields[] =>
   listOf(attachments).filter((each): each is Fields => typeof each === 'object' && each !== null)
@@ -141,14 +175,18 @@ const tablesIn = (blocks: unknown): readonly unknown[] =>
  * All text of a message, without link previews. Beside blocks, `text` is only for notifications, but an alert may say there alone that
  * it's resolved.
  */
-export function decodeMessage({ text, blocks, attachments }: MessageFields, isWhole = false): string {
+export function decodeMessage({ text, blocks, attachments, bot_id }: MessageFields, isWhole = false): string {
   const decodedText = decodeFormatted(text)
-  // What a person types comes twice: as text, and as rich text.
-  const own = listOf(blocks).filter((block) => decodedText === '' || (block as Fields | null)?.type !== 'rich_text')
+  // What a person types comes twice: as text, and as rich text. An app's text may be only a summary of it.
+  const isRepeated = (block: unknown): boolean =>
+    (block as Fields | null)?.type === 'rich_text' &&
+    decodedText !== '' &&
+    (!bot_id || lettersOf(decodedText).includes(lettersOf(shownText(block))))
+  const own = listOf(blocks).filter((block) => !isRepeated(block))
   const attached = attachmentsIn(attachments).filter((each) => !isPreview(each))
   return lines([
     shownText(own).includes(decodedText) ? '' : decodeFormatted(text, isWhole),
-    shownText([own, attached], isWhole),
+    shownText([own, attached], isWhole ? 'mentions' : 'words'),
   ])
 }
 
@@ -158,14 +196,14 @@ export function decodeByAuthor(message: MessageFields, isApp: boolean): { text: 
   const authorsAttachments = all.filter((each) => !isShared(each) && (isApp || tablesIn(each.blocks).length > 0))
   return {
     text: decodeMessage({ ...message, attachments: authorsAttachments }, true),
-    forwarded: shownText(all.filter(isShared), true),
+    forwarded: shownText(all.filter(isShared), 'addresses'),
   }
 }
 
 /** The tables that somebody pasted into a message and the messages that they forwarded with it, but no link previews. */
 export function decodeEnclosed({ blocks, attachments }: Omit<MessageFields, 'text'>): string {
   const enclosed = attachmentsIn(attachments).flatMap((each) => (isShared(each) ? [each] : tablesIn(each.blocks)))
-  return shownText([tablesIn(blocks), enclosed], true)
+  return shownText([tablesIn(blocks), enclosed], 'addresses')
 }
 
 /** Whether a message has a picture, of its own or in what it forwards. */

@@ -46,6 +46,8 @@ export function createProfiles(): (
       cache.set(keyOf(id), { zone: undefined, name: channel?.is_private ? undefined : channel?.name })
     }
     const profileOf = async (person: string): Promise<Profile | undefined> => {
+      // A user group's name would take another scope.
+      if (person.startsWith('&')) return undefined
       if (!cache.has(keyOf(person))) await inTime<unknown>((person.startsWith('#') ? fetchChannel : fetchUser)(person))
       return cache.get(keyOf(person))
     }

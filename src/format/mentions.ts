@@ -40,7 +40,8 @@ export function personOf(text: string): string | undefined {
 export function mentionText(id: string, names: ReadonlyMap<string, string>): string {
   const name = names.get(id)
   if (id.startsWith('#')) return name === undefined ? 'another channel' : `#${name}`
-  return name === undefined ? 'somebody' : `@${name}`
+  if (name !== undefined) return `@${name}`
+  return id.startsWith('&') ? 'a group' : 'somebody'
 }
 
 export const withoutMentions = (text: string): string => text.replace(MENTION, ' ')
