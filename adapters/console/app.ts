@@ -38,7 +38,8 @@ const NO_ANSWER = 'I have no answer to that. Type "help" to see what I can do.'
 /** Asks the terminal to mark where a paste starts and ends, and to stop that. */
 const [MARK_PASTES, STOP_MARKING] = ['\u001b[?2004h', '\u001b[?2004l']
 
-const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes and Ctrl-D quits.'
+const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes, and exit or Ctrl-D quits.'
+const LEAVING = ['exit', 'quit', '/exit', '/quit']
 
 /** @param isResumed the thread has numbers or a review from an earlier run */
 export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
@@ -51,7 +52,7 @@ export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
   ])
 
 /**
- * Runs the prompt until the input has ended and all its lines are answered. Resolves to the number of lines. Without a terminal as
+ * Runs the prompt until "exit", or until the input has ended and all its lines are answered. Resolves to the number of lines. Without a terminal as
  * input there is no greeting and no prompt.
  */
 export async function runPrompt(
@@ -178,6 +179,10 @@ export async function runPrompt(
     const line = await readLine()
     if (line === undefined) return count
     const text = line.trim()
+    if (LEAVING.includes(text.toLowerCase())) {
+      readline.close()
+      return count
+    }
     const button = /^\d{1,2}$/.test(text) ? shownButtons[Number(text) - 1] : undefined
     busy = true
     if (text !== '') await answer(button ? { press: button.token, on: 'private' } : typedInput(text))

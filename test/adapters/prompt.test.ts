@@ -85,3 +85,11 @@ test('Enter gives up on a bad field', async () => {
     /Enter cancels.*CAP theorem/s,
   )
 })
+
+test.each(['exit', 'quit', ' Exit '])('%j leaves, and what follows is not answered', async (word) => {
+  const { shown } = await typed(`/concept quorum\r${word}\r/concept cap\r`)
+
+  expect(shown).toMatch(/Quorum/)
+  expect(shown).not.toMatch(/CAP theorem/)
+  expect(shown.match(/\?2004[hl]/g)?.at(-1)).toBe('?2004l')
+})
