@@ -17,7 +17,7 @@ import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
 import { isRefused, reasonOf } from './errors.ts'
 import { HISTORY_SCOPES } from './manifest.ts'
-import { decodeByAuthor, hasPicture, messageUrl } from './markup.ts'
+import { decodeByAuthor, hasPicture, messageUrl, WRITTEN } from './markup.ts'
 import { isPerson } from './profiles.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { retried } from './send.ts'
@@ -28,8 +28,6 @@ const LARGEST_PAGE = 1000
 const MOST_REQUESTS = 5
 /** An app that gets 15 messages a minute has only one request, so the first asks for this much before the question. */
 const LAST_MINUTES_MS = 10 * 60_000
-/** Other subtypes are joins, pins and what is left of a deleted message. */
-const WRITTEN = [undefined, 'bot_message', 'file_share', 'thread_broadcast', 'me_message']
 
 interface SlackMessage {
   readonly ts: string
