@@ -13,6 +13,7 @@ import { loadMentionReplacer, namesOf } from '../declarations/people.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
+import type { ExportReader } from '../declarations/transcript.ts'
 import { pick } from '../english/overheard/pick.ts'
 import { statementsIn } from '../english/review/pasted.ts'
 import { readTyped } from '../english/typed-line.ts'
@@ -94,6 +95,8 @@ export interface BotOptions {
   readonly prefix?: string
   readonly readsThreads?: boolean
   readonly overhears?: boolean
+  /** Without it, a platform's export is no transcript. */
+  readonly readExport?: ExportReader
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
@@ -146,6 +149,7 @@ export function createBot(options: BotOptions): Bot {
       searches: new Map(),
       statementsIn,
       pick,
+      readExport: options.readExport,
       readsThreads,
       overhears,
       zones: lookups.zones,

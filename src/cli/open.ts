@@ -28,6 +28,7 @@ import { sendWeeklyPosts } from '../schedule/weekly.ts'
 import { type StoreConfig, storeConfig } from '../store/config.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
 import { modelConfig } from '../translator/config.ts'
+import { readExport } from './chat-exports.ts'
 import { checkHeap } from './heap-check.ts'
 
 export interface PartsOptions {
@@ -226,6 +227,7 @@ export async function open(
     prefix: core.prefix,
     readsThreads: core.readsThreads,
     overhears: core.overhears,
+    readExport,
     onEvent,
     cards,
   })

@@ -8,6 +8,7 @@ import type { Call } from './call.ts'
 import type { History, Recent, ThreadMessage } from './history.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
+import type { ExportReader } from './transcript.ts'
 import type { Clock } from './values.ts'
 
 /** A thread, a chain of replies, or a direct chat. Its ids are the platform's, and are unique within a channel. */
@@ -145,6 +146,7 @@ export interface Context extends Services {
   subjectWrite(subject: Subject): ThreadWrite | undefined
   /** The files that came with the input, for a subcommand that has `readsFiles`. */
   readonly files: readonly TextFile[]
+  readonly readExport?: ExportReader | undefined
   /** Whether the operator lets people ask for their thread to be read. */
   readonly readsThreads: boolean
   /** Whether the operator also lets a question read its thread. */

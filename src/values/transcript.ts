@@ -1,27 +1,54 @@
 // Reads the transcript of a chat: who wrote what, and when.
 
 import type { History, ThreadMessage } from '../declarations/history.ts'
+import type { ExportReader, TranscriptMessage } from '../declarations/transcript.ts'
 import type { Clock } from '../declarations/values.ts'
 import { clean } from '../format/text.ts'
+import { AGO, isOnlyDay, isOnlyTime, tidyCopiedChat } from './copied-chat.ts'
+import { secondsOf } from './scan/lengths.ts'
 import { zoneFor } from './time-zones.ts'
 import { placeInTime } from './timeline/instants.ts'
 import { openQuestions } from './timeline/questions.ts'
 import { dayIn, type Stamp, stampsIn, zoneNamesIn } from './timeline/stamps.ts'
 
-const NAME = String.raw`(?<author>[\p{L}@][\p{L}\d._' ()-]{0,40}?)(?<app> ?\[?(?:APP|BOT)\]?)?`
-/** Where a message begins, with § for its time: an export or a log, a chat window that was copied, and the same on one line. */
+const BADGE = String.raw`(?<app> ?\[?(?:APP|BOT)\]?)?`
+const NAME = String.raw`(?<author>[\p{L}@][\p{L}\d._' ()-]{0,40}?)${BADGE}`
+const ANY_NAME = String.raw`(?<author>[\p{L}\d@][^:]{0,59}?(?<! ))${BADGE}`
+const asLayout = (source: string): RegExp => new RegExp(source, 'u')
+/** A chat window, with § for the time. It sets the name apart, so "back at 10:55" isn't taken for the head of a message. */
+const WINDOWS = [`^${ANY_NAME}  §$`, String.raw`^${ANY_NAME} +\[§\]$`, `^${ANY_NAME} +— +§$`].map(asLayout)
+const LOOSE_WINDOW = asLayout(String.raw`^${NAME}[ ,–—-]*(?:at )?[\[(]?§[\])]?$`)
+/** Where else a message begins: in an export or a log, in a window that has lost its spacing, and the same on one line. */
 const LAYOUTS = [
-  String.raw`^[\[(]?§[\])]?[ |,–—-]*(?:<(?<author>[^<>]{1,40})>|${NAME}:)(?: (?<text>.*))?$`,
-  String.raw`^${NAME}[ ,–—-]*(?:at )?[\[(]?§[\])]?$`,
-  String.raw`^${NAME}[ ,–—-]*[\[(]?§[\])]?: (?<text>.*)$`,
-].map((layout) => new RegExp(layout, 'u'))
+  asLayout(String.raw`^[\[(]?§[\])]?[ |,–—-]*(?:<(?<author>[^<>]{1,40})>|${NAME}:)(?: (?<text>.*))?$`),
+  LOOSE_WINDOW,
+  asLayout(String.raw`^${NAME}[ ,–—-]*[\[(]?§[\])]?: (?<text>.*)$`),
+]
+/** In a window, somebody's next message has only a time above it, or right before it. */
+const GOES_ON = /^(?:(?<text>)§|\[§\](?<text>\S.*)?)$/
 
-function headOf(written: string, layout: RegExp) {
+/** A message before its time is known. One from a thread's pane has `ago`, in milliseconds, instead of a stamp. */
+interface Found {
+  readonly stamp?: Stamp | undefined
+  readonly ago?: number | undefined
+  readonly heading?: string | undefined
+  readonly author: string
+  readonly text: string
+  readonly isApp: boolean
+  readonly more?: Partial<ThreadMessage>
+}
+
+function headOf(written: string, layout: RegExp): Found | undefined {
   // A chat that was saved as Markdown has its names in bold.
-  const line = written.replace(/^\*\*([^*]{1,41})\*\*/, '$1')
+  const line = written.replace(/^\*\*([^*]{1,41})\*\*/, '$1').trimEnd()
   const [stamp] = stampsIn(line)
-  const groups = stamp && layout.exec(`${line.slice(0, stamp.from)}§${line.slice(stamp.to)}`.trim())?.groups
-  return stamp && groups && { stamp, author: groups.author ?? '', text: groups.text ?? '', isApp: !!groups.app }
+  const ago = stamp || !WINDOWS.includes(layout) ? null : AGO.exec(line)
+  const [from, to] = stamp ? [stamp.from, stamp.to] : [ago?.index, line.length]
+  const groups = from !== undefined && layout.exec(`${line.slice(0, from)}§${line.slice(to)}`.trim())?.groups
+  if (!groups) return undefined
+  const { author = '', text = '', app } = groups
+  const seconds = ago?.[2] ? Number(ago[1]) * secondsOf(ago[2].toLowerCase()) : 0
+  return { stamp, ago: ago ? 1000 * seconds : undefined, author, text, isApp: !!app }
 }
 
 /** A transcript that was pasted as a quote has ">" before its names. Before anything else it's somebody quoting. */
@@ -32,60 +59,124 @@ function withoutQuoting(lines: readonly string[]): readonly string[] {
   return heads(bare) > 2 * heads(lines) ? bare : lines
 }
 
-function fromText(transcript: string, clock: Clock): History {
-  const lines = withoutQuoting(clean(transcript).split('\n'))
-  const [layout] = LAYOUTS.map((each) => ({ each, count: lines.filter((line) => headOf(line, each)).length }))
-    .sort((a, b) => b.count - a.count)
-    .map(({ each }) => each) as [RegExp]
-  const found: { stamp: Stamp; heading: string | undefined; author: string; text: string; isApp: boolean }[] = []
-  let heading: string | undefined
-  let zoneName: string | undefined
-  for (const line of lines) {
-    const [head, last] = [headOf(line, layout), found.at(-1)]
-    if (head) found.push({ ...head, heading })
-    else if (last && !/^[-–—=]{2}/.test(line)) last.text = `${last.text}\n${line}`.trim()
-    else [heading, zoneName] = [dayIn(line) ?? heading, zoneNamesIn(line)[0] ?? zoneName]
-  }
-  const entries = found.map(({ stamp, heading }, at) => ({ stamp, heading, text: String(at) }))
-  zoneName ??= entries.find(({ stamp }) => stamp.zoneName)?.stamp.zoneName
-  const setting = { now: clock.now, zone: clock.zone, zoneName }
-  const messages = placeInTime({ entries }, setting).flatMap(({ at, text: index }) => {
-    const { author, text, isApp, stamp } = found[Number(index)] ?? {}
-    const named = stamp?.zoneName ?? zoneName
-    const zone = named && zoneFor(named, clock.zone)
-    return author && text ? { author, text, at, isApp: isApp ?? false, ...(zone && { zone }) } : []
-  })
-  return { messages, taken: openQuestions({ entries, zoneName }, setting).map(({ taken }) => taken) }
+/** The layout of a window, if the transcript begins like one. Its messages may quote a log of many more lines. */
+function windowOf(lines: readonly string[]): RegExp | undefined {
+  const strict = [...LAYOUTS.filter((each) => each !== LOOSE_WINDOW), ...WINDOWS]
+  const first = lines
+    .values()
+    .map((line) => strict.find((layout) => headOf(line, layout)))
+    .find(Boolean)
+  return WINDOWS.find((each) => each === first)
 }
 
-type Json = Readonly<Record<string, unknown>>
+function commonestLayout(lines: readonly string[]): RegExp {
+  const counts = LAYOUTS.map((each) => lines.filter((line) => headOf(line, each)).length)
+  return LAYOUTS[counts.indexOf(Math.max(...counts))] as RegExp
+}
 
-/** A chat's own export, or objects with `author`, `time` and `text`. A time without an offset is in the asker's zone, and a number counts seconds or milliseconds. */
-function fromJson(it: Json, { zone }: Clock): ThreadMessage {
-  const profile = it.user_profile as Json | undefined
-  const time = String(it.time ?? it.ts)
-  const at = /^[\d.]+$/.test(time)
-    ? Temporal.Instant.fromEpochMilliseconds(Math.floor(Number(time) * (Number(time) < 1e11 ? 1000 : 1)))
-        .epochMilliseconds
-    : /T.*(?:Z|[+-]\d\d:?\d\d)$/.test(time)
-      ? Temporal.Instant.from(time).epochMilliseconds
-      : Temporal.PlainDateTime.from(time).toZonedDateTime(zone).epochMilliseconds
-  const author = String(it.author ?? profile?.real_name ?? it.username ?? it.user ?? 'Somebody')
+/** Gives the messages their times, and leaves out those without a text. */
+function inTime(found: readonly Found[], stated: string | undefined, clock: Clock): History {
+  const entries = found.flatMap(({ stamp, heading }, at) => (stamp ? { stamp, heading, text: String(at) } : []))
+  const zoneName = stated ?? entries.find(({ stamp }) => stamp.zoneName)?.stamp.zoneName
+  const setting = { now: clock.now, zone: clock.zone, zoneName }
+  const recent = found.flatMap(({ ago }, at) =>
+    ago === undefined ? [] : { at: clock.now.epochMilliseconds - ago, text: String(at) },
+  )
+  const messages = [...placeInTime({ entries }, setting), ...recent].flatMap(({ at, text: index }) => {
+    const { author, text: written, isApp, stamp, more } = found[Number(index)] as Found
+    const text = written.replaceAll(/ ?\(edited\) *$/gm, '').trim()
+    const named = stamp?.zoneName ?? zoneName
+    const zone = named && zoneFor(named, clock.zone)
+    return author && (text || more?.forwarded) ? { ...more, author, text, at, isApp, ...(zone && { zone }) } : []
+  })
+  const taken = openQuestions({ entries, zoneName }, setting).map((question) => question.taken)
   return {
-    author,
-    text: String(it.text ?? ''),
-    at,
-    isApp: Boolean(it.bot ?? it.bot_id),
-    isOutsider: it.outsider === true,
+    messages: messages.sort((a, b) => a.at - b.at),
+    taken: recent[0] ? [...taken, 'times like “5 minutes ago” as counted from now'] : taken,
+  }
+}
+
+function fromText(transcript: string, clock: Clock): History {
+  const copied = withoutQuoting(clean(transcript).split('\n'))
+  const tidy = tidyCopiedChat(copied)
+  const layout = windowOf(tidy) ?? commonestLayout(copied)
+  const isWindow = layout === LOOSE_WINDOW || WINDOWS.includes(layout)
+  const lines = isWindow ? tidy : copied
+  /** A window draws the day between two messages. */
+  function isDivider(at: number): boolean {
+    if (!isWindow || !found.at(-1)?.text || !/^\p{Lu}|^\d/u.test(lines[at] ?? '') || !isOnlyDay(lines[at] ?? ''))
+      return false
+    return headOf(lines.slice(at + 1, at + 5).find((line) => line.trim()) ?? '', layout) !== undefined
+  }
+  const found: Found[] = []
+  let heading: string | undefined
+  let zoneName: string | undefined
+  for (const [at, line] of lines.entries()) {
+    const [head, last] = [headOf(line, layout), found.at(-1)]
+    const next = isWindow && last && headOf(line, GOES_ON)
+    if (head) found.push({ ...head, heading })
+    else if (next) found.push({ ...last, stamp: next.stamp, ago: undefined, text: next.text })
+    else if (last && !/^[-–—=]{2}/.test(line) && !isDivider(at))
+      found.splice(-1, 1, { ...last, text: `${last.text}\n${line}`.trim() })
+    else [heading, zoneName] = [dayIn(line) ?? heading, zoneNamesIn(line)[0] ?? zoneName]
+  }
+  return inTime(found, zoneName, clock)
+}
+
+/** A time without an offset is in the asker's zone, and a number counts seconds or milliseconds. Throws for any other text. */
+function instantOf(time: string, { zone }: Clock): number {
+  if (/^[\d.]+$/.test(time))
+    return Temporal.Instant.fromEpochMilliseconds(Math.floor(Number(time) * (Number(time) < 1e11 ? 1000 : 1)))
+      .epochMilliseconds
+  return /T.*(?:Z|[+-]\d\d:?\d\d)$/.test(time)
+    ? Temporal.Instant.from(time).epochMilliseconds
+    : Temporal.PlainDateTime.from(time).toZonedDateTime(zone).epochMilliseconds
+}
+
+/** Throws if a message has no time that can be read. */
+function fromJson(objects: readonly unknown[], clock: Clock): History {
+  const all = (objects as readonly (TranscriptMessage & { readonly ts?: string })[]).map((each) => ({
+    time: String(each.time ?? each.ts),
+    author: String(each.author ?? 'Somebody'),
+    text: String(each.text ?? ''),
+    isApp: Boolean(each.bot),
+    more: {
+      isOutsider: each.outsider === true,
+      ...(each.forwarded && { forwarded: String(each.forwarded) }),
+      ...(each.edited && /^[\d.]+$/.test(String(each.edited)) && { editedAt: instantOf(String(each.edited), clock) }),
+    },
+  }))
+  // "12/11/2026 2:02 PM" can only be read beside the other times.
+  const isWritten = ({ time }: (typeof all)[number]): boolean =>
+    !/^[\d.]+$|^\d{4}-[\d:T .+Z-]+$/.test(time) && isOnlyTime(time)
+  if (all.every(isWritten))
+    return inTime(
+      all.map((each) => ({ ...each, stamp: stampsIn(each.time)[0] })),
+      undefined,
+      clock,
+    )
+  const messages = all.map(({ time, more, ...message }) => ({ ...message, ...more, at: instantOf(time, clock) }))
+  return { messages: messages.sort((a, b) => a.at - b.at) }
+}
+
+/** The objects of a JSON array, or of one object on each line. Empty if the JSON is broken, and undefined for any other text. */
+export function objectsIn(text: string): readonly unknown[] | undefined {
+  if (!/^\s*(?:\[\s*)?\{/.test(text)) return undefined
+  try {
+    return JSON.parse(text.trim().startsWith('[') ? text.trim() : `[${text.trim().split(/\s*\n\s*/)}]`)
+  } catch {
+    return []
   }
 }
 
 /** Has no messages if it's no transcript. */
-export function readTranscript(text: string, clock: Clock): History {
-  if (!/^\s*(?:\[\s*)?\{/.test(text)) return fromText(text, clock)
+export function readTranscript(sent: string, clock: Clock, readExport?: ExportReader): History {
+  // People paste it as a code block, so that the chat leaves it alone.
+  const text = /^```(?:\w*\r?\n)?(.*)```$/s.exec(sent.trim())?.[1] ?? sent
+  const objects = readExport?.(text) ?? objectsIn(text)
+  if (!objects) return fromText(text, clock)
   try {
-    const all: Json[] = JSON.parse(text.trim().startsWith('[') ? text : `[${text.trim().split(/\s*\n\s*/)}]`)
-    return { messages: all.map((each) => fromJson(each, clock)).sort((a, b) => a.at - b.at) }
+    return fromJson(objects, clock)
   } catch {
     return { messages: [] }
   }

@@ -2,6 +2,7 @@
 
 import { afterAll, expect, test } from 'vitest'
 import type { Input } from '../../src/bot/turn/input.ts'
+import { readExport } from '../../src/cli/chat-exports.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { MOST_MESSAGES, readPages } from '../../src/declarations/history.ts'
 import { readTranscript } from '../../src/values/transcript.ts'
@@ -38,7 +39,7 @@ test.each([
   '{"author":"Mia Li","time":"2026-11-20 14:02","text":"errors are up"}',
   '[{"user":"U1","user_profile":{"real_name":"Mia Li"},"ts":"1795179720.000100","text":"errors are up"}]',
 ])('%j is a transcript', (text) =>
-  expect(readTranscript(text, FRIDAY).messages).toMatchObject([
+  expect(readTranscript(text, FRIDAY, readExport).messages).toMatchObject([
     { author: 'Mia Li', text: 'errors are up', at: Date.parse('2026-11-20T13:02Z') },
   ]),
 )

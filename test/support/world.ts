@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Bot, type BotOptions, createBot } from '../../src/bot/bot.ts'
+import { readExport } from '../../src/cli/chat-exports.ts'
 import { openParts, type PartsOptions } from '../../src/cli/open.ts'
 import { commands } from '../../src/commands.ts'
 import type { Poster } from '../../src/declarations/adapter.ts'
@@ -24,7 +25,14 @@ export async function openBot(more: Partial<BotOptions> = {}): Promise<Bot> {
   const parts = remembering()
   // A call that is too long for a button is kept in half a second or not at all, and opening a store may take longer.
   if (!more.store) await parts.store()
-  return createBot({ commands, library: () => library, ...parts, ...more, onEvent: watchFaults(more).onEvent })
+  return createBot({
+    commands,
+    library: () => library,
+    readExport,
+    ...parts,
+    ...more,
+    onEvent: watchFaults(more).onEvent,
+  })
 }
 
 /** What "Show the working" under a reply shows; the reply itself if it has no such button. */

@@ -1,0 +1,85 @@
+// Rewrites the text export of DiscordChatExporter as a transcript.
+//
+// A message is "[time] name", its text, and sections such as "{Embed}" and "{Reactions}". Nothing marks a bot, so an app is told by
+// its embeds.
+
+import type { TranscriptMessage } from '../../src/declarations/transcript.ts'
+import { clean } from '../../src/format/text.ts'
+import { isOnlyTime } from '../../src/values/copied-chat.ts'
+import { stateOfAlert } from '../../src/values/review/alert.ts'
+import { dayIn, zoneNamesIn } from '../../src/values/timeline/stamps.ts'
+import { decode } from './markup.ts'
+
+const HEAD = /^\[(?<time>[^\]]{8,40})\] (?<name>[^\s<:][^:]{0,79})$/
+const SECTIONS = ['Attachments', 'Embed', 'Components', 'Stickers', 'Reactions', 'Forwarded Message']
+/** The exporter's own lines about the channel. A zone in its topic isn't that of the times. */
+const ABOUT_CHANNEL = ['Guild: ', 'Channel: ', 'Topic: ', 'After: ', 'Before: ']
+
+const isRule = (line: string): boolean => line.startsWith('='.repeat(20))
+const isAddress = (line = ''): boolean => /^https?:\S+$/.test(line)
+
+function headOf(line: string): { time: string; author: string } | undefined {
+  const { time = '', name } = HEAD.exec(line)?.groups ?? {}
+  if (!name || !dayIn(time) || !isOnlyTime(time)) return undefined
+  return { time, author: name.replace(' (pinned)', '').replace(/#\d{4}$/, '') }
+}
+
+/** An embed begins with its author and its address, if it has them, but an alert is known by its title. */
+function titleFirst(lines: readonly string[]): readonly string[] {
+  const title = lines.slice(0, 2).findIndex(isAddress) + 1
+  return [...lines.slice(title), ...lines.slice(0, title)]
+}
+
+function bodyOf(lines: readonly string[]): Pick<TranscriptMessage, 'text' | 'forwarded' | 'bot'> {
+  const parts: { kind: string; lines: string[] }[] = [{ kind: 'Content', lines: [] }]
+  for (const line of lines) {
+    const kind = SECTIONS.find((each) => line === `{${each}}`)
+    if (kind) parts.push({ kind, lines: [] })
+    else if (line !== '' && !line.startsWith('Originally sent: ')) parts.at(-1)?.lines.push(line)
+  }
+  const textOf = (...kinds: string[]): string =>
+    decode(
+      parts
+        .filter(({ kind }) => kinds.includes(kind))
+        .flatMap((part) => (part.kind === 'Embed' ? titleFirst(part.lines) : part.lines))
+        .join('\n'),
+    )
+  const [content, written] = [textOf('Content'), textOf('Embed', 'Components')]
+  if (parts.some(({ kind }) => kind === 'Forwarded Message'))
+    return { text: content, forwarded: textOf('Forwarded Message', 'Embed') }
+  // Below a person's link, an embed is its preview.
+  const hasLink = content.split(/\s/).some(isAddress)
+  const isPreview =
+    hasLink &&
+    (written.split('\n').some((line) => isAddress(line) && content.includes(line)) ||
+      !stateOfAlert(content.split('\n', 1)[0] ?? ''))
+  const bot = written !== '' && !isPreview
+  return { text: bot ? textOf('Content', 'Embed', 'Components') : content, bot }
+}
+
+/** Undefined for any other text. */
+export function readDiscordExport(text: string): TranscriptMessage[] | undefined {
+  if (!/^\s*\[/m.test(text.slice(0, 3000))) return undefined
+  const lines = clean(text)
+    .split('\n')
+    .map((line) => line.trim())
+  const heads = lines.flatMap((line, at) => {
+    const head = headOf(line)
+    // Elsewhere it's a line of a log that somebody pasted.
+    return head && (at < 2 || lines[at - 1] === '' || isRule(lines[at - 1] ?? '')) ? { ...head, at } : []
+  })
+  const above = lines.slice(0, heads[0]?.at).filter((line) => !ABOUT_CHANNEL.some((label) => line.startsWith(label)))
+  // Another kind of transcript may quote such a line.
+  if (heads.length === 0 || above.some((line) => /\d:\d\d/.test(line) && !zoneNamesIn(line)[0])) return undefined
+  const [zone = ''] = above.flatMap(zoneNamesIn)
+  const end = lines.findLastIndex((line, at) => isRule(line) && lines[at + 1]?.startsWith('Exported '))
+  const messages = heads.map(({ time, author, at }, nth) => ({
+    author,
+    time: `${time} ${zone}`.trim(),
+    ...bodyOf(lines.slice(at + 1, heads[nth + 1]?.at ?? (end > at ? end : undefined))),
+  }))
+  const apps = new Set(messages.flatMap(({ author, bot }) => (bot ? author : [])))
+  return messages.some(({ text }) => text)
+    ? messages.map((each) => ({ ...each, bot: apps.has(each.author) }))
+    : undefined
+}
