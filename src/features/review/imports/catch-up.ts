@@ -47,9 +47,10 @@ declare module '../../../declarations/thread.ts' {
  * Loads the messages to read, from a transcript or else from the thread. Throws a Refusal if neither is available.
  * @param after messages up to this time may be skipped
  */
-async function loadMessages({ files, asker, readsThreads }: Context, clock: Clock, after: Ms): Promise<History> {
+async function loadMessages(context: Context, clock: Clock, after: Ms): Promise<History> {
+  const { files, asker, readsThreads, readExport } = context
   if (files.length > 0 || !asker.history) {
-    const transcripts = files.map((file) => readTranscript(file.text, clock))
+    const transcripts = files.map((file) => readTranscript(file.text, clock, readExport))
     const all = transcripts.flatMap(({ messages }) => messages)
     if (all.length === 0)
       throw cannotRead(

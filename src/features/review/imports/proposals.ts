@@ -32,6 +32,9 @@ export interface Item extends ThreadMessage {
 
 const LONGEST_QUOTE = 900
 
+/** A labelled line has its further lines behind it, and its code in quotes. */
+const unspaced = (text: string): string => text.replace(/```\w*\n|[\s`"]/g, '')
+
 const startsWithTime = (text: string): boolean =>
   stampsIn(text).some(({ from }) => /^[\s•*[(~-]*$/.test(text.slice(0, from)))
 
@@ -67,7 +70,9 @@ export function splitIntoItems({ forwarded, ...message }: ThreadMessage): readon
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const from = lines.findIndex((line) => linesToKeep(`${line}\nx`).length > 0)
   const labelled =
-    from < 0 ? [] : linesToKeep(lines.slice(from).join('\n')).filter((label) => text.includes(label.text))
+    from < 0
+      ? []
+      : linesToKeep(lines.slice(from).join('\n')).filter((label) => unspaced(text).includes(unspaced(label.text)))
   const rest = labelled.length > 0 ? lines.slice(0, from) : lines
   const isList = rest.slice(1).some((line) => startsWithTime(line) || BULLET.test(line))
   return [
