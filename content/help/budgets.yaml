@@ -165,7 +165,7 @@ report:
   title: A monthly report
   answer: >-
     `/slo report last month` gives you a file with each SLO, the costliest incidents, causes that came back and overdue actions.
-    It takes a quarter too.
+    It takes a quarter or a year too.
   buttons: [Last month's report: /slo report last month]
   keywords: [monthly, quarterly, qbr]
   asked: [can you make a monthly report, I need a reliability report for leadership, quarterly summary for my boss,

@@ -5,10 +5,11 @@ import { Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { hasMention, MENTION, mention, personOf, SOMEBODY } from '../format/mentions.ts'
 import { capitalized } from '../format/text.ts'
-import { todayOf } from './day.ts'
-import { lastDayIn, NONE } from './due-day.ts'
+import { monthOf, todayOf } from './day.ts'
+import { ALSO_NAMES, lastDayIn, NONE } from './due-day.ts'
 import { leadingPerson } from './leading.ts'
 import { isCommonWord } from './outage/vocabulary.ts'
+import { wordSet, wordsOf } from './scan/chat-words.ts'
 import { nameKey } from './slo-names.ts'
 
 export interface Action {
@@ -104,6 +105,12 @@ const GAP = /[,;.]?(?: [-–—])? \(?$/
 /** A date without a year that's further ahead has more likely just passed: "restore the data until 19 Nov". */
 const FURTHEST = { hours: 24 * 270 }
 
+/** "Get it approved by Jan" says by whom, and in December "look at the spike in December" says when that was. */
+function isOtherMonth(before: string, label: string | undefined, day: string, clock: Clock): boolean {
+  if (label === 'by') return TOPIC.test(before) && ALSO_NAMES.has(wordsOf(day).join(''))
+  return label === 'in' && monthOf(day) === todayOf(clock).month && !/\d/.test(day)
+}
+
 function withoutDue(text: string, clock: Clock): Pick<Action, 'text' | 'due'> {
   const none = { text, due: null }
   const { due, from } = lastDayIn(text, clock) ?? {}
@@ -117,6 +124,7 @@ function withoutDue(text: string, clock: Clock): Pick<Action, 'text' | 'due'> {
     return none
   // Neither have "Ubuntu 22.04", "24/7" and "raise it by 13.5".
   if (/^\d+[./ ]\d+\W*$/.test(day) && (!label || /^\d+\.\d\W*$/.test(day))) return none
+  if (!isApart && isOtherMonth(before, label, day, clock)) return none
   if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return without
   const isUnlikely = due < todayOf(clock).toString() || due > clock.now.add(FURTHEST).toString()
   if (!/\d{4}/.test(day) && isUnlikely) return none
@@ -153,9 +161,33 @@ export function withoutOwner(text: string, name: string): string {
   return order && beginsWithVerb(order) ? order : text
 }
 
+const MENTIONED_LAST = new RegExp(String.raw`(?<=\S \S+) (?<who>${MENTION.source}|@[\p{L}\d._-]+)$`, 'u')
+/** After these, a mention is a part of the task: "go through it with @Mia", "then tell @Mia". */
+const TAKES_PERSON = wordSet(
+  'to with for from by of on at about and or & , cc via without like as than tell ask ping page inform notify invite remind brief',
+  'call email contact add remove include give show train onboard thank update unblock help meet',
+)
+
+/** In "add an alert on expiry @Mia by Friday", the mention is the owner. */
+function mentionedLast(text: string): RegExpExecArray | null {
+  const found = hasOwner(text) ? null : MENTIONED_LAST.exec(text.slice(0, LONGEST_ITEM + 1))
+  const before = text.slice(0, found?.index)
+  const isOwn = !TAKES_PERSON.has(wordsOf(before).at(-1) ?? '') && !hasMention(before) && !before.includes('@')
+  return isOwn && text.length <= LONGEST_ITEM ? found : null
+}
+
+/** The owner in "add tracing, Mia, by the next release". The text stays whole, because it has no day. */
+function beforeVagueDue(text: string): string | undefined {
+  const at = Math.max(...['by', 'due', 'before'].map((word) => text.lastIndexOf(`, ${word} `)))
+  return at > 0 ? (AT_THE_END.exec(text.slice(0, at)) ?? NAMED_LAST.exec(text.slice(0, at)))?.groups?.who : undefined
+}
+
 function actionOf(whole: string, speaker: string, clock: Clock): Action {
   const dated = withoutDue(whole, clock)
-  const last = AT_THE_END.exec(dated.text) ?? (dated.due ? NAMED_LAST.exec(dated.text) : null)
+  const mentioned = mentionedLast(dated.text)
+  const isBesideDue = mentioned && (dated.due ?? withoutDue(whole.slice(0, mentioned.index), clock).due)
+  const last =
+    AT_THE_END.exec(dated.text) ?? (dated.due ? NAMED_LAST.exec(dated.text) : null) ?? (isBesideDue ? mentioned : null)
   const { text, due } = dated.due || !last ? dated : withoutDue(whole.slice(0, last.index), clock)
   const first = last ? undefined : (HANDED_TO.exec(text) ?? DOES.exec(text))?.groups
   // A later sentence may name the owner: "One more. I'll add fencing."
@@ -164,7 +196,7 @@ function actionOf(whole: string, speaker: string, clock: Clock): Action {
     .slice(1)
     .map((each) => HANDED_TO.exec(each)?.groups?.who)
     .find(Boolean)
-  const who = last?.groups?.who ?? first?.who ?? later
+  const who = last?.groups?.who ?? first?.who ?? later ?? beforeVagueDue(text)
   const isOwner = who !== undefined && (hasMention(who) ? !!personOf(who) : / team$/i.test(who) || !NO_NAME.test(who))
   if (!isOwner) return { ...dated, owner: null }
   return { text: first?.rest ?? text.slice(0, last?.index), owner: ownerOf(who, speaker), due }

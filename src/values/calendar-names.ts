@@ -1,19 +1,24 @@
 // Names the periods of the calendar as the options read them: "2026-11", "2026-Q3", "2026-W46", "this month".
 
 import type { Clock, ScannedValue } from '../declarations/values.ts'
-import { calendarDay, dayOf, MONTH_IN, monthOf, todayOf } from './day.ts'
+import { calendarDay, dayOf, MONTH_IN, monthOf, todayOf, yearMeant } from './day.ts'
 import { secondsOf } from './scan/lengths.ts'
 
 type Parts = NonNullable<ScannedValue['parts']>
 
-/** The week, month, quarter or year that holds a day, or the one so many before it. */
+export const WHOLE_UNITS = ['week', 'month', 'quarter', 'year']
+
+const MONTHS_IN: Readonly<Record<string, number>> = { month: 1, quarter: 3, half: 6 }
+
+/** The week, month, quarter, half or year that holds a day, or the one so many before it. */
 export function calendarName(unit: string, day: Temporal.PlainDate, back = 0): string {
-  const date = day.subtract(
-    unit === 'week' ? { weeks: back } : { months: back * ({ month: 1, quarter: 3 }[unit] ?? 12) },
-  )
+  const months = MONTHS_IN[unit] ?? 12
+  const date = day.subtract(unit === 'week' ? { weeks: back } : { months: back * months })
   if (unit === 'week') return `${date.yearOfWeek}-W${String(date.weekOfYear).padStart(2, '0')}`
   if (unit === 'month') return date.toPlainYearMonth().toString()
-  return unit === 'quarter' ? `${date.year}-Q${Math.ceil(date.month / 3)}` : String(date.year)
+  return months === 12
+    ? String(date.year)
+    : `${date.year}-${unit === 'half' ? 'H' : 'Q'}${Math.ceil(date.month / months)}`
 }
 
 /** "This month" by its name. Any other window stays as it is. */
@@ -24,19 +29,33 @@ export function absoluteWindowName(window: string, clock: Clock): string {
 
 const UNITS: Readonly<Record<string, string>> = { w: 'week', m: 'month', q: 'quarter', y: 'year' }
 
-/** The window that a scanned period means, the last one that has begun. Undefined if it can't be a window. */
+/** What follows the year in the name of a scanned month, quarter, half or week: "11", "Q3", "H2", "W46". */
+export function partOfYear({ month, quarter, half, week, nth }: Parts): string | undefined {
+  if (month !== undefined) return String(monthOf(month)).padStart(2, '0')
+  if (week !== undefined) return `W${week.padStart(2, '0')}`
+  if (nth !== undefined) return `Q${['first', 'second', 'third', 'fourth'].indexOf(nth.toLowerCase()) + 1}`
+  return quarter ? `Q${quarter}` : half && `H${half}`
+}
+
+/** A week 53 comes at least this often. */
+const YEARS_BETWEEN_LONG_ONES = 7
+
+/** Without a year it's the latest that has begun, and after "last" the latest that is over. */
+function inItsYear(part: string, { year, year2, last }: Parts, today: Temporal.PlainDate): string {
+  const said = year2 ?? year
+  if (said !== undefined) return `${yearMeant(said, today)}-${part}`
+  // Week 1 may begin in December.
+  const names = Array.from({ length: YEARS_BETWEEN_LONG_ONES + 2 }, (_, back) => `${today.year + 1 - back}-${part}`)
+  const hasCome = (days: Days | undefined): boolean =>
+    days !== undefined && Temporal.PlainDate.compare(last ? days.next : days.first, today) <= 0
+  return names.find((name) => hasCome(daysOf(name))) ?? `${today.year}-${part}`
+}
+
+/** The window that a scanned period means. Undefined if it can't be a window. */
 export function periodOf(parts: Parts, clock: Clock): string | undefined {
-  const today = todayOf(clock)
-  const yearOf = (month: number): string | number =>
-    parts.year ?? parts.year2 ?? today.year - Number(month > today.month)
   if (parts.period !== undefined) return parts.period.toUpperCase()
-  if (parts.month !== undefined)
-    return `${yearOf(monthOf(parts.month))}-${String(monthOf(parts.month)).padStart(2, '0')}`
-  const quarter = Number(
-    parts.quarter ?? ['first', 'second', 'third', 'fourth'].indexOf(parts.quarter2?.toLowerCase() ?? '') + 1,
-  )
-  if (quarter > 0) return `${yearOf(3 * quarter - 2)}-Q${quarter}`
-  if (parts.week !== undefined) return `${today.year}-W${parts.week.padStart(2, '0')}`
+  const part = partOfYear(parts)
+  if (part !== undefined) return inItsYear(part, parts, todayOf(clock))
   if (parts.to !== undefined) {
     const last = dayOf(parts.to, clock)
     const first = dayOf(parts.from ?? `${parts.first} ${MONTH_IN.exec(parts.to)?.[0]}`, clock)
@@ -62,11 +81,13 @@ interface Days {
   readonly name: string
 }
 
-/** The days of "2026", "2026-Q3", "2026-11", "2026-W46" or "2026-11-03". Undefined for what no calendar has. */
+/** The days of "2026", "2026-H2", "2026-Q3", "2026-11", "2026-W46" or "2026-11-03". Undefined for what no calendar has. */
 export function daysOf(period: string): Days | undefined {
-  const [, year, quarter, week, month, day] = /^(\d{4})(?:-(?:Q(\d)|W(\d\d)|(\d\d)(?:-(\d\d))?))?$/.exec(period) ?? []
+  const [, year, letter, nth, week, month, day] =
+    /^(\d{4})(?:-(?:([QH])(\d)|W(\d\d)|(\d\d)(?:-(\d\d))?))?$/.exec(period) ?? []
   if (!year) return undefined
-  const first = calendarDay(Number(year), quarter ? 3 * Number(quarter) - 2 : Number(month ?? 1), Number(day ?? 1))
+  const months = letter === 'H' ? 6 : 3
+  const first = calendarDay(Number(year), nth ? months * (Number(nth) - 1) + 1 : Number(month ?? 1), Number(day ?? 1))
   if (!first) return undefined
   if (week) {
     // The week that holds 4 January is the first.
@@ -76,7 +97,7 @@ export function daysOf(period: string): Days | undefined {
     return monday.weekOfYear === Number(week) ? { first: monday, next: monday.add({ weeks: 1 }), name } : undefined
   }
   const lasting = (length: Temporal.DurationLike, name: string): Days => ({ first, next: first.add(length), name })
-  if (quarter) return lasting({ months: 3 }, `Q${quarter} ${year}`)
+  if (nth) return lasting({ months }, `${letter}${nth} ${year}`)
   if (day) return lasting({ days: 1 }, `the day of ${first.toLocaleString('en-GB', { dateStyle: 'long' })}`)
   if (month) return lasting({ months: 1 }, first.toLocaleString('en', { month: 'long', year: 'numeric' }))
   return lasting({ years: 1 }, `${year}`)
@@ -100,5 +121,5 @@ export function isInWindow(day: string, window: string, clock: Clock): boolean {
   const date = Temporal.PlainDate.from(day)
   const name = absoluteWindowName(window, clock).replace(/@.*/, '')
   if (!/^\d{4}(?:-|$)/.test(name)) return date.until(todayOf(clock)).days * 86_400 <= windowSeconds(window)
-  return name === day || Object.values(UNITS).some((unit) => calendarName(unit, date) === name)
+  return name === day || [...Object.values(UNITS), 'half'].some((unit) => calendarName(unit, date) === name)
 }

@@ -1,4 +1,4 @@
-// Tells whether a period is a whole week, month, quarter or year.
+// Tells whether a period is a whole week, month, quarter, half or year.
 
 import type { Ms } from '../store/schema.ts'
 import { readCalendar } from './calendar.ts'
@@ -6,13 +6,13 @@ import { calendarName } from './calendar-names.ts'
 import type { Period } from './period.ts'
 import { localOf } from './time.ts'
 
-const UNITS = ['week', 'month', 'quarter', 'year'] as const
+const UNITS = ['week', 'month', 'quarter', 'half', 'year'] as const
 
 export function calendarAround(at: Ms, unit: string, zone: string, back: number) {
   return readCalendar(`${calendarName(unit, localOf(at, zone).toPlainDate(), back)}@${zone}`)
 }
 
-/** Returns the unit if the period is a whole week, month, quarter or year in this zone, and otherwise undefined. */
+/** Returns the unit if the period is a whole week, month, quarter, half or year in this zone, and otherwise undefined. */
 export const calendarUnit = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
   UNITS.find((unit) => {
     const whole = calendarAround(from, unit, zone, 0)

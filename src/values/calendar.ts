@@ -1,12 +1,17 @@
-// Parses calendar windows in a time zone: "this month", "November", "Q3", "2026-11", a week or a year.
+// Parses calendar windows in a time zone: "this month", "November", "Q3", "H2", "2026-11", a week or a year.
 // Their length includes clock changes. The name is pinned with its zone first, so that it means the same for everybody.
 
 import type { Context } from '../declarations/context.ts'
+import { quoted, Refusal } from '../declarations/refusal.ts'
+import type { ScannedValue, TextRange } from '../declarations/values.ts'
+import { periodName } from '../format/period-name.ts'
 import { type Ratio, ratio } from '../math/rational.ts'
-import { absoluteWindowName, daysOf, periodOf } from './calendar-names.ts'
+import { absoluteWindowName, daysOf, partOfYear, periodOf, WHOLE_UNITS } from './calendar-names.ts'
 import { refuseLeftOver } from './left-over.ts'
-import { compile } from './scan/patterns.ts'
+import { matchesOf } from './scan/patterns.ts'
+import { scan } from './scan/scan.ts'
 import { MONTH } from './scan/times.ts'
+import { overlap } from './spots.ts'
 import { zoneNamed } from './time-zones.ts'
 
 /** `from` and `to` in epoch milliseconds; `name` as it is called: "November 2026". */
@@ -22,44 +27,72 @@ export interface CalendarWindow {
   readonly text: string
 }
 
-/** Calendar windows as they are written. "may" and "march" are months only where they can't be verbs. */
-export const CALENDAR = new RegExp(
+/**
+ * What only an option takes for a calendar window: a name with its zone, and a month that stands alone. "may" and "march" are
+ * months only where they can't be verbs.
+ */
+const IN_OPTION = new RegExp(
   [
-    String.raw`(?<![\p{L}\d-])(?<which>this|current|last|previous|past|calendar)(?: calendar)? (?<unit>week|month|quarter|year)(?! of)(?:['’]s)?(?![\p{L}])`,
-    String.raw`(?<![\p{L}\d])(?<todate>week|month|quarter|year)[ -]to[ -]date`,
-    String.raw`(?<![\p{L}\d])(?<td>[mqy]td)(?![\p{L}])`,
-    String.raw`(?<![\p{L}\d/-])(?:(?<qy>\d{4})[ -]?)?[Qq](?<quarter>[1-4])(?:[ /-]?(?<qy2>\d{4}))?(?![\p{L}\d@])`,
-    String.raw`(?<![\p{L}\d/-])(?<ym>\d{4}-(?:0[1-9]|1[0-2]))(?:@(?<zone>[\w+/-]+\??))?(?![\d-])`,
-    String.raw`(?<![\p{L}\d/-])(?<pin>\d{4}(?:-Q[1-4]|-W\d{2})?)@(?<pinzone>[\w+/-]+\??)`,
-    String.raw`(?<![\p{L}\d/-])(?<yw>\d{4}-W(?:0[1-9]|[1-4]\d|5[0-3]))(?![\p{L}\d@-])`,
-    String.raw`(?<![\p{L}\d-])(?<month>(?!may\b|march\b|mar\b)(?:${MONTH})|(?<=(?:in|for|during|of|over|all) )(?:may|march)|(?<=^|\d[%hm]? )(?:may|march)(?= \d|$))(?![\p{L}])(?: (?<my>\d{4})(?![\d.,%])|(?! \d{1,2}(?:st|nd|rd|th|(?![\p{L}\d.,:%]))))`,
-    String.raw`(?<![\p{L}\d])(?<month2>may|march|mar) (?<my2>\d{4})(?!\d)`,
+    String.raw`(?<![\p{L}\d/-])(?<period>\d{4}(?:-(?:[QH]\d|W?\d\d))?)@(?<zone>[\w+/-]+\??)`,
+    String.raw`(?<![\p{L}\d-])(?<month>(?!may\b|march\b|mar\b)(?:${MONTH})|(?<=(?:in|for|during|of|over|all) )(?:may|march)|(?<=^|\d[%hm]? )(?:may|march)(?= \d|$))(?![\p{L}])(?: (?<year>\d{4})(?![\d.,%])|(?! \d{1,2}(?:st|nd|rd|th|(?![\p{L}\d.,:%]))))`,
   ].join('|'),
   'giu',
 )
+
+type Parts = NonNullable<ScannedValue['parts']>
+type Named = TextRange & { readonly parts: Parts }
+
+/** The parts of a scanned value as `periodOf` takes them, if it can only be a period of the calendar. */
+function calendarParts({ kind, text, to, parts = {} }: ScannedValue, whole: string): Parts | undefined {
+  if (parts.month && !(parts.last ?? parts.year ?? parts.year2)) return undefined
+  if (parts.period ?? parts.todate ?? parts.td ?? partOfYear(parts)) return kind === 'period' ? parts : undefined
+  const [first = '', unit = ''] = [text.split(' ', 1)[0], parts.unit ?? parts.word].map((word) => word?.toLowerCase())
+  const which = { this: 'this', current: 'this', calendar: 'this', last: 'last', previous: 'last', past: 'last' }[first]
+  // "The last week of October" isn't last week.
+  return which && WHOLE_UNITS.includes(unit) && !whole.startsWith(' of', to) ? { which, unit } : undefined
+}
+
+/** The scanner may leave the first word of "calendar quarter" out. */
+function withCalendarWord(value: ScannedValue, whole: string): ScannedValue {
+  const from = value.from - 'calendar '.length
+  const isAfterIt = value.kind === 'length' && from >= 0 && whole.slice(from, value.from).toLowerCase() === 'calendar '
+  return isAfterIt ? { ...value, from, text: whole.slice(from, value.to) } : value
+}
+
+/** The calendar windows of a text, in order. */
+export function calendarWindowsIn(text: string): Named[] {
+  const scanned = scan(text).flatMap((found): Named[] => {
+    const value = withCalendarWord(found, text)
+    const parts = calendarParts(value, text)
+    // The "q1" of "rabbit-q1" is a part of that name.
+    const isInWord = /[\p{L}\d][/-]?$/u.test(text.slice(Math.max(0, value.from - 2), value.from))
+    if (!parts || isInWord || text[value.to] === '@') return []
+    return [{ from: value.from - (parts.last?.length ?? 0), to: value.to, parts }]
+  })
+  const others = matchesOf(text, IN_OPTION)
+    .map(({ 0: said, index, groups = {} }): Named => ({ from: index, to: index + said.length, parts: groups }))
+    .filter((each) => !scanned.some((other) => overlap(each, other)))
+  return [...scanned, ...others].sort((a, b) => a.from - b.from)
+}
 
 /** What a zone is called that nobody has told. */
 const ASSUMED = 'UTC?'
 
 /** "this month" -> "2026-11@Europe/Berlin": the same window whenever and by whomever it is read. Other windows stay as they are. */
 export async function pinCalendar(text: string, context: Context): Promise<string> {
-  if (PINNED.test(text.trim()) || !compile(CALENDAR.source, 'iu').test(text)) return text
-  const zone = /@/.test(text) ? 'UTC' : ((await context.zones.get()) ?? ASSUMED)
-  const { 0: said, index: from, groups: found = {} } = compile(CALENDAR.source, 'iu').exec(text) as RegExpExecArray
-  refuseLeftOver(text, [{ from, to: from + said.length }], 'in for during over all whole calendar month so far')
-  const clock = { now: context.asker.now, zone: zone.replace('?', '') }
-  const parts = {
-    ...found,
-    which: found.which?.replace(/past/i, 'last'),
-    period: found.ym ?? found.yw,
-    month: found.month ?? found.month2,
-    year: found.qy ?? found.qy2 ?? found.my ?? found.my2,
-  }
-  const period = periodOf(parts, clock)
-  return period === undefined ? text : `${absoluteWindowName(period, clock)}@${found.zone ?? zone}`
+  const [found] = PINNED.test(text.trim()) ? [] : calendarWindowsIn(text)
+  if (!found) return text
+  refuseLeftOver(text, [found], 'in for during over all whole calendar month so far')
+  const zone = found.parts.zone ?? (await context.zones.get()) ?? ASSUMED
+  const clock = { now: context.asker.now, zone: found.parts.zone ? 'UTC' : zone.replace('?', '') }
+  const period = periodOf(found.parts, clock)
+  if (period === undefined) return text
+  const name = absoluteWindowName(period, clock)
+  if (daysOf(name)) return `${name}@${zone}`
+  throw new Refusal('bad-window', `The calendar has no ${periodName(name) ?? quoted(text)}.`, '/nines help')
 }
 
-const PINNED = /^(\d{4}(?:-(?:Q[1-4]|W\d\d|\d\d(?:-\d\d)?))?)@([\w+:/-]+)(\?)?$/
+const PINNED = /^(\d{4}(?:-(?:Q[1-4]|H[12]|W\d\d|\d\d(?:-\d\d)?))?)@([\w+:/-]+)(\?)?$/
 
 /** The window of what `pinCalendar` wrote; undefined for what no calendar has. */
 export function readCalendar(text: string): CalendarWindow | undefined {

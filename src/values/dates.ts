@@ -4,7 +4,7 @@
 import type { Context } from '../declarations/context.ts'
 import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { daysMeant, whichDay } from './day.ts'
+import { daysMeant, type Tense, whichDay } from './day.ts'
 import { DAY, MONTH, WEEKDAY } from './scan/times.ts'
 import { readDays } from './schedule.ts'
 import { spotOfMatch } from './spots.ts'
@@ -17,16 +17,19 @@ const withoutFiller = (text: string): string => text.replace(/^\s*(?:(?:until|ti
 /**
  * The date that a text means on a day. Undefined if it's none, or may be two. "Through Friday" is the day after Friday.
  * @param orToday on a Monday, "Monday" is today and not in a week
+ * @param tense as a deadline, "January" is its last day
  */
 export function readDate(
   text: string,
   today: Temporal.PlainDate,
   orToday?: 'or today',
+  tense: Tense = 'future',
 ): Temporal.PlainDate | undefined {
   const words = withoutFiller(text)
-  if (/^through /i.test(words)) return readDate(words.slice('through '.length), today, 'or today')?.add({ days: 1 })
+  if (/^through /i.test(words))
+    return readDate(words.slice('through '.length), today, 'or today', 'deadline')?.add({ days: 1 })
   const isWeekday = orToday && /^(?:on )?[a-z]+$/i.test(words) && readDays(words)
-  const [day, other] = daysMeant(isWeekday ? `this ${words.replace(/^on /i, '')}` : words, today, 'future')
+  const [day, other] = daysMeant(isWeekday ? `this ${words.replace(/^on /i, '')}` : words, today, tense)
   return other ? undefined : day
 }
 
@@ -105,7 +108,13 @@ export function readPeriod(text: string, today: Temporal.PlainDate): Period | un
     const from = readDate(begins, base, 'or today')
     const isLastDay = !['until', 'till', 'for'].includes(join)
     const last =
-      from && readDate(withMonthOf(end, start), end === 'tomorrow' ? today : from, isLastDay ? 'or today' : undefined)
+      from &&
+      readDate(
+        withMonthOf(end, start),
+        end === 'tomorrow' ? today : from,
+        isLastDay ? 'or today' : undefined,
+        isLastDay ? 'deadline' : 'future',
+      )
     const until = last?.add({ days: isLastDay ? 1 : 0 })
     const length = from && until ? from.until(until).days : 0
     return from && until && more === undefined && length > 0 && length <= MOST_DAYS ? [{ from, until }] : []

@@ -7,7 +7,7 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { capitalized } from '../format/text.ts'
 import { numberOf } from './scan/numbers.ts'
-import { MONTH } from './scan/times.ts'
+import { MONTH, YEAR_IN_WORDS } from './scan/times.ts'
 
 type Day = Temporal.PlainDate
 
@@ -71,8 +71,25 @@ function resolveDate({ today, tense }: When, day: number, month: number, year?: 
 }
 
 /** That day in this month, or in the next one of that name. */
-const inComingMonth = ({ today }: When, day: number, month: number): Day =>
-  new Temporal.PlainDate(today.year + Number(month < today.month), month, day)
+const inComingMonth = ({ today }: When, day: number, month: number, year?: string): Day =>
+  new Temporal.PlainDate(Number(year ?? today.year + Number(month < today.month)), month, day)
+
+/** The year that "2025", "last year" or "two years ago" is. NaN for other words. */
+export function yearMeant(words: string, today: Day): number {
+  const [first = '', unit] = words.toLowerCase().split(' ')
+  if (unit === undefined) return Number(first)
+  return today.year - ({ next: -1, this: 0, last: 1, a: 1 }[first] ?? numberOf(first))
+}
+
+/** The first or the last day of some months that lie ahead. A deadline is at their end, and a pause lasts until their start. */
+function edgeOf(first: Day, months: number, { tense }: When, edge: string | undefined): Day {
+  const isEnd = edge === undefined ? tense === 'deadline' : edge === 'end'
+  return isEnd ? first.add({ months }).subtract({ days: 1 }) : first
+}
+
+const MONTHS_IN = { m: 1, q: 3, h: 6, y: 12 } as const
+const monthsIn = (unit: string): number => MONTHS_IN[unit.charAt(0) as keyof typeof MONTHS_IN]
+const EDGE = '(?:(?:in )?(?:the )?(?:(start|beginning|end) (?:of )?)?(?:the )?)'
 
 function toDuration(count = '', unit = ''): Temporal.Duration | undefined {
   const many = /^an?$/.test(count) ? 1 : numberOf(count)
@@ -142,18 +159,32 @@ const AHEAD: readonly Spelling[] = [
   spelling('(end of )?next week', ({ today, tense }, end) =>
     inWeek(today, end || tense === 'deadline' ? FRIDAY : 1, 1),
   ),
-  spelling('(end of )?next month', ({ today, tense }, end) => {
-    const first = today.with({ day: 1 }).add({ months: 1 })
-    return end || tense === 'deadline' ? lastOfMonth(first) : first
+  spelling(`${EDGE}(?:next|new) (month|quarter|year)`, (when, edge, unit) => {
+    const [{ today }, months] = [when, monthsIn(unit)]
+    return edgeOf(today.with({ day: 1 }).add({ months: months - ((today.month - 1) % months) }), months, when, edge)
   }),
-  spelling('eow|this week|end of (?:the |this )?week', ({ today }) => onOrAfter(today, FRIDAY)),
-  spelling('eom|this month|end of (?:the |this )?month', ({ today }) => lastOfMonth(today)),
-  spelling('eoq|end of (?:the |this )?quarter', ({ today }) =>
-    lastOfMonth(today.with({ month: Math.ceil(today.month / 3) * 3 })),
+  spelling(`${EDGE}([qh])([1-4])${YEAR}`, (when, edge, unit, nth, year) => {
+    const months = monthsIn(unit)
+    const last = months * Number(nth)
+    if (last > 12) return undefined
+    return edgeOf(inComingMonth(when, 1, last, year).subtract({ months: months - 1 }), months, when, edge)
+  }),
+  spelling(`${EDGE}${NAMED_MONTH}${YEAR}`, (when, edge, month, year) =>
+    edgeOf(inComingMonth(when, 1, monthOf(month), year), 1, when, edge),
   ),
-  spelling('eoy|end of (?:the |this )?year', ({ today }) => today.with({ month: 12, day: 31 })),
-  spelling('end of q([1-4])', (when, nth) => lastOfMonth(inComingMonth(when, 1, 3 * Number(nth)))),
-  spelling(`end of ${NAMED_MONTH}`, (when, month) => lastOfMonth(inComingMonth(when, 1, monthOf(month)))),
+  spelling('eow|this week|end of (?:the |this )?week', ({ today }) => onOrAfter(today, FRIDAY)),
+  spelling('eo([mqy])|(?:this |end of (?:the |this )?)(month|quarter|year)', ({ today }, letter, unit) => {
+    const months = monthsIn(letter ?? unit)
+    return lastOfMonth(today.with({ month: Math.ceil(today.month / months) * months }))
+  }),
+  spelling(String.raw`(?:in )?week (\d\d?)${YEAR}`, ({ today, tense }, nth, year) => {
+    // 4 January is always in week 1.
+    const mondays = (year ? [Number(year)] : [-1, 0, 1].map((by) => today.year + by))
+      .map((each) => inWeek(new Temporal.PlainDate(each, 1, 4), 1, Number(nth) - 1))
+      .filter((monday) => monday.weekOfYear === Number(nth))
+    const monday = mondays.find((each) => year || each.until(today).days < 7)
+    return monday && inWeek(monday, tense === 'deadline' ? FRIDAY : 1)
+  }),
   spelling(`(?:mid[ -]|middle of )${NAMED_MONTH}`, (when, month) => inComingMonth(when, 15, monthOf(month))),
   spelling(`first week (?:of|in) ${NAMED_MONTH}`, (when, month) =>
     onOrAfter(inComingMonth(when, 4, monthOf(month)), FRIDAY),
@@ -170,6 +201,12 @@ const normalizeDayText = (text: string): string =>
     .trim()
     .replace(/^(?:on )?(?:the )?|['’]s\b|(?<!this|last) (?:morning|afternoon|evening|night)$/g, '')
 
+const YEAR_AT_END = new RegExp(String.raw`(?<=\d\w*|${MONTH}) (?:of )?(${YEAR_IN_WORDS}|next year)$`)
+
+/** "9 Nov last year" is "9 Nov 2025". */
+const withYearInFigures = (words: string, today: Day): string =>
+  words.replace(YEAR_AT_END, (_, year) => ` ${yearMeant(year, today)}`)
+
 function spelledDays(words: string, when: When): readonly Day[] {
   const days = SPELLINGS[when.tense === 'past' ? 'past' : 'ahead'].flatMap(([pattern, read]) => {
     const match = pattern.exec(words)
@@ -182,7 +219,7 @@ const WEEKDAY_AND_DATE = new RegExp(String.raw`^${WEEKDAY} (?:the )?(.*\d.*)$`)
 
 /** Every day that the whole text may mean. There are several for "3/11", and for "Mon 17 Nov" if the 17th isn't a Monday. */
 export function daysMeant(text: string, today: Day, tense: Tense = 'past'): readonly Day[] {
-  const words = normalizeDayText(text)
+  const words = withYearInFigures(normalizeDayText(text), today)
   const [, name, date] = WEEKDAY_AND_DATE.exec(words) ?? []
   const days = spelledDays(date ?? words, { today, tense })
   const fitting = days.filter(({ dayOfWeek }) => name === undefined || dayOfWeek === weekdayNumber(name))
@@ -241,8 +278,36 @@ export function weekdayNear(text: string, day: Day, back: number, clock: Clock):
   return isAfter(near, todayOf(clock)) ? dayOf(text, clock) : near
 }
 
+/** In days. Dates that are this close belong to one incident. */
+export const SAME_INCIDENT = 7
+
+/**
+ * Gives a date without a year the one that puts it near a known day: "1 Jan" beside 31 December 2025 is "1 Jan 2026". Undefined if
+ * it has a year, is no date, or is further than `most` days from all of them.
+ */
+export function withYearNear(text: string, known: readonly Day[], most = SAME_INCIDENT): string | undefined {
+  if (namesYear(text)) return undefined
+  const near = known.flatMap((day) =>
+    [day.year, day.year + 1, day.year - 1].flatMap((year) =>
+      daysMeant(`${text} ${year}`, day).map((each) => ({ year, apart: Math.abs(each.until(day).days) })),
+    ),
+  )
+  const [nearest] = near.filter(({ apart }) => apart <= most).sort((a, b) => a.apart - b.apart)
+  return nearest && `${text} ${nearest.year}`
+}
+
+/** Whether a date says its year, in figures or in words. */
+export const namesYear = (text: string): boolean => /\d{4}/.test(text) || YEAR_AT_END.test(normalizeDayText(text))
+
 /** "3 Nov" */
 export function dateText(at: number, zone: string): string {
   const { day, month } = Temporal.Instant.fromEpochMilliseconds(Math.round(at)).toZonedDateTimeISO(zone)
   return `${day} ${MONTHS[month - 1]}`
+}
+
+/** "3 Nov", with its year if it would otherwise be read as another day. */
+export function pastDayText(at: number, clock: Clock): string {
+  const text = dateText(at, clock.zone)
+  const day = todayOf({ ...clock, now: Temporal.Instant.fromEpochMilliseconds(Math.round(at)) })
+  return dayOf(text, clock)?.equals(day) ? text : `${text} ${day.year}`
 }

@@ -3,7 +3,10 @@
 import type { ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
-import { dayOf, daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
+import { daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
+import { wordSet, wordsOf } from './scan/chat-words.ts'
+import { TIME, ZONE } from './scan/times.ts'
+import { localOf } from './time.ts'
 
 /** In words: "deadline is the end of next week". */
 const LONGEST_DAY = 8
@@ -12,21 +15,47 @@ const LONGEST_DAY = 8
 const withoutFiller = (text: string): string =>
   text
     .replace(
-      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead|cob(?= \w)|eod(?= (?!mon|tue|wed|thu|fri|sat|sun)\w))\b|:|(?<!\d\.\d+)\.\s*$/gi,
+      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead|cob(?= \w)|eod(?= (?!mon|tue|wed|thu|fri|sat|sun)\w))\b|(?<!\d):|:(?!\d)|(?<!\d\.\d+)\.\s*$/gi,
       ' ',
     )
     .replace(/^\s*(?:now|for .*|.*(?:morning|afternoon|evening|night|['’]s)(?<!tonight))\s*$/i, '')
 
+const INSTANT = /\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)/i
+const TIME_OF_DAY = new RegExp(`(?:(?<=\\d)T|(?<=\\S),? (?:at )?)${TIME}(?:\\.\\d+)?${ZONE}?\\s*$`, 'i')
+
+/** An action is due on a day. An instant falls on that of the review's zone, and any other time on the day that it's written with. */
+function withoutTime(text: string, { zone }: Clock): string {
+  const onDay = (instant: string): string => {
+    const at = Date.parse(instant)
+    return Number.isNaN(at) ? instant : localOf(at, zone).toPlainDate().toString()
+  }
+  return text.replace(INSTANT, onDay).replace(TIME_OF_DAY, '')
+}
+
+/** Every day that the whole text may mean. "By January" is its last day, but "before January" the day before its first. */
+export function dueDaysMeant(text: string, clock: Clock): readonly Temporal.PlainDate[] {
+  const [words, today] = [withoutTime(withoutFiller(text).trim(), clock), todayOf(clock)]
+  const days = daysMeant(words, today, 'deadline')
+  const cue = ['before', 'until'].find((word) => wordsOf(text).includes(word))
+  const [start] = cue ? daysMeant(words, today, 'future') : []
+  return start && !days[0]?.equals(start) ? [start.subtract({ days: cue === 'before' ? 1 : 0 })] : days
+}
+
 /** The day as 'YYYY-MM-DD', if the whole text names one. 3/4 is two different days, so it names none. */
-export const dueDayIn = (text: string, clock: Clock): string | undefined =>
-  dayOf(withoutFiller(text), clock, 'deadline')?.toString()
+export function dueDayIn(text: string, clock: Clock): string | undefined {
+  const [day, other] = dueDaysMeant(text, clock)
+  return other ? undefined : day?.toString()
+}
+
+/** These months are people too. */
+export const ALSO_NAMES = wordSet('jan april may june august')
 
 /** The day that a text ends with, and where its words begin. */
 export function lastDayIn(text: string, clock: Clock): { readonly due: string; readonly from: number } | undefined {
   const starts = [...text.matchAll(/(?<=[ (])[^ (]/g)].slice(-LONGEST_DAY).map(({ index }) => index)
   for (const from of starts) {
-    const words = withoutFiller(text.slice(from).replace(/\)?[.?!]?$/, ''))
-    const [day, other] = daysMeant(words, todayOf(clock), 'deadline')
+    const words = text.slice(from).replace(/\)?[.?!]?$/, '')
+    const [day, other] = ALSO_NAMES.has(words.toLowerCase()) ? [] : dueDaysMeant(words, clock)
     // If the 27th isn't a Thursday, the end of "Thu 27 Nov" isn't its day either.
     if (day) return other ? undefined : { due: day.toString(), from }
   }
@@ -43,7 +72,7 @@ export function dueDay(text: string, clock: Clock): string | null {
   const day = NONE.test(text) ? null : dueDayIn(text, clock)
   if (day !== undefined) return day
   const today = todayOf(clock)
-  const days = daysMeant(withoutFiller(text), today, 'deadline')
+  const days = dueDaysMeant(text, clock)
   if (days.length > 1) throw whichDay(text, days, today, EXAMPLE).at('due')
   throw new Refusal(
     'bad-when',
@@ -62,5 +91,9 @@ export const due: ValueKind<string> = {
   read: String,
 }
 
-/** "Fri 27 Nov", with the year if it's another one. */
-export const dueText = (day: string, clock: Clock): string => weekdayText(Temporal.PlainDate.from(day), todayOf(clock))
+/** "Fri 27 Nov", with the year if it's another one, or if it would be read as another one. */
+export function dueText(day: string, clock: Clock): string {
+  const date = Temporal.PlainDate.from(day)
+  const text = weekdayText(date, todayOf(clock))
+  return dueDayIn(text, clock) === day ? text : `${text} ${date.year}`
+}

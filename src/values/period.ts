@@ -5,7 +5,8 @@ import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
 import type { Ms } from '../store/schema.ts'
-import { dateText, readDay } from './day.ts'
+import { calendarName, WHOLE_UNITS } from './calendar-names.ts'
+import { pastDayText, readDay, todayOf } from './day.ts'
 import { scan } from './scan/scan.ts'
 import { readSpan, splitSpan } from './span.ts'
 import { isTimed, valuesIn } from './values.ts'
@@ -26,6 +27,8 @@ export const daysInMonths = (months: number): number => (months % 12 === 0 ? (mo
 
 export const isAllTime = (text: string): boolean => /^all(?: time)?$/i.test(text)
 
+const BEFORE_LAST = ' before last'
+
 /** Throws a Refusal for what isn't a period. Days and calendar periods are those of `zone`. */
 export async function readPeriod(text: string, context: Context, zone: string): Promise<Period> {
   const { now } = context.asker
@@ -33,7 +36,11 @@ export async function readPeriod(text: string, context: Context, zone: string): 
   if (isAllTime(text)) return { from: 0, to, kind: 'rolling', text: 'so far' }
   if (/^since /i.test(text)) {
     const { from } = await readPeriod(text.slice(6), context, zone)
-    return { from, to, kind: 'rolling', text: `since ${dateText(from, zone)}` }
+    return { from, to, kind: 'rolling', text: `since ${pastDayText(from, { now, zone })}` }
+  }
+  if (text.toLowerCase().endsWith(BEFORE_LAST)) {
+    const unit = text.slice(0, -BEFORE_LAST.length).toLowerCase().split(' ').at(-1) ?? ''
+    if (WHOLE_UNITS.includes(unit)) return readPeriod(calendarName(unit, todayOf({ now, zone }), 2), context, zone)
   }
   const span = splitSpan(text)
   if (span) return readSpan(span, zone, (part) => readPeriod(part, context, zone))
@@ -45,7 +52,7 @@ export async function readPeriod(text: string, context: Context, zone: string): 
     const end = start.add({ days: 1, hours: isNight ? 8 : 0 }).epochMilliseconds
     return isNight
       ? { from: start.add({ hours: 12 }).epochMilliseconds, to: end, kind: 'calendar', text: 'last night' }
-      : { from, to: end, kind: 'calendar', text: `on ${dateText(from, zone)}` }
+      : { from, to: end, kind: 'calendar', text: `on ${pastDayText(from, { now, zone })}` }
   }
   const inZone = { ...context, zones: { ...context.zones, get: async () => zone } }
   // Alone, "May" would be a verb and "2026" a number.
@@ -72,15 +79,23 @@ export function periodIn(text: string): (TextRange & { readonly period: string |
     const isInOtherValue = valuesIn(text).some((each) => each.kind !== kind && each.from <= from && to <= each.to)
     if (isInOtherValue) continue
     const before = text.slice(0, from)
-    if (isNamed) return { from, to, period: namedPeriod(value.text, before) }
+    if (
+      WHOLE_UNITS.includes(value.text) &&
+      text.startsWith(BEFORE_LAST, to) &&
+      !/^ \p{L}/u.test(text.slice(to + BEFORE_LAST.length))
+    )
+      return { from, to: to + BEFORE_LAST.length, period: value.text + BEFORE_LAST }
+    const start = from - (value.parts?.last?.length ?? 0)
+    if (isNamed) return { from: start, to, period: namedPeriod(text.slice(start, to), text.slice(0, start), value) }
     if (isWindow(value, before, text.slice(to))) return { from, to, period: windowPeriod(value) }
   }
   return undefined
 }
 
 /** "Last month" is a calendar month, but "the last month" and "past month" are rolling ones. */
-function namedPeriod(name: string, before: string): string {
+function namedPeriod(name: string, before: string, { parts }: ScannedValue): string {
   const since = /\bsince $/i.test(before) ? 'since ' : ''
+  if (parts?.last) return since + name.replace(/'s$/, '')
   const rolling = /\bthe $/i.test(before) ? /^(?:past|last) /i : /^past /i
   return since + name.replace(/'s$/, '').replace(rolling, '').replace(' calendar', '')
 }

@@ -2,7 +2,7 @@
 // "the weekend", "since Monday", "the rest of the year", "per sprint".
 
 import type { Clock, ScannedValue, TextRange } from '../declarations/values.ts'
-import { absoluteWindowName, calendarName, daysOf, periodOf } from './calendar-names.ts'
+import { absoluteWindowName, calendarName, daysOf, periodOf, WHOLE_UNITS } from './calendar-names.ts'
 import { dayOf, todayOf } from './day.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
@@ -16,7 +16,6 @@ export interface StatedPeriod extends TextRange {
   readonly ends?: number
 }
 
-const UNITS = ['week', 'month', 'quarter', 'year']
 const PARTS_OF_DAY = ['night', 'tonight', 'overnight', 'morning', 'afternoon', 'evening']
 const OF_UNKNOWN_LENGTH = /\b(?:sprint|shift|season|holidays?|christmas|summer|winter|night|cycle)\b/gi
 const LEAD_IN = /\b(?:(since|so far)|rest of|remainder of|until) (?:the )?(?:(?:start|beginning|end) of (?:the )?)?$/i
@@ -36,8 +35,8 @@ function daysIn(
   if (kind === 'day') return daysOf(`${dayOf(text.replace(/'s$/, ''), clock, isAhead ? 'future' : 'past')}`)
   const unit = (parts.word ?? parts.unit ?? '').toLowerCase()
   if (kind === 'length')
-    return daysOf(UNITS.includes(unit) ? calendarName(unit, today) : unit === 'day' ? `${today}` : '')
-  if (parts.which === 'next' && UNITS.includes(unit)) return daysOf(calendarName(unit, today, -1))
+    return daysOf(WHOLE_UNITS.includes(unit) ? calendarName(unit, today) : unit === 'day' ? `${today}` : '')
+  if (parts.which === 'next' && WHOLE_UNITS.includes(unit)) return daysOf(calendarName(unit, today, -1))
   return daysOf(absoluteWindowName(periodOf(parts, clock) ?? '', clock))
 }
 

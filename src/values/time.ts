@@ -6,7 +6,7 @@
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { atMinutes, mayBePm, minutesOf, startBefore, timeOfDayText } from './clock-time.ts'
-import { readDay, weekdayNear } from './day.ts'
+import { dayOf, namesYear, readDay, weekdayNear, withYearNear } from './day.ts'
 import { exact } from './scan/numbers.ts'
 import { isLocal, readZone, seasonOf } from './time-zones.ts'
 
@@ -84,7 +84,8 @@ function localTime(written: string, where: Zone, clock: Clock, hints: Hints): Lo
   const dayClock = clock.isAssumed ? { ...clock, zone } : clock
   const nearDate = near === undefined ? undefined : localOf(near, zone).toPlainDate()
   const weekday = nearDate && weekdayNear(day, nearDate, isAfter ? 0 : 3, dayClock)
-  const time = onDay(weekday ?? readDay(day, dayClock), written)
+  const date = nearDate && dayOf(withYearNear(day, [nearDate]) ?? '', dayClock)
+  const time = onDay(weekday ?? date ?? readDay(day, dayClock), written)
   return { ...where, time: time.add({ hours: hoursImplied(day, written, time.hour) }) }
 }
 
@@ -199,6 +200,12 @@ function endAfter(start: Local, written: string, where: Zone): Local {
   return (mayBePm(written) ? later(12, LONGEST_AFTERNOON) : undefined) ?? later(24, LONGEST_NIGHT) ?? same
 }
 
+/** In "31 Dec 23:45 to 1 Jan 2026 00:25", the end's year says which 31 December it was. */
+function withYearOfEnd(first: string | undefined, last: string | undefined, clock: Clock): string | undefined {
+  const end = first && last && namesYear(last) ? dayOf(last, clock) : undefined
+  return first && end ? (dayOf(withYearNear(first, [end]) ?? '', clock)?.toString() ?? first) : first
+}
+
 /** Throws a Refusal for a range that ends before it begins, or whose ends didn't happen exactly once. */
 export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range {
   if (parts.stamp !== undefined) return readPinned(parts)
@@ -209,7 +216,7 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
   const last = parts.toDay ?? parts.toOnDay
   const time = startBefore(fromTime, toTime)
   // A day behind the range holds for both ends, unless the start has its own.
-  const day = first ?? parts.toOnDay ?? parts.onDay ?? hints.day
+  const day = withYearOfEnd(first, last, clock) ?? parts.toOnDay ?? parts.onDay ?? hints.day
   const told = localTime(time, zoneBy(fromZone ?? toZone, clock), clock, { ...hints, day })
   // "23:40 to 00:20 today" only ends today.
   const isOvernight =

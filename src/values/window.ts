@@ -5,11 +5,10 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { compare, type Ratio, toNumber } from '../math/rational.ts'
 import { HUNDRED_YEARS } from './amount.ts'
-import { CALENDAR, type CalendarWindow, pinCalendar, readCalendar } from './calendar.ts'
+import { type CalendarWindow, calendarWindowsIn, pinCalendar, readCalendar } from './calendar.ts'
 import { type Words, wordsAround } from './nearby-words.ts'
 import { quantitiesIn, quantityAmid } from './quantity.ts'
 import { nearestUnit } from './scan/lengths.ts'
-import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
 import { isStop } from './scan/words.ts'
 import { spotOfMatch } from './spots.ts'
@@ -121,8 +120,8 @@ export const window: ValueKind<Window> = {
     if (called && /(?:over|rolling|window(?: of)?)\s*$/u.test(wordsAround(passage, called).before)) return [called]
     const isInside = (wanted: Quantity['kind'], at: number): boolean =>
       quantities.some(({ kind, from, to }) => kind === wanted && from <= at && at < to)
-    const named = matchesOf(text, CALENDAR).find(({ index }) => !isInside('clock', index))
-    if (named) return spotOfMatch(named, named[0].replace(/['’]s$/, ''))
+    const named = calendarWindowsIn(text).find(({ from }) => !isInside('clock', from))
+    if (named) return [{ from: named.from, to: named.to, text: text.slice(named.from, named.to).replace(/['’]s$/, '') }]
     if (called) return eitherAt(passage, called) ?? [{ ...called, text: separateParts(called.text) }]
     for (const pattern of IN_A_WORD.slice(0, origin === 'line' ? 3 : 2)) {
       const match = pattern.exec(text)

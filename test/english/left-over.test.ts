@@ -193,7 +193,7 @@ test.each([
 test('a report for two months asks which, and is no postmortem', async () => {
   const { text } = await ask('write the report for September and October')
 
-  expect(text).toContain('A report is for a month or a quarter')
+  expect(text).toContain('A report is for a month, a quarter or a year')
   expect(text).not.toContain('Postmortem')
 })
 

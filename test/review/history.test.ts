@@ -272,7 +272,7 @@ describe('the report', () => {
     expect(`${markdown}${text}`).not.toMatch(/unknown|\| – \||\b0 (?:of|in)|\n\n\| Severity.*\n.*\n\| No severity/)
   })
 
-  test.each(['this year', '30d', '2027-03', 'yesterday'])('is not for %s', async (period) => {
+  test.each(['this week', '30d', '2027-03', 'yesterday'])('is not for %s', async (period) => {
     expect((await (await reviewed()).say(`/slo report ${period}`)).answer).toMatchObject({ type: 'refusal' })
   })
 

@@ -7,8 +7,11 @@ import type { Message } from '../../declarations/message.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { whyCall } from '../../features/quiz/command-why.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
+import { readDate } from '../../values/dates.ts'
+import { todayOf } from '../../values/day.ts'
 import { isElsewhere, offeredSchedule } from '../quiz.ts'
 import { proposeTerm } from '../team-terms.ts'
+import { dateIn } from '../templates/slots.ts'
 import type { PlainForm } from './form.ts'
 
 const DAILY = '/quiz daily 09:00'
@@ -24,8 +27,8 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
   quizOrder('Moves the quiz', 'move <quiz> to {hour} [{zone}]', 'move the quiz to 10:30', ({ hour, zone }) =>
     quizCall('change', { time: hour, zone }),
   ),
-  quizOrder('Pauses it', 'pause <quiz> [until {day}]', 'pause the quiz', ({ day }) =>
-    quizCall('pause', { until: day }),
+  quizOrder('Pauses it', 'pause <quiz> [(until|till) {ahead}]', 'pause the quiz until January', ({ ahead }) =>
+    quizCall('pause', { until: ahead }),
   ),
   quizOrder('Resumes it', '(resume|unpause) <quiz>', 'resume the quiz', () => quizCall('resume')),
   quizOrder('Skips a question', 'skip the next (quiz [question]|question)', 'skip the next quiz', () =>
@@ -37,11 +40,19 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
   ),
   {
     does: 'Leaves out a day, or some days of each week',
-    templates: ['(no quiz [question]|skip <quiz>) (today|tomorrow)', 'drop {days} from <quiz>'],
-    examples: ['no quiz tomorrow', 'drop Fridays from the quiz'],
+    templates: [
+      '(no quiz [question]|skip <quiz> [question]) [on|for] {date}',
+
+      'drop {days} from <quiz>',
+    ],
+    examples: ['no quiz tomorrow', 'skip the quiz on Jan 1', 'drop Fridays from the quiz'],
     after: DAILY,
-    read: ({ days }, { values }) =>
-      days ? quizCall('change', { days: `except ${days}` }) : quizCall('omit', { day: values[0]?.text }),
+    read({ days, date = '' }, _, { clock }) {
+      if (days) return quizCall('change', { days: `except ${days}` })
+      const day = dateIn(date) ?? date
+      // "On Fridays" is every week.
+      return readDate(day, todayOf(clock)) && quizCall('omit', { day })
+    },
   },
   {
     does: 'Leaves a topic out of the quiz',

@@ -7,6 +7,7 @@ import { mentions } from '../../features/review/history/filter.ts'
 import { loadHistory } from '../../features/review/history/load.ts'
 import { periodBefore } from '../../features/review/history/periods.ts'
 import { loadPostmortems } from '../../features/review/history/postmortems.ts'
+import { todayOf } from '../../values/day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { type Period, periodIn, readPeriod } from '../../values/period.ts'
 import { topic } from '../../values/review/filters.ts'
@@ -94,8 +95,8 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
   {
     does: 'Writes the report',
     templates: [
-      `[write|make|show [me]|give me] [the|a|our] (reliability|SLO|monthly|quarterly) [reliability|SLO] report ${SCOPE} [<on>] [?]`,
-      '[write|make|show [me]|give me] [the|a] report (for|on) ({period}|{span}) [?]',
+      `<produce> [the|a|our] (reliability|SLO|monthly|quarterly) [reliability|SLO] report ${SCOPE} [<on>] [?]`,
+      '<produce> [the|a] report (for|on) ({period}|{span}) [?]',
       `(which|what) causes (came|keep coming) back ${SCOPE} [?]`,
     ],
     examples: ['write the reliability report for last month'],
@@ -105,6 +106,20 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
         name: service,
         period: period ?? spanIn(text)?.period ?? (text.toLowerCase().includes('quarterly') ? 'quarter' : undefined),
       }),
+  },
+  {
+    does: 'Writes the report of a year',
+    templates: [
+      `<produce> [the|a|our] (year in review|[reliability|SLO] (annual|yearly|year-end|end of year) [reliability|SLO] (report|review)) [(for|of) {period}] [<on>] [?]`,
+      '<produce> [the|our] {period} (in review|year in review|[reliability|SLO] report) [<on>] [?]',
+    ],
+    examples: ['give me our year in review', '2026 in review'],
+    after: LOGGED,
+    read({ service, period }, _, { clock }) {
+      // In January, people look back on the year that has just ended.
+      const year = todayOf(clock).month === 1 ? 'last year' : 'this year'
+      return sloCall('report', { name: service, period: period ?? year })
+    },
   },
   {
     does: 'Shows an incident by its number',

@@ -3,22 +3,31 @@
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
-import { todayOf, weekdayNear } from '../../values/day.ts'
+import { namesYear, todayOf, weekdayNear, withYearNear } from '../../values/day.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
 import { daysLaterIn } from '../../values/timeline/stamps.ts'
 import type { RoledValue } from '../tagger/roles.ts'
 import type { Claim } from './claims.ts'
 
-/** In a story of another week, "Thursday" is the one near the day that it's about. */
+/** The days of the outage whose year is known. */
+function daysWithYear(values: readonly RoledValue[], facts: Facts, clock: Clock): Temporal.PlainDate[] {
+  const told = values.flatMap(({ value, role }) => (value.kind === 'day' && role === 'day' ? value.day : []))
+  const dated = told.filter(namesYear)
+  return (dated[0] ? dated : compact([facts.day])).flatMap((day) => pastDayOf(day, clock) ?? [])
+}
+
+/** In a story of another week or year, "Thursday" and "1 Jan" are those near the day that it's about. */
 export function withWeekdaysPlaced(values: readonly RoledValue[], facts: Facts, clock: Clock): RoledValue[] {
   let storyDay = facts.day ? Temporal.PlainDate.from(facts.day) : undefined
+  const known = daysWithYear(values, facts, clock)
   return values.map((each) => {
     const { value, part } = each
     if (value.kind !== 'day') return each
     const back = part?.kind === 'end' || part?.kind === 'relapse' ? 0 : 3
     const near = storyDay && storyDay.until(todayOf(clock)).days >= 7 && weekdayNear(value.day, storyDay, back, clock)
     const lastWeek = part?.text.toLowerCase().includes('last week') && pastDayOf(`${value.day} last week`, clock)
-    const day = lastWeek || near
+    const dated = withYearNear(value.day, known)
+    const day = lastWeek || near || (dated && pastDayOf(dated, clock))
     storyDay ??= day || pastDayOf(value.day, clock)
     return day ? { ...each, value: { ...value, day: `${day}` } } : each
   })

@@ -5,6 +5,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger } from '../../declarations/thread.ts'
+import { calendarWindowsIn } from '../../values/calendar.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
@@ -88,6 +89,7 @@ function asksRecovery(query: Query): boolean {
 
 /** Throws a Refusal for "what was left on Tuesday?". */
 function refuseOtherDay({ text, period = '', readerContext }: Query): void {
+  if (calendarWindowsIn(period)[0]) return
   if (readerContext.slos.length > 0 && /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text) && /day|\d|^next/i.test(period))
     throw new Refusal(
       'bad-window',

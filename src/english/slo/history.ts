@@ -10,7 +10,9 @@ import { isStandout } from '../../features/review/history/incidents.ts'
 import { periodBefore } from '../../features/review/history/periods.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { hasMention } from '../../format/mentions.ts'
+import { calendarName } from '../../values/calendar-names.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
+import { todayOf } from '../../values/day.ts'
 import { placeValues } from '../../values/outage/place.ts'
 import { ABSENCE, TROUBLE } from '../../values/outage/roles.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
@@ -100,8 +102,9 @@ async function comparedPeriod(
   { context, clock }: ReaderContext,
 ): Promise<string> {
   const earlier = await readPeriod(other, context, clock.zone)
-  const later =
-    basePeriod ?? (earlier.kind === 'rolling' ? other : `this ${calendarUnit(earlier, clock.zone) ?? 'month'}`)
+  const unit = calendarUnit(earlier, clock.zone) ?? 'month'
+  const running = unit === 'half' ? calendarName(unit, todayOf(clock)) : `this ${unit}`
+  const later = basePeriod ?? (earlier.kind === 'rolling' ? other : running)
   if (later === other || periodBefore(await readPeriod(later, context, clock.zone), clock.zone).from === earlier.from)
     return later
   throw new Refusal(

@@ -18,6 +18,7 @@ export const PHRASES: Readonly<Record<string, string>> = {
   late: '(overdue|late|past [their] due [date|day])',
   led: "({person} (is|was)|I (am|was|'m)) [the] (IC|lead|incident (commander|lead))",
   show: '(list|show [me]) [all] [our|the|your]',
+  produce: '[write|make|show [me]|give (me|us)]',
   exist: '(do (we|you) have|are there)',
   return: "[let's] (([go|switch] back|go|switch|return) to|continue [with]|resume)",
   read: '(open|read|show [me]|tell me about)',

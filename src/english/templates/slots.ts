@@ -2,16 +2,16 @@
 
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
 import { levelNamed } from '../../features/quiz/levels.ts'
 import { subjectNamed, topicNamed } from '../../features/quiz/topics.ts'
 import { MENTION } from '../../format/mentions.ts'
 import { daysMeant, todayOf } from '../../values/day.ts'
-import { dueDay } from '../../values/due-day.ts'
+import { dueDaysMeant } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { readDays, readTimeOfDay } from '../../values/schedule.ts'
@@ -72,6 +72,12 @@ const POINTERS = ['that', 'this', 'it', 'them', 'these', 'those', 'that topic', 
 export const countIn = (text: string): number | undefined =>
   /^\d{1,6}$/.test(text) ? Number(text) : SMALL_NUMBERS.indexOf(text.toLowerCase()) + 1 || undefined
 
+/** One day in the words that `day.ts` reads, if the text is nothing else. */
+export function dateIn(text: string): string | undefined {
+  const [value] = chatValuesIn(text)
+  return value?.kind === 'day' && value.text === text ? value.day : undefined
+}
+
 const areSubjects = (text: string, { context: { library } }: ReaderContext): boolean =>
   [[text], text.replaceAll(' and ', ',').split(',')].some((names) =>
     names.every((name) => !levelNamed(name.trim()) && subjectNamed(name, library)),
@@ -105,11 +111,9 @@ export const SLOTS = {
   share: value('30% or half', isShare),
   days: phrase('Fridays or weekdays', 3, readDays),
   hour: phrase('9 or 10:30', 2, (text) => readTimeOfDay(text) ?? /^\d\d?$/.test(text)),
-  due: phrase(
-    'Friday or 3 Dec',
-    4,
-    (text, { clock }) => unlessRefused(() => dueDay(text, clock)) ?? daysMeant(text, todayOf(clock), 'deadline')[0],
-  ),
+  due: phrase('Friday or 3 Dec', 5, (text, { clock }) => dueDaysMeant(text, clock)[0]),
+  date: phrase('tomorrow, 1 Jan or Christmas Eve', 4, dateIn),
+  ahead: phrase('Friday, 7 Jan or January', 5, (text, { clock }) => daysMeant(text, todayOf(clock), 'future')[0]),
   zone: phrase('Europe/Berlin', 2, (text) => zoneNamed(text)),
   person: phrase('a mention, a name or a team', 5, (text) =>
     text.split(' and ').every((each) => NAME_OR_TEAM.test(each.replace(MENTION, 'me'))),

@@ -15,6 +15,7 @@ import { namedChoice } from '../../values/choice.ts'
 import { date, period, readDate } from '../../values/dates.ts'
 import { DAYS } from '../../values/day.ts'
 import { onlyIfMentioned } from '../../values/phrases.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { days, timeOfDay } from '../../values/schedule.ts'
 import { postingProblem, withOwnSchedule, withQuiz } from './command-context.ts'
 import {
@@ -292,6 +293,20 @@ const quizDay: typeof date = {
   },
 }
 
+/** In a sentence, a date may as well end a pause. The reader tells which. */
+const typedDay: typeof date = {
+  name: date.name,
+  read: date.read,
+  pin: (said, context) => quizDay.pin?.(said, context) ?? said,
+  expects: 'one day, such as 1 Jan or friday',
+  example: '/quiz skip 1 Jan',
+  spot({ text: said, origin }) {
+    const [day, other] = origin === 'line' ? chatValuesIn(said) : []
+    const isAlone = day && ['', 'on'].includes(said.replace(day.text, '').trim().toLowerCase())
+    return isAlone && day.kind === 'day' && !other ? [{ from: day.from, to: day.to, text: day.day }] : []
+  },
+}
+
 const nothingToSkip = (day: Temporal.PlainDate | undefined): string =>
   `${day ? `No question is coming on ${dateText(day)}` : 'The quiz is paused'}, so there's nothing to skip.`
 
@@ -299,7 +314,7 @@ const skipping = {
   changes: true,
   example: '/quiz skip',
   schedules: true,
-  effect: ({ day }: { readonly day?: Temporal.PlainDate }, context: Context) =>
+  effect: ({ day }: { readonly day?: Temporal.PlainDate | undefined }, context: Context) =>
     withOwnSchedule(context, async (old, store) => {
       const { asker } = context
       const post = old && (await findPost(store, asker, old, day))
@@ -307,18 +322,25 @@ const skipping = {
       const next = (await nextDates(store, asker, old, asker.now, 4)).filter((each) => each.date !== post.date)
       return goAhead(`That skips only ${dateText(post.date)}.${nextDatesText(next.slice(0, 3))}`)
     }),
-  run: ({ day }: { readonly day?: Temporal.PlainDate }, context: Context) =>
+  run: ({ day }: { readonly day?: Temporal.PlainDate | undefined }, context: Context) =>
     withOwnSchedule(context, async (old, store) => {
       const { asker } = context
       if (!old) return noScheduleReply('skip', context)
       const post = await findPost(store, asker, old, day)
       if (!post) return scheduleReply('skip', old, context, [text(nothingToSkip(day))])
-      const lead = text(bold('Skipped:'), ' ', ...occurrenceSpans(post, old.zone))
-      return scheduleReply('skip', await skipPost(store, asker, old, post, asker.now), context, [lead], post)
+      const schedule = await skipPost(store, asker, old, post, asker.now)
+      // The reply to a sentence has its list of dates behind a button.
+      const next = day && context.isInWords ? `.${nextDatesText(schedule.next)}` : ''
+      const lead = text(bold('Skipped:'), ' ', ...occurrenceSpans(post, old.zone), next)
+      return scheduleReply('skip', schedule, context, [lead], post)
     }),
 } as const
 
-export const skip = subcommand({ ...skipping, about: 'Skips the next daily question', options: {} })
+export const skip = subcommand({
+  ...skipping,
+  about: 'Skips the next daily question, or that of one day',
+  options: { day: optional(typedDay, 'The day without a question, such as 1 Jan') },
+})
 
 export const omit = subcommand({
   ...skipping,

@@ -1,10 +1,11 @@
 // Finds days and parts of days in chat: "yday", "last thurs", "two days ago", "saturday night", "over lunch".
 
-import { daysMeant } from '../day.ts'
+import { daysMeant, monthOf, namesYear } from '../day.ts'
 import {
   type DayPart,
   endsNumber,
   type FoundValue,
+  isLetter,
   isPlural,
   wordSet,
   wordsAfter,
@@ -14,7 +15,7 @@ import {
 import { WORDS } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
 import { OTHER_DAY } from './respell.ts'
-import { DAY, MONTH, WEEKDAY } from './times.ts'
+import { DAY, MONTH, WEEKDAY, YEAR_IN_WORDS } from './times.ts'
 
 const PARTS: ReadonlyMap<string, DayPart> = new Map([
   ['morning', 'morning'],
@@ -95,13 +96,37 @@ function spellDay({ day = '', which, weekday }: Record<string, string | undefine
   return HOLIDAYS.get(low.replace(/['’]/, '')) ?? low.replace(' back', ' ago')
 }
 
+/** In characters. */
+const LONGEST_GAP = 60
+const MOST_YEARS = 10
+const YEARS = new RegExp(String.raw`\b${YEAR_IN_WORDS}`, 'gi')
+const BESIDE_TIMES = wordSet('on the from to until till at between and around am pm utc , : - –')
+const COMPARES = wordSet('like as than since')
+
+/** The year that goes with a date although it stands apart: "last year, on 2 Jan", "on 2 Jan at 11:00 last year". */
+function yearApart(text: string, years: readonly RegExpExecArray[], from: number, to: number): string | undefined {
+  return years.find(({ 0: year, index }) => {
+    const between = index < from ? text.slice(index + year.length, from) : text.slice(to, index)
+    if (between.length > LONGEST_GAP) return false
+    const [before = '.'] = wordsBefore(text, index)
+    const words = wordsOf(between)
+    // "Last year the api went down on 2 Jan" is one clause.
+    const opensClause =
+      index < from && before === '.' && words.slice(1).every((word) => isLetter(word[0]) && word !== 'but')
+    return opensClause || (!COMPARES.has(before) && words.every((word) => BESIDE_TIMES.has(word) || Number(word) >= 0))
+  })?.[0]
+}
+
 export function findDays(text: string): FoundValue[] {
+  const years = matchesOf(text, YEARS).slice(0, MOST_YEARS)
   return matchesOf(text, DAYS).flatMap((match) => {
     const day = spellDay(match.groups ?? {})
     const tense = day.includes('next') ? 'future' : 'past'
     if (isLookAlike(match) || daysMeant(day, Temporal.PlainDate.from(ANY_DAY), tense).length === 0) return []
     const part = dayPartIn(match[0])
-    return { kind: 'day', from: match.index, to: match.index + match[0].length, day, ...(part && { part }) }
+    const [from, to] = [match.index, match.index + match[0].length]
+    const year = years[0] && monthOf(day) > 0 && !namesYear(day) ? yearApart(text, years, from, to) : undefined
+    return { kind: 'day', from, to, day: year ? `${day} ${year.toLowerCase()}` : day, ...(part && { part }) }
   })
 }
 

@@ -19,7 +19,7 @@ import {
   unitOf,
 } from './lengths.ts'
 import { MILLIONS, NUMBER, numberOf, readFraction, readNumber, readPercent, sizeOf, WORDS } from './numbers.ts'
-import { DAY, MONTH, PINNED, RANGE, TIME, WEEKDAY, ZONE } from './times.ts'
+import { DAY, MONTH, PINNED, RANGE, TIME, WEEKDAY, YEAR_IN_WORDS, ZONE } from './times.ts'
 
 export interface Rule {
   readonly kind: ScannedKind
@@ -46,6 +46,12 @@ const PERCENT = '(?:%|percent(?:age|s)?(?![a-zà-ž])|per cent(?![a-zà-ž])|pct
 const MINUTES = String.raw` ?[0-5]?\d(?![\d:%]|[.,/]\d|[a-zà-ž]| (?!across|this|plus|whats)[a-zà-ž]{3,}s\b|\s*(?:(?:${UNIT}|of|x|out)(?![a-zà-ž])|%))`
 const LASTS =
   /\b(?:for|down|lasted|lasting|took|over|after|every|each|within|outages?|about|another|window|mtbf|mttr)\s*$/i
+
+/** The "last" of "last December". It stays outside the value, as the learned weights know it. */
+const LAST = String.raw`(?<=(?<last>\blast )?)`
+const YEAR = String.raw`(?:19|20)\d\d`
+const YEARS_OWN = "(?:(?<year>(?:last|this) year)['’]s )?"
+const OF_YEAR = String.raw` (?:of )?(?<year2>${YEAR}(?![.,]?\d|%)|${YEAR_IN_WORDS})`
 
 export const RULES: readonly Rule[] = [
   rule(
@@ -85,7 +91,7 @@ export const RULES: readonly Rule[] = [
   ),
   // Versions, addresses and dates in figures.
   rule('day', String.raw`\d{4}-\d{2}-\d{2}(?!\d|[T ]\d{1,2}:\d\d)`, unknown),
-  rule('period', String.raw`(?<period>\d{4}-(?:0[1-9]|1[0-2]|[qQ][1-4]|[wW]\d{1,2}))(?![\d-])`, unknown),
+  rule('period', String.raw`(?<period>\d{4}-(?:0[1-9]|1[0-2]|q[1-4]|h[12]|w\d{1,2}))(?![\d-])`, unknown),
   rule('number', String.raw`\d{4}-(?:\d\d|q\d)(?![\w-])`, unknown),
   rule('number', String.raw`\d+(?:\.\d+){3,}(?!\d)|\d{1,2}\.\d{1,2}\.\d{1,2}(?![\d.])`, unknown),
   rule(
@@ -210,21 +216,20 @@ export const RULES: readonly Rule[] = [
     String.raw`(?:the )?(?<!per |a |\/)day \d{1,2}(?![\w%]|[.,]\d)|(?:the )?night(?= )|${DAY}(?:['’]s)?(?: (?:morning|afternoon|evening|night))?|overnight|(?:the |last |this )?weekend|tomorrow|tonight`,
     ([text]) => (/^night/i.test(text) ? undefined : Number.NaN),
   ),
-  rule('period', String.raw`(?:calendar )?(?<!per |a |\/)week (?<week>\d{1,2})(?![\w%]|[.,]\d)`, unknown),
   rule(
     'period',
-    "(?<which>this|current|last|previous|past|next|that)(?: (?:calendar|financial|billing|whole))? (?<unit>week|wk|month|quarter|qtr|year|hour|day)(?:['’]s)?(?![a-zà-ž])",
-    unknown,
-  ),
-  rule('period', '(?<todate>week|month|quarter|year)[ -]to[ -]date|(?<td>[mqy]td)(?![a-zà-ž])', unknown),
-  rule(
-    'period',
-    String.raw`(?:(?<year>(?:19|20)\d\d)[ -]?)?Q(?<quarter>[1-4])(?:[ /-]?(?<year2>20\d\d))?(?![a-zà-ž\d])|(?<quarter2>first|second|third|fourth) quarter|H(?<half>[12])(?![a-zà-ž\d])`,
+    String.raw`(?:calendar )?(?<!per |a |\/)week (?<week>\d{1,2})(?![\w%]|[.,]\d)(?:${OF_YEAR})?`,
     unknown,
   ),
   rule(
     'period',
-    String.raw`(?:month (?:of )?)?(?<month>${MONTH})(?:['’]s)?(?: (?<year>(?:19|20)\d\d)(?![.,]?\d|%))?`,
+    String.raw`${LAST}(?:(?<year>${YEAR})[ -]?|${YEARS_OWN})(?:Q(?<quarter>[1-4])|H(?<half>[12]))(?:${OF_YEAR}|[/-]?(?<year2>20\d\d))?(?![a-zà-ž\d])`,
+    unknown,
+  ),
+  rule('period', `(?<nth>first|second|third|fourth) quarter(?:${OF_YEAR})?`, unknown),
+  rule(
+    'period',
+    `${LAST}${YEARS_OWN}(?:month (?:of )?)?(?<month>${MONTH})(?:['’]s)?(?:${OF_YEAR})?`,
     ({ 0: text, index, input }, before) =>
       // "may" is a verb, "mar" and "sun" hardly words at all.
       text === 'may' && /(?:[,:]|\band)\s*$/.test(before) && /^ [a-z]/i.test(input.slice(index + 3))
@@ -237,6 +242,12 @@ export const RULES: readonly Rule[] = [
           ? undefined
           : Number.NaN,
   ),
+  rule(
+    'period',
+    "(?<which>this|current|last|previous|past|next|that)(?: (?:calendar|financial|billing|whole))? (?<unit>week|wk|month|quarter|qtr|year|hour|day)(?:['’]s)?(?![a-zà-ž])",
+    unknown,
+  ),
+  rule('period', '(?<todate>week|month|quarter|year)[ -]to[ -]date|(?<td>[mqy]td)(?![a-zà-ž])', unknown),
   rule(
     'length',
     '(?<word>hourly|daily|weekly|monthly|quarterly|yearly|annually|annual|nightly)(?![a-zà-ž])',

@@ -19,7 +19,9 @@ export const MONTH = `(?:${MONTHS.join('|')})(?![a-zà-ž])(?:\\.(?= ?\\d))?`
 export const WEEKDAY =
   '(?:(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?(?! at \\d+(?:[.%]| ?%)| there| idle)|sun)(?:day)?s?)(?![a-zà-ž])(?:\\.(?=,? ?\\d))?'
 const ORDINAL = String.raw`\d{1,2}(?:st|nd|rd|th)(?![a-zà-ž])`
-const YEAR = String.raw`(?:,? (?:19|20)\d\d(?![\d.,]\d|\d|%))?`
+/** A year that is counted from today. */
+export const YEAR_IN_WORDS = String.raw`(?:(?:last|this) year|\w{1,5} years? ago)(?![a-zà-ž'’])`
+const YEAR = String.raw`(?:,? (?:19|20)\d\d(?![\d.,]\d|\d|%)| (?:of )?${YEAR_IN_WORDS})?`
 /** A day that can be found on a calendar. */
 export const DAY = String.raw`(?:\d{4}-\d{2}-\d{2}(?!\d)|(?:${WEEKDAY},? )?(?:\d{1,2}(?:st|nd|rd|th)?\.? (?:of )?${MONTH}|${MONTH} \d{1,2}(?:st|nd|rd|th)?(?![a-zà-ž]|:?\d|[.,]\d|\s?%|\s(?:min|h|hours?|days?|s|sec)(?![a-zà-ž])))${YEAR}|(?:last |this )?${WEEKDAY}|yesterday|today|tomorrow|last night|tonight|this (?:morning|afternoon|evening)|the day before(?: yesterday)?|(?:the )?${ORDINAL}|(?:(?<=(?:on|am|vom|since) )[0-3]?\d\.\d{1,2}\.|\d{1,2}\.\d{1,2}\.20\d\d)(?!\d)|\d{1,2}\/\d{1,2}(?=,? (?:at |from )?\d{1,2}:))`
 

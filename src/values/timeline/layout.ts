@@ -18,13 +18,15 @@ import {
   tidy,
   withoutStamp,
 } from './lines.ts'
-import { dayIn, daysLaterIn, isAboutZone, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
+import { dayIn, daysLaterIn, isAboutZone, type Stamp, stampsIn, yearOfTitle, zoneNamesIn } from './stamps.ts'
 
 export interface TimelineEntry {
   readonly stamp: Stamp
   text: string
   /** The day of the heading that it stands under. */
   readonly heading: string | undefined
+  /** The year that the timeline's title ends with. */
+  readonly titleYear?: number | undefined
   /** It's a message of a chat. */
   readonly isReport?: boolean
   readonly isNextDay?: boolean
@@ -57,9 +59,10 @@ export function readLayout(pasted: string): Layout {
   const inside = isList || isStacked || isStatusPage ? entries.flatMap(timesInside) : []
   const recalled = [...beside, ...inside].filter(tellsOfEdge)
   const hasTimesInSentences = timed.length < 2 || (!isStatusPage && timed.some(({ stamps }) => stamps.length > 1))
+  const titleYear = header.map(yearOfTitle).find(Boolean)
   return {
     entries: [
-      ...entries.map((entry) => ({ ...entry, isReport: isChat })),
+      ...entries.map((entry) => ({ ...entry, titleYear, isReport: isChat })),
       ...recalled.map((entry) => ({ ...entry, isRecalled: true })),
     ],
     isProse: !isStacked && !isList && hasTimesInSentences,

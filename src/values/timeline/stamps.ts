@@ -1,9 +1,10 @@
 // Finds the timestamps of a timeline's line, and the dates and zones that its headings state once for all lines.
 
 import { TIME } from '../clock-time.ts'
+import { wordSet, wordsOf } from '../scan/chat-words.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { FULL_DATE } from '../scan/respell.ts'
-import { MONTH, WEEKDAY } from '../scan/times.ts'
+import { MONTH, WEEKDAY, YEAR_IN_WORDS } from '../scan/times.ts'
 import {
   ABBREVIATION,
   IANA_NAME,
@@ -36,7 +37,7 @@ const DATE = [
   String.raw`(?<=(?:incident|outage|timeline) (?:from|of|on|for) )[0-3]?\d(?:\.[01]?\d\.|\/[0-3]?\d)(?![\d/])`,
   String.raw`^[0-3]?\d\/[0-3]?\d(?=:?$)`,
   String.raw`(?:\d\d?\/\d\d?|\d\d-\d\d|\d\d?\.\d\d?\.)(?=[, |]+~?\d\d?:\d\d)`,
-  String.raw`(?:${NTH}\.?[ -](?:of )?${MONTH}|${MONTH} +${NTH}(?![\d%a-z]|:\d))(?:,?[ -]20\d\d(?!\d))?`,
+  String.raw`(?:${NTH}\.?[ -](?:of )?${MONTH}|${MONTH} +${NTH}(?![\d%a-z]|:\d))(?:,?[ -]20\d\d(?!\d)| ${YEAR_IN_WORDS})?`,
 ].join('|')
 const DAY = String.raw`(?<![\w:])(?:(?:${WEEKDAY},? )?(?:${DATE})|(?:last |this )?${WEEKDAY}(?: last week)?|yesterday|y['’]?day|today)`
 const APPROXIMATE = String.raw`(?:(?:at|by|from|between|since|around|about|roughly|approx(?:imately|\.)?|ca?\.|@) |[~≈] ?)*`
@@ -98,6 +99,14 @@ const DAY_ALONE = new RegExp(DAY, 'gi')
 export function dayIn(line: string): string | undefined {
   const days = line.match(DAY_ALONE) ?? []
   return days.find((day) => /\d/.test(day)) ?? days[0]
+}
+
+const BEFORE_NUMBER = wordSet('incident inc ticket issue case no id pr build port')
+
+/** The year that a title ends with, as "Timeline 2025" does. In "Incident 2025" it may be the incident's number. */
+export function yearOfTitle(line: string): number | undefined {
+  const [, before = '', year] = /(?:^|(\S*) \(?)(20\d\d)[):*]*$/.exec(line.slice(-40).trim()) ?? []
+  return year && !BEFORE_NUMBER.has(wordsOf(before)[0] ?? '') ? Number(year) : undefined
 }
 
 const STATED_ZONE = new RegExp(String.raw`\b(?:${UTC_OFFSET}|${IANA_NAME}|(?!z\b)${ABBREVIATION})`, 'i')

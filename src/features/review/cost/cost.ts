@@ -96,7 +96,7 @@ async function objectiveAsked(
   const fixed = await readPeriod(window, context, zone)
   // A thread stores "per calendar month" as the month in which it was said, and the outage may be in another.
   const unit = period === undefined && reachesOutside(review, fixed) ? calendarUnit(fixed, zone) : undefined
-  return { target, window: unit ?? fixed }
+  return { target, window: unit && unit !== 'half' ? unit : fixed }
 }
 
 /** An outage without a day counts as today's. If it was told with a period that is over, such as "last month", it counts in that. */

@@ -7,7 +7,7 @@ import { countText } from '../../../format/numbers.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { dueText } from '../../../values/due-day.ts'
+import { todayOf, weekdayText } from '../../../values/day.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { trafficText } from '../../../values/traffic.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
@@ -19,7 +19,8 @@ import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 
-export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string => dueText(`${date}`, clock)
+export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string =>
+  weekdayText(Temporal.PlainDate.from(date), todayOf(clock))
 
 function rangeText({ from, to }: PlacedSpell, isRunning: boolean, zone: string): string {
   if (from && to) return `${fromToText(from, to, zone)} (${minutesText(to - from)})`

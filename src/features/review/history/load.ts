@@ -83,16 +83,17 @@ function timeToDetect(record: Parameters<typeof detectedAt>[0], incident: Review
   return isKnown ? Math.max(0, at - incident.startsAt) : undefined
 }
 
-/**
- * Loads the incidents that touch the period, the earliest first. An incident without a time of day belongs only to the
- * period in which it starts.
- */
+/** Whether an incident touches the period. One without a time of day belongs only to the period in which it starts. */
+export const touches =
+  (period: Period) =>
+  ({ startsAt, endsAt, clocked }: Incident): boolean =>
+    startsAt < exclusiveEnd(period) &&
+    (startsAt >= period.from || (clocked === 1 && (endsAt === null || endsAt > period.from)))
+
+/** Loads the incidents that touch the period, the earliest first. */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
   const [from, to] = [period.from - REVIEW_SPAN_MS, exclusiveEnd(period) + REVIEW_SPAN_MS]
-  const isInPeriod = ({ startsAt, endsAt, clocked }: Incident): boolean =>
-    startsAt < exclusiveEnd(period) &&
-    (startsAt >= period.from || (clocked === 1 && (endsAt === null || endsAt > period.from)))
 
   async function load(owner: SloRow): Promise<PastIncident[]> {
     const { workspace, place, key } = owner
@@ -105,7 +106,7 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
       inPrivate.has(incidentName({ place, number })) || ofGuests.has(number)
     return groupByReview(incidents, lines).flatMap((review) => {
       const record = assembleRecord(review.incidents, review.lines)
-      return record.incidents.filter(isInPeriod).map((incident) => ({
+      return record.incidents.filter(touches(period)).map((incident) => ({
         ...incident,
         owner,
         lines: review.lines,

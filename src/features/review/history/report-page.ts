@@ -20,6 +20,7 @@ import {
   isUntracked,
   periodDowntime,
   type SloStatus,
+  savedAt,
   targetAsRatio,
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
@@ -34,15 +35,23 @@ import { byOutage, type PastIncident } from './load.ts'
 import { soFarText } from './periods.ts'
 import { causesOrNote, type RecurringCause, recordedCauses } from './recurring.ts'
 
-export interface ReliabilityReport {
-  /** The period's name, such as "2026-11" or "2026-Q4". */
+export interface ReportMonth {
+  /** "2026-11" */
   readonly id: string
-  readonly unit: 'month' | 'quarter'
+  readonly figures: PeriodStats
+}
+
+export interface ReliabilityReport {
+  /** The period's name, such as "2026-11", "2026-Q4" or "2026". */
+  readonly id: string
+  readonly unit: 'month' | 'quarter' | 'half' | 'year'
   readonly clock: Clock
   /** Where each SLO stands, the worst first. */
   readonly budgetStatuses: readonly BudgetStatus[]
   readonly figures: PeriodStats
   readonly before: PeriodStats
+  /** Empty for a month or a quarter. */
+  readonly months: readonly ReportMonth[]
   readonly planned: number
   readonly recurring: readonly RecurringCause[]
   /** The actions that are open today, whichever period the report is for. */
@@ -206,6 +215,25 @@ function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, rea
         ...drawn.map((picture): Block => ({ kind: 'formula', text: picture })),
       ]
     }),
+  ]
+}
+
+function monthBlocks(report: ReliabilityReport): Maybe<Block>[] {
+  const { months, budgetStatuses, clock } = report
+  const firstSaved = Math.min(...budgetStatuses.map(({ slo }) => savedAt(slo)))
+  const rows = months.map(({ figures }) => {
+    const { period, began, downtime, repair } = figures
+    const name = `${periodName(figures)}${period.to > reportTime(report) ? ' so far' : ''}`
+    // A month before the first SLO wasn't free of incidents, for all we know.
+    if (period.to <= firstSaved && began.length === 0 && downtime === 0) return [name, 'not tracked yet', '', '', '']
+    const [mean, longest] = [repair?.mean, repair?.longest].map((ms) => (ms === undefined ? '' : tookText(ms)))
+    return [name, countText(began.length), downtime > 0 ? tookText(downtime) : 'none', mean ?? '', longest ?? '']
+  })
+  return [
+    table('Logged incidents', ['Month', 'Incidents', 'Downtime', 'Mean time to repair', 'Longest'], rows),
+    text(
+      `An incident counts in the month in which it began (${zoneLabel(clock.zone)}), and its downtime where it fell.`,
+    ),
   ]
 }
 
@@ -385,6 +413,7 @@ export function reportPage(
     text(bold(headline(report))),
     list(compact([...summaryLines(report), unlogged]).map((each) => spans(named(each)))),
     ...section('Error budgets', budgetBlocks(report, charts)),
+    ...(report.months.length > 0 ? section('Month by month', monthBlocks(report)) : []),
     ...section('Incidents', incidentBlocks(report, named)),
     ...((figures.repair ?? figures.detect) ? section('Time to detect and repair', timeBlocks(report)) : []),
     ...(hasIncidents ? section('Causes that came back', causeBlocks(report, named)) : []),

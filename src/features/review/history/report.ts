@@ -1,4 +1,4 @@
-// /slo report: gathers a month or a quarter for the reliability meeting, and sums it up for the chat.
+// /slo report: gathers a month, a quarter or a year for the reliability meeting, and sums it up for the chat.
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
@@ -8,13 +8,14 @@ import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { isOverdue } from '../../../replies/action-text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { calendarName } from '../../../values/calendar-names.ts'
-import { calendarUnit } from '../../../values/calendar-unit.ts'
-import { readPeriod } from '../../../values/period.ts'
+import { calendarAround, calendarUnit } from '../../../values/calendar-unit.ts'
+import { type Period, readPeriod } from '../../../values/period.ts'
 import { localOf } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { budgetChart } from '../../slo/chart.ts'
@@ -29,14 +30,22 @@ import { loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
-import { loadHistory } from './load.ts'
+import { loadHistory, type PastIncident, touches } from './load.ts'
 import { periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
-import { bySeverity, headline, periodName, type ReliabilityReport, reportPage, summaryLines } from './report-page.ts'
+import {
+  bySeverity,
+  headline,
+  periodName,
+  type ReliabilityReport,
+  type ReportMonth,
+  reportPage,
+  summaryLines,
+} from './report-page.ts'
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
-  /** The period's name, such as "2026-11" or "2026-Q4". */
+  /** The period's name, such as "2026-11", "2026-Q4" or "2026". */
   period: z.string(),
   from: z.string(),
   to: z.string(),
@@ -50,6 +59,8 @@ export const reportAnswer = figuresAnswer.extend({
   ),
   severities: z.array(z.strictObject({ severity: z.string().nullable(), count: z.number() })),
   before: figuresAnswer,
+  /** For a year or a half: each month that has begun. */
+  months: z.array(figuresAnswer.extend({ period: z.string() })),
   trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }),
   recurring: z.array(z.strictObject({ cause: z.string(), count: z.number(), before: z.number() })),
   overdue: z.number(),
@@ -58,10 +69,23 @@ export const reportAnswer = figuresAnswer.extend({
 })
 
 const EXAMPLE = '/slo report last month'
-const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter']
+const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter', 'this year']
 /** The chat shows only this many charts. The attached file has all of them. */
 const MOST_CHARTS = 4
 const MOST_RECURRING = 20
+
+/** The figures of each month of a period that has begun. */
+function monthsOf(period: Period, incidents: readonly PastIncident[], { now, zone }: Clock): ReportMonth[] {
+  return Array.from({ length: 12 }, (_, later) => calendarAround(period.from, 'month', zone, -later)).flatMap(
+    (month) => {
+      if (!month || month.from >= period.to || month.from > now.epochMilliseconds) return []
+      const { from, to, name } = month
+      const own: Period = { from, to, name, kind: 'calendar', text: `in ${name}` }
+      const id = calendarName('month', localOf(from, zone).toPlainDate())
+      return { id, figures: periodFigures(incidents.filter(touches(own)), own, now.epochMilliseconds) }
+    },
+  )
+}
 
 async function gather(name: string | undefined, asked: string, context: Context): Promise<ReliabilityReport> {
   const slos = await slosMeant(name, context)
@@ -73,13 +97,19 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const clock = zone === askerClock.zone ? askerClock : { now: askerClock.now, zone }
   const now = clock.now.epochMilliseconds
   const period = await readPeriod(
-    ['month', 'quarter'].includes(asked.toLowerCase()) ? `this ${asked}` : asked,
+    ['month', 'quarter', 'year'].includes(asked.toLowerCase()) ? `this ${asked}` : asked,
     context,
     zone,
   )
   const unit = calendarUnit(period, zone)
-  if (unit !== 'month' && unit !== 'quarter')
-    throw new Refusal('bad-window', 'A report is for a month or a quarter. Which one?', EXAMPLE, LIKELY, 'period')
+  if (unit === undefined || unit === 'week')
+    throw new Refusal(
+      'bad-window',
+      'A report is for a month, a quarter or a year. Which one?',
+      EXAMPLE,
+      LIKELY,
+      'period',
+    )
   if (period.from > now)
     throw new Refusal('bad-window', "That hasn't begun yet. Which period do you mean?", EXAMPLE, LIKELY, 'period')
   const earlier = periodBefore(period, zone)
@@ -101,6 +131,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
     budgetStatuses: worstFirst(budgetStatuses),
     figures,
     before,
+    months: unit === 'half' || unit === 'year' ? monthsOf(period, incidents, clock) : [],
     planned: incidents.filter(({ planned }) => planned).length,
     recurring: await recurringCauses(figures.began, before.began, context),
     open,
@@ -126,6 +157,7 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
     ...figureFields(figures),
     severities: [...bySeverity(figures.began)].map(([severity, group]) => ({ severity, count: group.length })),
     before: figureFields(before),
+    months: report.months.map((month) => ({ period: month.id, ...figureFields(month.figures) })),
     trend: {
       repair: compareSpreads(figures.repair, before.repair),
       detect: compareSpreads(figures.detect, before.detect),
@@ -140,12 +172,12 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
 }
 
 export const report = subcommand({
-  about: 'A month or a quarter on one page: budgets, incidents, times, causes and overdue actions',
+  about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
   options: {
     name: optional(sloName, 'Which SLO. All by default'),
     period: optional(
       { ...periodKind, likely: LIKELY },
-      'A month or a quarter, such as November or Q3. This month by default',
+      'A month, a quarter or a year, such as November, Q3 or 2026. This month by default',
     ),
   },
   example: EXAMPLE,

@@ -7,7 +7,7 @@ import { type Block, type Button, bold, buttons, menu, type Reply, text } from '
 import { capitalized, listText, shortened } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { dateText } from '../../../values/day.ts'
+import { dateText, pastDayText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
@@ -120,7 +120,9 @@ export function timesReply(
     if (endsAt === null) return `since ${clockText(startsAt, zone)}`
     if (!clocked) return 'at an unknown time'
     const range = fromToText(startsAt, endsAt, zone)
-    return isOvernight(incident) ? `${dateText(startsAt, zone)} ${range}` : `${range}${isOneDay ? '' : ` ${days[nth]}`}`
+    return isOvernight(incident)
+      ? `${pastDayText(startsAt, clock)} ${range}`
+      : `${range}${isOneDay ? '' : ` ${days[nth]}`}`
   })
   const isSeveral = hasSeveralServices(review)
   const ranges = incidents.map(

@@ -3,13 +3,14 @@
 import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { IncidentRow, Ms } from '../../../store/schema.ts'
-import { readDay } from '../../../values/day.ts'
+import { dayOf, readDay, todayOf, withYearNear } from '../../../values/day.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp, type Timestamp } from '../../../values/table/cells.ts'
 import { type ColumnRole, withRole } from '../../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { DAY_MS, rangeBetween, readRange, readTime } from '../../../values/time.ts'
 import { zoneFor, zonesMeant } from '../../../values/time-zones.ts'
+import { dayIn } from '../../../values/timeline/stamps.ts'
 import { tookText } from '../incident.ts'
 import { onDay } from '../incident-time.ts'
 import type { Findings } from './details.ts'
@@ -21,6 +22,11 @@ const DETECTED = /detect|alerted|paged/i
 
 /** A longer incident more likely has a mistyped date. */
 const LONGEST_LIKELY_MS = 14 * DAY_MS
+
+/** In days. Rows that are this close to a date with a year are around the same New Year. */
+const NEAR_NAMED_YEAR = 92
+
+const hasYear = (day: string): boolean => /\d{4}|[/-]\p{L}+[/-]\d\d$/u.test(day)
 
 const isTimed = (timestamp: Timestamp | undefined): timestamp is Timestamp =>
   (timestamp?.at ?? timestamp?.time) !== undefined
@@ -61,17 +67,51 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       .find(Boolean) ?? findZoneName(sheet.title)
   const [tableYear, otherYear] = new Set(sheet.title.match(/(?<![\w./-])20\d\d(?![\w/-]|\.\d)/g))
 
+  const titleDay = dayOf(dayIn(sheet.title) ?? '', clock)
+  /** The last start whose year is known, among the rows that were read. */
+  let lastDated: string | undefined
+
+  /** A day without a year, in the year that puts it near another. */
+  function beside(day: string | undefined, other: string | undefined): string | undefined {
+    const known = day && other && !hasYear(day) ? dayOf(other, clock) : undefined
+    return day && known && withYearNear(day, [known], NEAR_NAMED_YEAR)
+  }
+
+  /** The year that the title gives a day. If it has a date, that may be when the table was made, after New Year. */
+  function yearByTitle(day: string): number | undefined {
+    if (tableYear === undefined || otherYear) return undefined
+    const date = dayOf(`${day} ${tableYear}`, clock)
+    const isFarAhead = date && titleDay && todayOf(clock).until(date).days > NEAR_NAMED_YEAR
+    return Number(tableYear) - Number(Boolean(isFarAhead))
+  }
+
   /**
-   * Adds the year to a day that has none, from the row's year column or the table's title. Without either, the day is
+   * Adds the year to a start that has none, from the row's year column, the table's title or the row above. Without any, the day is
    * later read as the most recent such day, as in chat.
    */
-  function withYear(day: string | undefined, row: Row): string | undefined {
-    if (day === undefined || /\d{4}|[/-]\p{L}+[/-]\d\d$/u.test(day)) return day
-    const [yearCell] = sheet.cells(row, 'year')
+  function withYear(day: string, row: Row): string {
+    const [yearCell] = hasYear(day) ? [] : sheet.cells(row, 'year')
     if (yearCell) sheet.used.add(yearCell.column)
-    const year = yearCell?.text ?? (otherYear ? undefined : tableYear)
-    if (!yearCell) sheet.assumptions.add(`I read dates without a year as ${year ?? 'being in the last 12 months'}.`)
-    return year ? `${day} ${year}` : day
+    if (yearCell) return `${day} ${yearCell.text}`
+    const year = hasYear(day) ? undefined : yearByTitle(day)
+    const near = year === undefined && beside(day, lastDated)
+    if (hasYear(day) || near) lastDated = near || day
+    if (hasYear(day)) return day
+    const taken = near ? 'being near those above them' : (year ?? 'being in the last 12 months')
+    sheet.assumptions.add(`I read dates without a year as ${taken}.`)
+    return near || (year ? `${day} ${year}` : day)
+  }
+
+  /** A row's start and end, each with its year. One that has none goes by the other, also across New Year. */
+  function withYears(
+    row: Row,
+    start: Timestamp,
+    end: Timestamp | undefined,
+  ): readonly [Timestamp, Timestamp | undefined] {
+    const byEnd = end?.day && hasYear(end.day) ? beside(start.day, end.day) : undefined
+    const first = start.day && withYear(byEnd ?? start.day, row)
+    const last = end?.day && (hasYear(end.day) ? end.day : (beside(end.day, first) ?? withYear(end.day, row)))
+    return [{ ...start, day: first }, end && { ...end, day: last }]
   }
 
   /** Reads a row's start or end, whose day and time may be in two separate columns. */
@@ -85,7 +125,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       sheet.used.add(column)
       timestamp = {
         ...(timestamp?.time ? timestamp : { ...read, zone: read.zone ?? zones.get(column) }),
-        day: timestamp?.day ?? withYear(read.day, row),
+        day: timestamp?.day ?? read.day,
       }
       if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
     }
@@ -178,7 +218,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     if (!cell) return undefined
     const at = unlessRefused(() => {
       const timestamp = readRowTimestamp(row, 'start', [cell])
-      return isTimed(timestamp) ? toInstants(row, start, timestamp).to : undefined
+      return isTimed(timestamp) ? toInstants(row, ...withYears(row, start, timestamp)).to : undefined
     })
     if (at === undefined)
       sheet.assumptions.add(`I left out the times under ${quoted(cell.column.name)} that I can't read.`)
@@ -232,10 +272,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   return (row) => {
-    const start = readRowTimestamp(row, 'start')
+    const written = readRowTimestamp(row, 'start')
     for (const role of ['start', 'end'] as const) noteStandIn(row, role)
-    if (!start || (start.at ?? start.day) === undefined) throw badFile('It has no start date.')
-    const end = start.until ?? readRowTimestamp(row, endRole)
+    if (!written || (written.at ?? written.day) === undefined) throw badFile('It has no start date.')
+    const [start, end] = withYears(row, written, written.until ?? readRowTimestamp(row, endRole))
     noteEndColumn(row)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
