@@ -26,7 +26,7 @@ const WANTED: Readonly<Record<string, QuestionType>> = {
 }
 
 /** A calendar window as buttons hold it: "2026-11@Europe/Berlin". Other texts are read, since only numbers and names are remembered. */
-const CALENDAR = /^\d{4}(?:-(?:\d\d(?:-\d\d)?|Q\d|W\d\d))?(?:@[A-Za-z_]+(?:[/+-]\w+)*)?$/
+const CALENDAR = /^\d{4}(?:-(?:\d\d(?:-\d\d)?|[QH]\d|W\d\d))?(?:@[A-Za-z_]+(?:[/+-]\w+)*)?$/
 
 /** What the numbers of an option are. */
 const ROLES: Readonly<Record<string, QuantityRole>> = {
