@@ -75,6 +75,14 @@ function withNoise(thread: JudgedThread, { all: other }: JudgedThread): JudgedTh
   }
 }
 
+const EDGES: readonly Sign[] = ['start', 'end', 'share', 'everybody']
+
+/** Some teams write no more than that it's down and that it's back. */
+function skeletonOf(thread: JudgedThread): JudgedThread {
+  const isKept = (_: unknown, at: number): boolean => thread.kinds[at]?.some((kind) => EDGES.includes(kind)) === true
+  return { ...thread, all: thread.all.filter(isKept), kinds: thread.kinds.filter(isKept) }
+}
+
 /** A thread as far as it had gone when somebody might have asked. */
 interface Beginning extends LabelledThread {
   readonly read: ReadThread
@@ -162,7 +170,12 @@ export function chatData(threads: readonly TaggedThread[] = chatThreads()): Trai
   const quiet = read.filter(({ start }) => start === undefined)
   const all = read.flatMap((thread, at) => {
     const isNoisy = at % 2 === 0 && thread.start !== undefined && !thread.header.includes('retro')
-    return beginningsOf(isNoisy ? withNoise(thread, quiet[at % quiet.length] as JudgedThread) : thread)
+    const skeleton = skeletonOf(thread)
+    const isTerse = at % 5 === 1 && !thread.hasPhases && skeleton.all.length > 1
+    return [
+      ...beginningsOf(isNoisy ? withNoise(thread, quiet[at % quiet.length] as JudgedThread) : thread),
+      ...(isTerse ? beginningsOf(skeleton) : []),
+    ]
   })
   const outages = all.filter(({ start }) => start !== undefined)
   const training = { least: 3, most: 6000, rounds: 8, rate: 0.05, decay: 3e-3, dropout: 0.2 }

@@ -159,8 +159,9 @@ export interface Overhearing {
   /**
    * Reads the thread, if the operator allows that. Undefined if nobody is likely to have talked there.
    * @param isInsisted a press has said that there was an outage
+   * @param named the service that the question names
    */
-  hear(context: Context, isInsisted: boolean): Promise<Hearing | undefined>
+  hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined>
 }
 
 /** What a write would do. The guard for writes decides from it whether to ask first. */

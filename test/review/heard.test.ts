@@ -98,12 +98,12 @@ describe('an answer from the thread', () => {
   test.each([
     ['can we deploy?', /^If I've read this thread right, yes.* 31 minutes left/],
     ['how long was it down?', /^If I've read this thread right, that's 36 minutes/],
-    ['catch me up', /14:05 to 14:41[^]*bank timeout[^]*alert on declines/],
+    ['catch me up', /14:05 to 14:41.*bank timeout.*alert on declines/s],
     ['what was the cause?', /^Cause: “found it, the push set the bank timeout to 300ms” \(@?Mia/],
     ['what has been tried?', /Tried, 14:15: “restarted the workers, no change”/],
     ['what are the open actions?', /alert on declines by Monday \(@?Raj, due Mon 23 Nov\)/],
     ['what if we had fixed it 12 minutes sooner?', /saved 4 minutes/],
-    ['write the postmortem', /nobody has checked it[^]*## What was tried[^]*14:36: @?Ana: reverted/],
+    ['write the postmortem', /nobody has checked it.*## What was tried.*14:36: @?Ana: reverted/s],
   ])('%s', async (question, expected) => {
     const { text, labels } = await (await openThread()).say(question)
 
@@ -140,6 +140,12 @@ describe('an answer from the thread', () => {
       16:05 Raj sorry, typo. it was 9:45, not 10:45`)
 
     expect((await chat.askAt('16:10', 'how long was it down?')).text).toContain('30 minutes')
+  })
+
+  test('needs no more than two messages', async () => {
+    const chat = await openThread('14:02 Ana checkout is down for everyone\n14:20 Ana checkout is back up')
+
+    expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBe(18 * 60)
   })
 
   test('follows an edit and a deletion', async () => {
@@ -247,7 +253,66 @@ describe('an answer from the thread', () => {
   })
 })
 
+describe('what somebody tells Nines in such a thread', () => {
+  test.each([
+    ['it started at 14:02', 13 * 60],
+    ['it ended at 14:35', 10 * 60],
+  ])('%s only replaces that time', async (words, seconds) => {
+    const chat = await openThread()
+    await chat.askAt('14:50', words)
+
+    expect((await chat.askAt('14:51', 'what did that cost us?')).answer.spentSeconds).toBeCloseTo(seconds)
+    expect(await chat.record()).toMatchObject({ incidents: [] })
+  })
+
+  test("another outage doesn't get the thread's share, and the answer says what it leaves out", async () => {
+    const chat = await openThread()
+    await chat.say('checkout was down 9:00 to 9:10 this morning')
+    const { answer, text } = await chat.say('what did that cost us?')
+
+    expect(answer.spentSeconds).toBe(600)
+    expect(text).toContain("trouble at 14:05, which I haven't counted")
+  })
+
+  test('a whole sum stays a sum', async () => {
+    const chat = await openThread()
+    await chat.say('what did that cost us?')
+
+    expect((await chat.say('how much downtime does 99.99 allow?')).text).toMatch(/^99.99% allows 4 minutes/)
+  })
+
+  test('a service in the question is the one that was down', async () => {
+    const chat = await openThread()
+    await chat.send({ command: '/slo set search 99.5 30d' }, ELSEWHERE)
+
+    expect((await chat.say('what did that cost checkout?')).answer.spentSeconds).toBe(720)
+  })
+})
+
 describe('keeping it', () => {
+  test('gives no plain yes once people write that it has come back', async () => {
+    const chat = await openThread(`${OUTAGE}\n15:05 Raj declines are back, it's failing again`)
+    await chat.press((await chat.askAt('14:50', 'what did that cost us?')).tokenOf('Keep this review'), when('14:50'))
+
+    expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^If I've read.*it came back.*failing again/s)
+  })
+
+  test('without an end says what it has kept, and what it lacks', async () => {
+    const chat = await openThread()
+    const answer = await chat.askAt('14:20', 'what did that cost us?')
+
+    expect((await chat.press(answer.tokenOf('Keep this review'), when('14:20'))).text).toMatch(/14:05.*no end for it/s)
+  })
+
+  test('counts an outage that was dismissed while nobody had kept it', async () => {
+    const chat = await openThread()
+    const answer = await chat.say('what did that cost us?')
+    await chat.press((await chat.say('can we deploy?', ELSEWHERE)).tokenOf("Don't count it"), ELSEWHERE)
+    await chat.press(answer.tokenOf('Keep this review'))
+
+    expect((await chat.say('can we deploy?', ELSEWHERE)).text).toContain('31 minutes')
+  })
+
   test.each(ENGINES)('two presses at once keep it once, on $name', async ({ fresh }) => {
     const parts = remembering({ store: await fresh() })
     await parts.store()
@@ -304,6 +369,8 @@ describe('keeping it', () => {
   test.each([
     [{ start: '2026-11-20T13:09:00.000Z', share: '100%' }, 32 * 60],
     [{ other: 'started 14:11, 50%' }, 15 * 60],
+    [{ other: 'started 14:11,50%' }, 15 * 60],
+    [{ other: 'everybody' }, 36 * 60],
     [{ other: '45 minutes' }, 15 * 60],
     [{ other: '14:00-14:20 100%; 14:20-14:50 30%' }, 29 * 60],
   ])('the form takes %j', async (values, seconds) => {
@@ -326,7 +393,7 @@ describe('keeping it', () => {
   })
 
   test('a second range is a relapse, unless it goes on from the first', () => {
-    expect(parseCorrections('9:00-9:10, 9:10-9:20 5%, 9:40-9:50')).toMatchObject([
+    expect(parseCorrections('9:00-9:10, 9:10-9:20 5%, 9:40-9:50', FRIDAY)).toMatchObject([
       { start: '9:00', end: '9:10' },
       { since: '9:10', share: '5%', end: '9:20' },
       { relapse: '9:40', end: '9:50' },
@@ -379,9 +446,19 @@ describe('before a press', () => {
     const verdict = await chat.say('can we deploy?', ELSEWHERE)
     await chat.press(verdict.tokenOf("Don't count it"), ELSEWHERE)
 
-    expect(verdict.text).toMatch(/^That depends on an outage[^]*\(checkout, today\)[^]*chat\.example\/t/)
+    expect(verdict.text).toMatch(/^That depends on an outage.*\(checkout, today\).*chat\.example\/t/s)
     expect(verdict.answer.spentSeconds).toBe(0)
     expect((await chat.say('can we deploy?', ELSEWHERE)).text).toMatch(/^Yes/)
+  })
+
+  test("an earlier incident of that day doesn't hide it, and nor does Undo", async () => {
+    const chat = await openThread()
+    await chat.send({ command: '/slo log checkout 9:00-9:05 100%' }, ELSEWHERE)
+    const kept = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
+    await chat.press(kept.tokenOf('Undo'))
+    await chat.say('what did that cost us?')
+
+    expect((await chat.say('can we deploy?', ELSEWHERE)).text).toMatch(/^That depends on an outage/)
   })
 
   test('that ends once the day has a logged incident, or after 30 days', async () => {
@@ -419,7 +496,7 @@ describe("a thread that can't be read", () => {
     const chat = await openThread(OUTAGE, unreading)
     const [first, second] = [await chat.say('can we deploy?'), await chat.say('can we deploy?')]
 
-    expect(first.text).toMatch(/^By the logged incidents, yes[^]*I only see the messages that mention me/)
+    expect(first.text).toMatch(/^By the logged incidents, yes.*I only see the messages that mention me/s)
     expect(second.text).toMatch(/^By the logged incidents, yes/)
     expect(second.text).not.toContain('I only see')
     expect(second.answer.doubts).toHaveLength(1)
@@ -492,7 +569,7 @@ describe('with a language model', () => {
     model.says(calls('slo write for=postmortem'), reading, wrote('# Card declines\nA timeout broke charges.'))
     const { text, labels } = await chat.say('write the postmortem')
 
-    expect(text).toMatch(/A timeout broke charges[^]*That's if I've read this thread right/)
+    expect(text).toMatch(/A timeout broke charges.*That's if I've read this thread right/s)
     expect(labels.slice(0, 2)).toEqual(['Keep this review', 'Change'])
     expect(labels).not.toContain('Publish')
   })

@@ -15,12 +15,18 @@ export interface HeardRequest {
   readonly isOfCopy?: boolean
 }
 
+/** In words. "and at 99.99?" goes on from the last answer, but "how much downtime does 99.99 allow?" doesn't. */
+const LONGEST_FOLLOW_UP = 5
+
 /** Terms, sums that stand by themselves, and incidents that are named by their number don't need the thread. */
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
   const { thread, library } = context
   const isOwnSum = message.report.outages[0] && message.targets[0] && message.mood !== 'hypothetical'
   if (isOwnSum || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
-  const mayFollowUp = thread.wasHeard && (call.command === 'slo' || isDeclined(call) || message.values.length > 0)
+  const isSum = !isDeclined(call) && call.command !== 'slo' && message.targets[0] !== undefined
+  const isWholeSum = isSum && message.text.split(' ').length > LONGEST_FOLLOW_UP
+  const hasValue = thread.wasHeard ? message.values[0] : message.values.find(({ kind }) => kind === 'time')
+  const mayFollowUp = (hasValue && !isWholeSum) || (thread.wasHeard && (call.command === 'slo' || isDeclined(call)))
   // Without its thread, a question about the incident may well seem to be about nothing that Nines knows.
   const isOpen = isDeclined(call) || (call.command === 'concept' && library.namesIn(message.text).length === 0)
   return (
@@ -60,12 +66,19 @@ export async function readOverheard(
     : isMeant && overhearing.concerns(call, context)
   const hearing = isNeeded ? await overhearing.hear(context, isPressed) : undefined
   if (!hearing) return { request }
-  const reread = mayReread && hearing.context !== context ? await read(hearing.context) : undefined
+  // A question that names a period is about the ledger, and would lose that period if it were read as one on the incident.
+  const isOfPeriod = message?.period && call.command === 'slo' && !overhearing.isOfIncident(call)
+  const reread = mayReread && !isOfPeriod && hearing.context !== context ? await read(hearing.context) : undefined
   for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
     const meant = hearing.meant(each.call)
     if (meant?.form === 'facts') return { request: withNewFigure({ ...each, call: meant }, hearing.context) }
     const { next, ask, carried, ...rest } = each
-    if (meant) return { request: { ...rest, call: meant }, hearing, isOfCopy: true }
+    if (!meant) continue
+    // "What did that cost checkout?" says which service was down, but "what has search got left?" doesn't.
+    const isOpen = overhearing.isOfIncident(meant) && !hearing.context.thread.subject?.slo
+    const named = isOpen && (meant.raw.name ?? message?.names[0])
+    const onSlo = named && (await overhearing.hear(context, isPressed, named))
+    return { request: { ...rest, call: meant }, hearing: onSlo || hearing, isOfCopy: true }
   }
   return { request, hearing }
 }

@@ -108,9 +108,10 @@ function objectiveIn(all: readonly JudgedItem[]): Heard['objective'] {
   return first && objectives.every(({ target }) => target === first.target) ? first : undefined
 }
 
+/** The last such message, because the record may have dealt with the earlier ones. */
 function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
-  const chances = phaseFeatures(thread).map((features) => chancesOf(model, features)[1] ?? 0)
-  return thread.all[chances.indexOf(Math.max(HAS_PHASES, ...chances))]?.item
+  const last = phaseFeatures(thread).findLastIndex((features) => (chancesOf(model, features)[1] ?? 0) >= HAS_PHASES)
+  return thread.all[last]?.item
 }
 
 /** How many messages are tagged before other people's commands get a turn. */

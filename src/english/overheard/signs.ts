@@ -84,7 +84,8 @@ export function signFeatures(all: readonly TaggedItem[], at: number): number[] {
     ...opinionFeatures(120, own),
     ...ofBefore,
     ...values.flatMap(({ value, role, chance, sense }) => levels(103, `${value.kind} ${role} ${sense}`, chance)),
-    mix(104, Math.round(Math.log2(1 + at))),
+    // A thread may be over after two messages, so only the first has a place of its own.
+    mix(104, Number(at === 0)),
     mix(105, hashOf(item.isApp ? (stateOfAlert(item.text) ?? 'app') : 'person')),
     mix(106, tokens[0]?.word ?? EDGE, tokens[1]?.word ?? EDGE),
   ]

@@ -195,6 +195,8 @@ export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, {
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 
+export const BY_LEDGER = 'goes by logged incidents alone.'
+
 /** Puts the verdict on a deploy before the numbers, and the policy after them. */
 export async function withVerdict(
   all: readonly BudgetStatus[],
@@ -209,11 +211,14 @@ export async function withVerdict(
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
   // Skip an SLO that includes an unlogged outage, because its own line already says what it counted.
-  const logged = all.filter(({ slo, incidents }) => !slo.indicator && incidents.every(({ number }) => number > 0))
+  const logged = all.filter(
+    ({ slo, incidents }) =>
+      !slo.indicator && !context.thread.subject?.corrected && incidents.every(({ number }) => number > 0),
+  )
   const source =
     logged.length === 0
       ? ''
-      : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
+      : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} ${BY_LEDGER}`
   return [`${deployVerdict(all, isFreeze, context)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 

@@ -149,7 +149,7 @@ export function unloggedText(effects: readonly UnloggedEffect[], stated: readonl
   })
   return compact([
     ...effects.map((effect) => countedText(effect, stated.includes(effect.with))),
-    ...reasons,
+    ...new Set(reasons),
     named.length > MOST_NAMED && `I can't count ${plural(named.length - MOST_NAMED, 'other')} either.`,
   ]).join(' ')
 }

@@ -32,6 +32,8 @@ export interface Listing {
   readonly isDirect?: boolean
   /** The address of a message in a thread that was only overheard. */
   readonly link?: string | undefined
+  /** The starts of the incidents that were logged around its day when it was overheard. It's none of those. */
+  readonly besides?: readonly Ms[]
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -52,7 +54,7 @@ export interface UnloggedOutage {
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
   /** Its people have only talked to each other, and nobody has kept its review. */
-  readonly overheard?: { readonly link: string | undefined; readonly zone: string } | undefined
+  readonly overheard?: Pick<Listing, 'link' | 'zone' | 'besides'> | undefined
 }
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
@@ -90,7 +92,8 @@ export async function readUnloggedOutages(
   const slos = readable(await store.slos.list(workspace, place), place)
   return rows.flatMap((row) => {
     const { review, thread, service, outages, listedAt } = row
-    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, link }: Listing = JSON.parse(row.subject)
+    const listing: Listing = JSON.parse(row.subject)
+    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false } = listing
     if (earlier ? !earlier.includes(review) : isDirect) return []
     const isFirst = isOfSubject(row, subject)
     const slo = isFirst ? findSubjectSlo(subject, slos, place) : findName(service ?? '', slos)
@@ -107,7 +110,7 @@ export async function readUnloggedOutages(
       startsAt: incident?.startsAt ?? about,
       isDismissed: !row.isCounted || isWithdrawn,
       doubt: doubtAbout(row, incident, slo, now),
-      overheard: row.toldBy === 'overheard' ? { link, zone } : undefined,
+      overheard: row.toldBy === 'overheard' ? listing : undefined,
     }
   })
 }
@@ -137,12 +140,12 @@ export async function loadUnloggedOutages(context: Context): Promise<UnloggedOut
 export const isOnSlo = ({ slo }: UnloggedOutage, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key
 
-/** All that's known of an overheard outage is its day, so any incident on that day may be the same one. */
+/** All that's known of an overheard outage is its day, so an incident that was logged for that day afterwards is taken to be it. */
 export function isOverheardAgain({ overheard, startsAt }: UnloggedOutage, others: readonly Incident[]): boolean {
-  return (
-    overheard !== undefined &&
-    others.some((each) => dateText(each.startsAt, overheard.zone) === dateText(startsAt, overheard.zone))
-  )
+  if (!overheard) return false
+  const { zone, besides = [] } = overheard
+  const since = others.filter((each) => each.number > 0 && !besides.includes(each.startsAt))
+  return since.some((each) => dateText(each.startsAt, zone) === dateText(startsAt, zone))
 }
 
 export const isInPeriod = ({ startsAt, incident }: UnloggedOutage, period: Period): boolean =>

@@ -98,5 +98,9 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
     listedAt: now,
     changedAt: writes || !listed ? now : listed.changedAt,
   }
-  await withStore(context, ({ channelReviews }) => channelReviews.put(row))
+  await withStore(context, async ({ channelReviews }) => {
+    await channelReviews.put(row)
+    // "Don't count it" was said of an outage that nobody had kept, and now somebody has.
+    if (found && !listed) await channelReviews.count(key, !isDismissed)
+  })
 }

@@ -265,5 +265,5 @@ export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts 
   if (since) facts = withShift(facts, moment(since), share)
   else if (share) facts = { ...facts, share }
   if (start ?? end ?? length) facts = withOverBy(before, facts, now)
-  return withOrigins((start ?? relapse) ? withRunning(facts, now) : facts, texts)
+  return withOrigins((start ?? relapse) && end !== UNKNOWN_TIME ? withRunning(facts, now) : facts, texts)
 }

@@ -4,14 +4,16 @@ import { allOf, type Call, type Choice, sloCall } from '../../../declarations/ca
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { instantText } from '../imports/picked.ts'
+import type { Item } from '../imports/proposals.ts'
 import { OF_TIMES, opened, withLedgerFigures } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
-import type { Copy } from './copy.ts'
+import { type Copy, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
 import { hasOwnTime, heardText, quoteLines, sourceItems, timeText } from './quotes.ts'
 
@@ -44,25 +46,39 @@ function endQuestion({ heard, review }: Copy, call: Call): Question {
   }
 }
 
+/** Whether somebody has told or kept an end that is later than this message, or has corrected the phases since it was written. */
+function isDealtWith({ at }: Item, { record, items }: Copy, { caughtUp = 0 }: Thread): boolean {
+  const { to } = placeSpells(toldOutageOf(record).facts).at(-1) ?? {}
+  const [incident] = record.incidents
+  if (!incident || to === undefined) return false
+  const isLookingBack = (items[0]?.at ?? 0) > to
+  return at <= Math.max(to, caughtUp) || (isLookingBack && Boolean(incident.phases))
+}
+
 /** What the thread leaves open of the outage's times. */
-function openQuestion(copy: Copy, call: Call): Question | undefined {
+function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | undefined {
   const { heard, review, record, isPart } = copy
   const { from, to } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
-  const isSettled = record.incidents[0] && to !== undefined
   if (isPart)
-    return isSettled
+    return record.incidents[0] && to !== undefined
       ? undefined
       : {
           sentence: "I could only read a part of this thread, so I can't tell how long it was.",
           quotes: [],
           choices: [{ label: 'Catch up', call: sloCall('catch-up') }],
         }
-  // Somebody who has told the phases, or an end after that message, has dealt with it.
-  if (heard.phases && !(record.incidents[0]?.phases || (isSettled && (heard.phases.at < to || !copy.hasNews))))
+  if (heard.phases && !isDealtWith(heard.phases, copy, thread))
     return {
       sentence:
         "It sounds like it came back or changed along the way, and I can't work that out. Press Change and give me its phases.",
       quotes: [heard.phases],
+      choices: [],
+    }
+  const [later] = heard.starts.slice(0, 1).filter(({ at }) => at > (to ?? Number.NaN) && heard.report)
+  if (later && !isDealtWith(later.source, copy, thread))
+    return {
+      sentence: `This thread also tells of trouble at ${timeText(later.at, review)}, which I haven't counted.`,
+      quotes: [later.source],
       choices: [],
     }
   return from !== undefined && to === undefined && !toldOutageOf(record).facts.isRunning
@@ -74,7 +90,8 @@ function openQuestion(copy: Copy, call: Call): Question | undefined {
 const CLOSE_SECOND = 0.12
 
 /** The start or the end that was nearly picked instead. */
-function runnerUp({ heard, review, filled }: Copy, call: Call): Choice[] {
+function runnerUp(copy: Copy, call: Call): Choice[] {
+  const { heard, review, filled } = copy
   const rivals = [
     { slot: 'start', label: 'Started at', time: heard.starts[1] },
     { slot: 'end', label: 'Back at', time: heard.ends[1] },
@@ -83,9 +100,9 @@ function runnerUp({ heard, review, filled }: Copy, call: Call): Choice[] {
     .filter(({ slot, time }) => filled.includes(slot) && (time?.chance ?? 0) >= CLOSE_SECOND)
     .sort((a, b) => (b.time?.chance ?? 0) - (a.time?.chance ?? 0))
   const at = best?.time?.at
-  return best && at
-    ? [tellAndAsk(`${best.label} ${timeText(at, review)}`, { [best.slot]: instantText(at, review) }, call)]
-    : []
+  if (!best || !at) return []
+  const told = { ...openEnd(copy), [best.slot]: instantText(at, review) }
+  return [tellAndAsk(`${best.label} ${timeText(at, review)}`, told, call)]
 }
 
 async function serviceQuestion({ review }: Copy, call: Call, context: Context): Promise<Question | undefined> {
@@ -183,7 +200,7 @@ export async function answerFromCopy(
   context: Context,
   run: (bare: boolean) => Promise<Reply>,
 ): Promise<Reply> {
-  const question = openQuestion(copy, call)
+  const question = openQuestion(copy, call, context)
   const blocking = needsOutage(call) && !copy.review.incidents[0] && (question ?? endQuestion(copy, call))
   const asked = blocking || (needsBudget(call) && (await serviceQuestion(copy, call, context)))
   if (asked) return askBack(asked, copy, context)
@@ -200,17 +217,17 @@ export async function answerFromCopy(
 
 /** Asks to keep the review before a call that needs it stored, such as logging it. */
 export async function askToKeepFirst(call: Call, copy: Copy, context: Context): Promise<Reply> {
-  const open = openQuestion(copy, call)
+  const open = openQuestion(copy, call, context)
   if (open) return askBack(open, copy, context)
   const { keep } = await keepingCalls(copy, context)
   const choice = {
     label: call.form === 'line' ? 'Keep it' : 'Keep it and log it',
     call: call.form === 'line' ? keep : allOf([keep, call]),
   }
-  const reply = await askBack(
-    { sentence: "I haven't kept this review yet. Should I?", quotes: [], choices: [choice] },
-    { ...copy, hasNews: false },
-    context,
-  )
+  const sentence =
+    call.form === 'line'
+      ? "I haven't kept this review yet, so I can't change its lines. Should I keep it? Then tell me again."
+      : "I haven't kept this review yet. Should I keep it and log it?"
+  const reply = await askBack({ sentence, quotes: [], choices: [choice] }, { ...copy, hasNews: false }, context)
   return { ...reply, awaits: { kind: 'confirm', call: choice.call } }
 }

@@ -7,7 +7,7 @@ import type { Thread } from '../../../declarations/thread.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
-import { RUNNING, withSlots } from '../facts/slots.ts'
+import { RUNNING, UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
 import { applyEdits } from '../record/edits.ts'
 import { type Facts, placeSpells } from '../record/facts.ts'
@@ -61,6 +61,12 @@ export async function copyOf(found: Findings, real: Review, context: Context): P
   const origins = { ...facts.origins, ...Object.fromEntries(filled.map((slot) => [slot, 'derived'])) }
   const review = applyEdits(kept, editsForFacts(outage, { ...facts, origins }))
   return { ...found, offer, record, review, filled, supposesRunning, hasNews: edits.length > 0 }
+}
+
+/** A recent start would otherwise be stored as an outage that is still running, though the thread may well have its end. */
+export function openEnd({ record }: Copy): { readonly end?: string } {
+  const { facts } = toldOutageOf(record)
+  return (facts.end ?? facts.seconds ?? facts.isRunning) ? {} : { end: UNKNOWN_TIME }
 }
 
 /** The context in which the thread's review is this copy. */

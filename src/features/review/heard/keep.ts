@@ -3,11 +3,12 @@
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { quoted } from '../../../declarations/refusal.ts'
+import { hasExample, quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
-import { badWhen } from '../../../values/outage/report.ts'
+import { readImpact } from '../../../values/outage/options.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { exact } from '../../../values/scan/numbers.ts'
@@ -99,13 +100,16 @@ export async function keepingCalls(copy: Copy, context: Context): Promise<Record
   return { keep: sloCall('keep-heard', { offer }), change: sloCall('change-heard', { offer }) }
 }
 
+/** A form's refusal has no example, because no typed command would do the same. */
+const unsettled = (message: string): Refusal => new Refusal('unsettled', message, '/slo review')
+
 /**
  * Reads the form's free field. Each of its clauses is a named time, a range, a length, a share or a day, and a further range is a
  * further phase. Throws a Refusal for a clause that it can't use.
  */
-export function parseCorrections(text: string): SlotTexts[] {
+export function parseCorrections(text: string, clock: Clock): SlotTexts[] {
   let lastEnd: number | undefined
-  const clauses = text.split('\n').flatMap((line) => line.split(';').flatMap((part) => part.split(', ')))
+  const clauses = text.split('\n').flatMap((line) => line.split(';').flatMap((part) => part.split(/(?<!\d),|,(?!\d%)/)))
   return compact(clauses.map((clause) => clause.trim())).map((clause) => {
     const values = chatValuesIn(clause)
     const [from, to, extra] = values.filter((value) => value.kind === 'time')
@@ -115,11 +119,13 @@ export function parseCorrections(text: string): SlotTexts[] {
     const isUsed = time.length + [day, length, share].filter((each) => each[0]).length === values.length
     const { role } = namedEventIn(clause)
     const slot = to ? 'start' : MILESTONES.find((each) => each === role)
+    const impact = values[0] ? undefined : unlessRefused(() => readImpact(clause, clock))
+    if (impact) return { share: clause }
     if (!values[0] || !isUsed || extra)
-      throw badWhen(`I can't read ${quoted(clause)}. Write it like “${OTHER.placeholder}”.`)
+      throw unsettled(`I can't read ${quoted(clause)}. Write it like “${OTHER.placeholder}”.`)
     if (!from) return rest
     if (!slot)
-      throw badWhen(`Is ${from.text} the start or the end? Write “started ${from.text}” or “ended ${from.text}”.`)
+      throw unsettled(`Is ${from.text} the start or the end? Write “started ${from.text}” or “ended ${from.text}”.`)
     if (!to) return { ...rest, [slot]: from.text }
     const opens = lastEnd === undefined ? 'start' : lastEnd === from.minutes ? 'since' : 'relapse'
     lastEnd = to.minutes
@@ -167,11 +173,11 @@ export const keepHeard = subcommand({
       what === 'heard' ? what : 'others',
     )
     const known = heardSlots(offer)
-    const chosen = Object.entries(picked).flatMap(([slot, value]) =>
-      value ? [[slot, value === UNKNOWN_TIME ? undefined : value]] : [],
-    )
-    const slots: SlotTexts = { ...known, ...Object.fromEntries(chosen) }
-    const told = parseCorrections(other)
+    const changed = Object.entries(picked).filter(([slot, value]) => value && value !== known[slot as keyof SlotTexts])
+    // What somebody picks is told, so it replaces what the record has.
+    const chosen = Object.fromEntries(changed.filter(([, value]) => value !== UNKNOWN_TIME))
+    const slots: SlotTexts = { ...known, ...Object.fromEntries(changed.map(([slot]) => [slot, chosen[slot]])) }
+    const told = [...(review.incidents[0] && changed[0] ? [chosen] : []), ...parseCorrections(other, review.clock)]
     const hasRanges = told.some(({ start, end }) => start && end)
     const later = read?.what === 'heard' && !hasRanges ? read.later : undefined
     const outage: IncidentFact = { what: 'heard', slots, later, told }
@@ -183,6 +189,8 @@ export const keepHeard = subcommand({
       facts: [outage, ...others],
       proposals: offer.proposals.filter(({ isTicked }) => isTicked),
     }
-    return keepOffer(id, whole, review, context)
+    return keepOffer(id, whole, review, context).catch((error: unknown) => {
+      throw error instanceof Refusal && hasExample(error) ? unsettled(error.message).offering(error.choices) : error
+    })
   },
 })

@@ -75,7 +75,13 @@ export async function withModelReading(found: Findings, review: Review, { model 
   }
 }
 
-export async function listen({ messages, missing }: Recent, review: Review, context: Context): Promise<Findings> {
+/** @param named the service that the question names */
+export async function listen(
+  { messages, missing }: Recent,
+  review: Review,
+  context: Context,
+  named?: string,
+): Promise<Findings> {
   const items = messages.flatMap(splitIntoItems)
   const heard = await pickFor(items, review, context)
   const { thread } = context
@@ -89,7 +95,7 @@ export async function listen({ messages, missing }: Recent, review: Review, cont
   const offer: Offer = {
     facts: isPart ? [] : [{ what: 'heard', slots: likeliestSlots(heard, review) }],
     proposals: pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
-    scope: await scopeOf(items, heard, review, context),
+    scope: await scopeOf(items, heard, review, context, named),
     // Catching up still has to read what was left out.
     ...(!isPart && { until: Math.max(...messages.map(({ at, editedAt = at }) => editedAt)) }),
   }

@@ -12,7 +12,7 @@ import { placeSpells } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './answer.ts'
-import { type Copy, contextOf, copyOf, withButtonsFor, withoutHeard } from './copy.ts'
+import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
 import { type Findings, listen, withModelReading } from './listen.ts'
 import { leaveTrace } from './trace.ts'
 import { type Unseen, unseenIncident, withUnseen } from './unseen.ts'
@@ -107,7 +107,11 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     meant(call) {
       if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call) : call
       // What somebody tells Nines after an answer is stored, and Nines has no need to ask for the rest.
-      if (call.form === 'facts' && context.thread.wasHeard && copy.filled[0]) return withArguments(call, { ask: 'no' })
+      if (call.form === 'facts' && isOutage && copy.filled[0])
+        return withArguments(call, {
+          ...(call.raw.start && !call.raw.end && !call.raw.length && openEnd(copy)),
+          ask: 'no',
+        })
       return isOutage ? undefined : otherwise.meant(call)
     },
     async answer(call, known, run) {
@@ -131,9 +135,9 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
 }
 
 /** One message may make several calls, and each would read the thread again. A told start changes what the picker finds. */
-const findingsOf = cachePerObject((_: Asker) => new Map<number | undefined, Promise<Findings>>())
+const findingsOf = cachePerObject((_: Asker) => new Map<string, Promise<Findings>>())
 
-async function hear(context: Context, isInsisted: boolean): Promise<Hearing | undefined> {
+async function hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined> {
   const { asker, overhears, thread } = context
   if (!asker.recent || !asker.conversation || asker.direct) return undefined
   if (!overhears) {
@@ -148,12 +152,13 @@ async function hear(context: Context, isInsisted: boolean): Promise<Hearing | un
   if (!recent.messages[0])
     return withoutOutage(recent.missing === 'refused' ? 'refused' : 'slow', record, true, context)
   async function find(): Promise<Findings> {
-    const found = await listen(recent, record, context)
+    const found = await listen(recent, record, context, named)
     return found.isOutage || mayBeOutage(found.heard) ? withModelReading(found, record, context) : found
   }
   const start = context.model ? undefined : placeSpells(toldOutageOf(record).facts)[0].from
-  const found = findingsOf(asker).get(start) ?? find()
-  findingsOf(asker).set(start, found)
+  const key = `${start} ${named}`
+  const found = findingsOf(asker).get(key) ?? find()
+  findingsOf(asker).set(key, found)
   return withOutage(await copyOf(await found, record, context), isInsisted, context)
 }
 

@@ -8,6 +8,7 @@ import { compact, type Reply, spans, text } from '../../../declarations/reply.ts
 import { uncapitalized } from '../../../format/text.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos } from '../../slo/command-context.ts'
+import { BY_LEDGER } from '../../slo/remaining.ts'
 import { NEW, RECENT_DAYS, whichIncident } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
@@ -48,12 +49,19 @@ export async function unseenIncident(why: Unseen, call: Call, { clock }: Review,
 }
 
 /** A verdict with what it rests on before it: "By the logged incidents, yes". */
-function byLedger({ blocks: [first, ...rest], restsOn }: Reply, { form, raw }: Call): Reply['blocks'] | undefined {
+function byLedger(
+  { blocks: [first, ...rest], restsOn, hasOtherReviews }: Reply,
+  { form, raw }: Call,
+): Reply['blocks'] | undefined {
   const [lead, ...words] = first?.kind === 'text' ? first.text : []
   const isVerdict = ['deploy', 'freeze'].includes(form) || raw.deploy !== undefined
-  if (!isVerdict || (lead?.kind !== 'bold' && lead?.kind !== 'plain') || restsOn?.status?.measured) return undefined
+  if (!isVerdict || hasOtherReviews || (lead?.kind !== 'bold' && lead?.kind !== 'plain') || restsOn?.status?.measured)
+    return undefined
   const verdict = { ...lead, text: uncapitalized(lead.text) }
-  return [text(...spans('By the logged incidents, ', verdict, ...words)), ...rest]
+  const others = words.map((each) =>
+    'text' in each ? { ...each, text: each.text.replace(` That ${BY_LEDGER}`, '') } : each,
+  )
+  return [text(...spans('By the logged incidents, ', verdict, ...others)), ...rest]
 }
 
 /** Adds to a budget that it leaves out whatever the thread tells. Unread messages are only mentioned once in a thread. */

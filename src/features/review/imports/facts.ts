@@ -56,21 +56,23 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
 type HeardFact = Extract<IncidentFact, { what: 'heard' }>
 
 /** The values that the review lacks. Of a logged incident, that's at most the end. */
-function gapsFilled({ start = '', end = '', share, detected = '' }: SlotTexts, review: Review): SlotTexts {
+function gapsFilled({ start = '', end = '', share, detected }: SlotTexts, review: Review): SlotTexts {
   const { facts, incident } = toldOutageOf(review)
   const { from, to } = placeSpells(facts).at(-1) ?? {}
-  // A length that somebody gave has no place for other people's times.
-  if (review.incidents[1] || (incident && !incident.clocked)) return {}
   const isLogged = Boolean(incident?.number)
+  if (review.incidents[1] || (isLogged && !incident?.clocked)) return {}
   const lacksStart = from === undefined || (facts.origins?.start === 'assumed' && !isLogged)
+  // An outage that somebody has told may be another one than the thread's.
+  if (!lacksStart && (Date.parse(start) > (to ?? Number.NaN) || Date.parse(end) < (from ?? 0))) return {}
   const begins = lacksStart ? Date.parse(start) : from
-  const ends = to ?? (Date.parse(end) || Number.POSITIVE_INFINITY)
-  const isInside = begins <= Date.parse(detected) && Date.parse(detected) < ends
   return omitUndefined({
     start: lacksStart && begins < (to ?? Number.POSITIVE_INFINITY) ? start : undefined,
-    end: to === undefined && (end === RUNNING || Date.parse(end) > begins) ? end : undefined,
+    end:
+      to === undefined && facts.seconds === undefined && (end === RUNNING || Date.parse(end) > begins)
+        ? end
+        : undefined,
     share: facts.share || isLogged ? undefined : share,
-    detected: !facts.detected && !isLogged && isInside ? detected : undefined,
+    detected: facts.detected || isLogged ? undefined : detected,
   })
 }
 
@@ -81,11 +83,17 @@ function heardEdits({ slots, later = [], told = [] }: HeardFact, review: Review)
   const gaps = gapsFilled(slots, review)
   const hasRange = told.some(({ start, end }) => start && end)
   const day = gaps.start && (outage.facts.day ?? `${dateOf(Date.parse(gaps.start), clock.zone)}`)
-  const steps = [hasRange ? { ...gaps, end: undefined } : gaps, { day }, ...(gaps.start ? later : []), ...told]
-  if (!steps.some((step) => Object.values(step).some(Boolean))) return []
-  const facts = steps.reduce<Facts>((all, step) => withSlots(all, step, clock), outage.facts)
+  const { detected, ...rest } = hasRange ? { ...gaps, end: undefined } : gaps
+  const steps = [rest, { day }, ...(gaps.start ? later : []), ...told]
+  if (!detected && !steps.some((step) => Object.values(step).some(Boolean))) return []
+  const timed = steps.reduce<Facts>((all, step) => withSlots(all, step, clock), outage.facts)
+  const { from = 0 } = placeSpells(timed)[0]
+  const { to = Number.POSITIVE_INFINITY } = placeSpells(timed).at(-1) ?? {}
+  const isInside = from <= Date.parse(detected ?? '') && Date.parse(detected ?? '') < to
+  const facts = isInside && !timed.detected ? withSlots(timed, { detected }, clock) : timed
   // That nobody has mentioned an end doesn't say that it's still down.
-  const isRunning = facts.isRunning && (outage.facts.isRunning || gaps.end === RUNNING)
+  const isRunning =
+    facts.isRunning && (outage.facts.isRunning || steps.some((step) => 'end' in step && step.end === RUNNING))
   return editsForFacts(outage, { ...facts, isRunning })
 }
 

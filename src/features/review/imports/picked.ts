@@ -5,7 +5,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { words } from '../../../values/scan/words.ts'
-import { placeOf } from '../../../values/slo-names.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import type { SlotTexts } from '../facts/slots.ts'
@@ -79,11 +79,17 @@ function sloNamedIn(items: readonly Item[], slos: readonly SloRow[]): SloRow | u
 const NEAR_MS = 10 * 60_000
 
 /** Finds the SLO or the target of a thread that has none yet, and the logged incident that it tells of. */
-export async function scopeOf(items: readonly Item[], heard: Heard, review: Review, context: Context): Promise<Scope> {
+export async function scopeOf(
+  items: readonly Item[],
+  heard: Heard,
+  review: Review,
+  context: Context,
+  named = '',
+): Promise<Scope> {
   const { subject, clock } = review
   const usual = usualSlos(await loadSlos(context), placeOf(context.asker))
   const isOpen = (subject.slo ?? subject.service ?? subject.target) === undefined
-  const slo = review.slo ?? (isOpen ? sloNamedIn(items, usual) : undefined)
+  const slo = review.slo ?? (isOpen ? (sloNamedIn(items, usual) ?? findName(named, usual)) : undefined)
   if (!slo) return usual[0] || subject.target ? {} : omitUndefined({ ...heard.objective })
   const [start] = heard.starts
   if (review.incidents[0] || !start) return { slo: slo.name }

@@ -6,7 +6,7 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { cannotRead } from '../../../declarations/history.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { ranked, withParts } from '../../../declarations/parts.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import {
   type Block,
@@ -32,7 +32,9 @@ import { lineTitle } from '../../../values/review/kinds.ts'
 import { withStore, writableSlo } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { addedReply, editReply, linesReply } from '../editing/reply.ts'
-import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
+import { knownFactsText } from '../facts/facts-text.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { addLine, applyEdits, type Edit, type LineDraft } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -281,7 +283,11 @@ export async function heldOffer(id: string, review: Review, context: Context): P
   )
   const offer = storedOffer === undefined ? undefined : (JSON.parse(storedOffer) as Offer & { readonly review: string })
   if (offer?.review === review.key.review) return offer
-  throw new Refusal('unknown-button', 'That offer was answered, or it has expired. Ask me to read it again.', EXAMPLE)
+  throw new Refusal(
+    'unknown-button',
+    'Somebody has answered that offer already, or it has expired. Ask me again to see where things stand.',
+    EXAMPLE,
+  )
 }
 
 export const chooseQuotes = subcommand({
@@ -338,7 +344,11 @@ async function saveAndReply(edits: readonly Edit[], review: Review, context: Con
 export async function keepOffer(id: string, offer: Offer, here: Review, context: Context): Promise<Reply> {
   const { until, hasMore } = offer
   const review = await inScope(here, offer, context)
-  const reply = await saveAndReply(offerEdits(offer, review), review, context)
+  const edits = offerEdits(offer, review)
+  const { facts, incident } = toldOutageOf(applyEdits(review, edits))
+  const lacksEnd =
+    !incident && facts.start && offer.facts?.[0] && `${knownFactsText(facts, review.clock)}. I have no end for it yet.`
+  const reply = withParts(await saveAndReply(edits, review, context), lacksEnd && caveat(lacksEnd))
   const { workspace, place } = review.key
   await withStore(context, ({ imports }) => imports.release({ workspace, place, id }))
   // Keep the later time, because an earlier offer may be answered after a later one.

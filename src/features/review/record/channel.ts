@@ -87,8 +87,11 @@ export function pastOutageLine(outage: PastOutage, clock: Clock, quote?: string)
   return `${mark}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
 }
 
+/** An outage that was only overheard has no record to open. */
 export const openButton = (outage: UnloggedOutage, label: string, context: Context): Button | undefined =>
-  context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
+  outage.overheard
+    ? undefined
+    : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
