@@ -24,7 +24,7 @@ import { isStop, terms, words } from '../values/scan/words.ts'
 import { statedPeriods } from '../values/stated-period.ts'
 import { missingOf, withoutQuantities } from '../values/take-values.ts'
 import { lengthText } from '../values/time.ts'
-import { blankOut, CLOCK_SPELLINGS } from '../values/values.ts'
+import { blankOut, CLOCK_SPELLINGS, withSpokenInFigures } from '../values/values.ts'
 import { type Answerable, readQuestion, verdictOn } from './numbers/question.ts'
 import { askWhichReading, comparisonIn, offer, offerLine } from './readers/ask-back.ts'
 import { isBare, toCandidate } from './readers/budget-question.ts'
@@ -143,7 +143,7 @@ function sentenceReadings({ command, values, named, isCalculator, clock }: Line)
   const mayBeSentence = isCalculator ? named === undefined : hasWords(values)
   if (!mayBeSentence || FORMULA.test(values)) return []
   const sentence = `${isCalculator ? '' : command.name} ${values.replaceAll('=', ' ').replaceAll('@', ' at ')}`
-  return wholeReadings(spellOut(sentence.trim(), CLOCK_SPELLINGS), clock)
+  return wholeReadings(spellOut(withSpokenInFigures(sentence.trim()), CLOCK_SPELLINGS), clock)
 }
 
 /** The candidate, unless its values may have been typed in another order. Then it throws a Refusal that offers the orders. */

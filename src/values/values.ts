@@ -9,6 +9,7 @@ import { severitiesIn } from './review/severity.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
+import { spokenValuesIn } from './scan/spoken.ts'
 import { replaceRange } from './spots.ts'
 
 export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
@@ -31,6 +32,10 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
   rule(SPOKEN_TIME, inFigures),
 ]
+
+/** A text with its spoken times and lengths in figures: "at 10:30" for "at half ten". */
+export const withSpokenInFigures = (text: string): string =>
+  spokenValuesIn(text).reduceRight((rest, each) => replaceRange(rest, each, each.spelled), text)
 
 const withColon = (time: string): string => time.replace(/[.h]/i, ':')
 
@@ -63,7 +68,8 @@ const SPELLINGS: readonly Rewrite[] = [
 
 /** Scans the text with its times spelled out. The places are those in the text as it was typed. */
 function scanSpelled(text: string): readonly ScannedValue[] {
-  if (!/\d|every other/i.test(text)) return scanFully(text)
+  const spoken = spokenValuesIn(text)
+  if (!/\d|every other/i.test(text)) return scanRespelled(text, spoken, scanFully)
   const respelled = SPELLINGS.flatMap(([pattern, spell]) =>
     matchesOf(text, pattern).map((match) => ({
       from: match.index,
@@ -71,7 +77,7 @@ function scanSpelled(text: string): readonly ScannedValue[] {
       spelled: spell(match[0], ...match.slice(1)),
     })),
   )
-  return scanRespelled(text, respelled, scanFully)
+  return scanRespelled(text, [...respelled, ...spoken], scanFully)
 }
 
 /** Two values that say one thing. */

@@ -23,7 +23,6 @@ test.each([
 
 test.each([
   ['20m ten to 3pm', 'ten to 3pm'],
-  ['20m at five past 3pm', 'five past 3pm'],
   ['1.30h 30m', '1.30h'],
   ['14:00-15:00, maintenance window 14:30-15:30', '14:30-15:30'],
 ])('the question names what is unclear: %s', async (line, words) => {

@@ -84,7 +84,6 @@ describe('a word that changes the value beside it', () => {
     ['30m ⅓ of users', '⅓'],
     ['14:00-14:20 ⅓ of users', '⅓'],
     ['¾ of an hour', '¾'],
-    ['from half past 11 to 12:00', 'half past'],
   ])('asks before it logs %s without its %s', async (values, unused) => {
     const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
     expect(reply.text).toContain(`I can't tell how “${unused}” fits in.`)

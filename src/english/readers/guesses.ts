@@ -14,7 +14,7 @@ import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { withoutQuantities } from '../../values/take-values.ts'
-import { withoutRetracted } from '../../values/values.ts'
+import { withoutRetracted, withSpokenInFigures } from '../../values/values.ts'
 import { stripCodeAndBlockquoteMarks } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
@@ -39,7 +39,9 @@ export const EXPLAIN =
 /** How likely a calculator must be to go before the reader of budget questions. */
 export const CERTAIN = 0.9
 
-const spelled = cacheRecent((unquotedText) => spellOut(withoutRetracted(unquotedText), SENTENCE_RULES))
+const spelled = cacheRecent((unquotedText) =>
+  spellOut(withoutRetracted(withSpokenInFigures(unquotedText)), SENTENCE_RULES),
+)
 /** The words as the learned models know them. */
 const sentenceOf = ({ unquotedText }: Message): string => spelled(unquotedText)
 const isCalculator = (call: Call): boolean => call.command === 'calc' && !isOurs(call)

@@ -7,8 +7,10 @@ import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
+import { mayBePm } from '../clock-time.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
+import { spokenValuesIn } from '../scan/spoken.ts'
 import { DAY_MS } from '../time.ts'
 import { blankOut, hasTime, isTimed, valuesIn, withoutDenied } from '../values.ts'
 import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
@@ -168,6 +170,7 @@ export function readReport(
     ...(isTyped ? [] : [...overlappingOutages(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
     ...unreadWords(text, all),
     ...minutesBesideHour(text, all),
+    ...inEitherHalfOfDay(placed, text),
     ...(isTyped ? plannedDuringOutage(placed, phrases.outages) : []),
     ...phrases.doubts,
     ...unused,
@@ -267,6 +270,12 @@ function repeat(
 export function overlapInTime(a: Outage, b: Outage): boolean {
   if (a.from === undefined || b.from === undefined) return false
   return a.from < b.from + 1000 * b.seconds && b.from < a.from + 1000 * a.seconds
+}
+
+/** Nobody says "half past one" on a 24-hour clock, so an outage of over 12 hours may well have it in the wrong half of the day. */
+function inEitherHalfOfDay(placed: readonly PlacedOutage[], text: string): TextRange[] {
+  if (placed.every(({ outage }) => 1000 * outage.seconds < DAY_MS / 2)) return []
+  return spokenValuesIn(text).filter(({ spelled }) => mayBePm(spelled.split(' ')[0] ?? ''))
 }
 
 /** Two ranges at once are mostly those of two services, unless their shares differ. */

@@ -6,7 +6,7 @@ import { NAME } from '../../declarations/message.ts'
 import { severitiesIn } from '../review/severity.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { scanFully } from '../scan/respell.ts'
-import { CLOCK_SPELLINGS } from '../values.ts'
+import { CLOCK_SPELLINGS, withSpokenInFigures } from '../values.ts'
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
@@ -48,7 +48,10 @@ const WORD = /\p{L}[\p{L}\p{N}']*(?:[-_.][\p{L}\p{N}]+)*/gu
 
 export function withoutValues(written: string): string {
   // The scanner alone would leave the words of "quarter past 4pm".
-  const text = CLOCK_SPELLINGS.reduce((each, [pattern, spell]) => each.replace(pattern, spell), written)
+  const text = CLOCK_SPELLINGS.reduce(
+    (each, [pattern, spell]) => each.replace(pattern, spell),
+    withSpokenInFigures(written),
+  )
   return scanFully(text)
     .filter(({ kind, text: valueText }) => kind !== 'number' || /^\p{L}/u.test(valueText))
     .reduceRight((left, { from, to }) => `${left.slice(0, from)} · ${left.slice(to)}`, text)
