@@ -187,6 +187,7 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   tick: "`true` sends the posts that are due, and returns them as `posts` and `edits`. A review's card comes in those too, beside any reply.",
   args: 'The values of a `call` by name, such as `{"target": "99.9"}`.',
   files: 'Up to ten of `{name, text}`, beside `say` or `call`.',
+  pinned: '`true` beside `overhear` for a pinned message, which always gets into the timeline.',
   thread: 'Any id. Lines with the same one go on from each other.',
   now: 'An ISO time with its offset. The real time by default.',
   zone: "The person's time zone, such as `Europe/Berlin`. The machine's by default.",
@@ -206,7 +207,8 @@ const REVIEW_FIELDS = [
   '| Field | Value |',
   '|---|---|',
   "| `facts` | What's known while it makes no incident yet: `{ day?, part?, from?, to?, share?, detected?, missing }`. `part` is the part of the day, times are ISO instants, and `share` is from 0 to 1. `missing` lists what a figure still needs, such as `start`, `end` or `share`. |",
-  '| `doubts` | [What may still change its figures](reviews.md#doubts), as `{ slot, text, seconds? }[]`. `seconds` is what the outage would count if the doubt is right, weighted by its share. The field is left out if there are none. |',
+  '| `doubts` | [What may still change its figures](reviews.md#doubts), as `{ slot, text, seconds? }[]`. `seconds` is what the outage would count if the doubt is right, weighted by its share. The field is left out if there are none. The slot is `thread` if the figure [rests on what people said to each other](reviews.md#answers-from-the-thread), or leaves that out. |',
+  "| `heard` | Only in `catch-up`: the outage's likeliest `starts`, `ends` and `shares`, up to five of each and the best first. Times are ISO instants, and shares are from 0 to 1. It's left out if Nines found no outage, or only read a part of the thread. |",
 ]
 
 export function answersPage(commands: Commands): string {

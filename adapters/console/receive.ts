@@ -39,6 +39,7 @@ const message = z
     press: z.string(),
     explain: z.string(),
     overhear: z.string(),
+    pinned: z.boolean(),
     fill: z.strictObject({ token: z.string(), values: raw }),
     files: z.array(z.strictObject({ name: z.string(), text: z.string() })).max(10),
     tick: z.literal(true),
@@ -123,6 +124,7 @@ function findMismatch(line: Line): string | undefined {
     return `A line needs exactly one of ${KINDS.join(', ')}. This one has ${given.join(' and ') || 'none'}`
   if (files && (say ?? call) === undefined) return '"files" only goes with "say" or "call"'
   if (args && call === undefined) return '"args" only goes with "call"'
+  if (line.pinned && overhear === undefined) return '"pinned" only goes with "overhear"'
   if (overhear !== undefined && !thread) return '"overhear" needs a "thread"'
   return undefined
 }
@@ -153,7 +155,7 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
     const overheard = { author: mention(asker.person), text: parseMentions(overhear), at: asker.now.epochMilliseconds }
-    return { overheard, asker, echo: { overhear } }
+    return { overheard: { ...overheard, ...(line.pinned && { isPinned: true }) }, asker, echo: { overhear } }
   }
   if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }
   if (call !== undefined) {

@@ -41,6 +41,9 @@ interface SlackMessage {
   readonly username?: string
   readonly bot_profile?: { readonly name?: string }
   readonly edited?: { readonly ts: string }
+  /** The channels in which it's pinned. */
+  readonly pinned_to?: readonly string[]
+  readonly reactions?: readonly { readonly name: string }[]
   /** Of a thread's first message. */
   readonly reply_count?: number
   readonly latest_reply?: string
@@ -49,6 +52,9 @@ interface SlackMessage {
 const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
 
 const tsOf = (ms: number): string => (ms / 1000).toFixed(6)
+
+const isPinned = ({ pinned_to = [], reactions = [] }: SlackMessage): boolean =>
+  pinned_to.length > 0 || reactions.some(({ name }) => name === 'pushpin')
 
 export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
   /** Whether somebody of this workspace is from another company. */
@@ -82,6 +88,7 @@ function createDecoder({ client, context, isOutside }: Reader, link: (ts: string
       text,
       ...(forwarded && { forwarded }),
       ...(hasPicture(message) && { hasPicture: true }),
+      ...(isPinned(message) && { isPinned: true }),
       at: msOf(ts),
       editedAt: edited && msOf(edited.ts),
       link: link(ts),

@@ -27,11 +27,17 @@ async function openTeam<T extends Team>(open: (readsThreads: boolean, withModel:
   return team
 }
 
-/** It never words an answer the same way twice. */
-const answering = (words = 'No'): void =>
-  model.says(([, request = '']) =>
-    request.startsWith('TASK') ? wrote(`${words}${'!'.repeat(model.requests.length)}`) : calls('slo ask'),
-  )
+/** Whether a request asks what a review should keep of a thread. */
+const isForPicks = ([, request = '']: readonly string[]): boolean =>
+  request.includes('Pick what its review should keep')
+
+/** It never words an answer the same way twice, and finds nothing to keep in a thread. */
+const answering = (words = 'No', also = ''): void =>
+  model.says((turns) => {
+    if (isForPicks(turns)) return JSON.stringify({ lines: [], phases: [], fields: [] })
+    if (!turns[1]?.startsWith('TASK')) return calls('slo ask')
+    return wrote(`${words}${'!'.repeat(model.requests.length)}`, { also })
+  })
 const lastRequest = (): string => model.requests.at(-1)?.[1] ?? ''
 
 const MARKDOWN =
@@ -76,7 +82,8 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     answering()
     await team.say('is she right?')
 
-    expect(model.requests.map(([, request]) => request?.includes('Zanzibar'))).toEqual([false, true])
+    const others = model.requests.filter((turns) => !isForPicks(turns))
+    expect(others.map(([, request]) => request?.includes('Zanzibar'))).toEqual([false, true])
     team.failReading('not allowed')
     const seen = await team.say('and now?')
     expect(lastRequest()).toContain('is she right?')
@@ -87,12 +94,12 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
   test('a proposed change is made by a press, and the answer stays', async () => {
     await using team = await openTeam<Team>(open)
     await team.talk([['colleague', 'we should cap the retry spool']])
-    model.says(calls('slo ask'), wrote('Good idea.', { also: 'slo note kind=action text="cap the retry spool"' }))
+    answering('Good idea', 'slo note kind=action text="cap the retry spool"')
     await team.press((await team.say('keep what she said')).at(-1), 'Yes')
     const screen = team.screen().map(({ text }) => text)
 
     expect(screen.join('\n')).toMatch(/Action 1:? .*cap the retry spool/)
-    expect(screen.join('\n')).toMatch(/Good idea\..*A language model wrote this answer/s)
+    expect(screen.join('\n')).toMatch(/Good idea!.*A language model wrote this answer/s)
   })
 })
 

@@ -116,37 +116,39 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     await started(team)
     await team.talk([
       ['app', '[FIRING:1] HighErrorRate'],
-      ...Array.from({ length: 230 }, (_, at) => ['colleague', `still looking, try ${at}`] as const),
+      ...Array.from({ length: 230 }, () => ['colleague', 'thanks'] as const),
       ['colleague', 'lesson: zebras are not a monitoring system'],
       ['colleague', 'action: I will add fencing'],
     ])
     team.failReading('rate limit')
-    const [offer] = await team.say('catch up on this thread')
+    // In words, it might be a question about the thread, whose own reading would meet the fault first.
+    const [offer] = await team.say('/slo catch-up')
     expect(offer?.text).toMatch(/I read 233 messages.*HighErrorRate.*zebras.*add fencing/s)
     expect(team.reads()).toBeGreaterThan(2)
 
     const [form] = await team.press(offer, 'Choose')
-    const kept = await team.fill(form, { first: '3' })
+    const [, last = ''] = /Keep these (\d+) lines/.exec(offer?.text ?? '') ?? []
+    const kept = await team.fill(form, { first: last })
     expect(cardIn(kept)?.text).toContain('1 action open.')
     expect(textOf(await team.say('who owns what?'))).toContain(`add fencing (@${team.colleague.name})`)
     expect(textOf(await team.press(cardIn(kept), 'Catch up'))).toContain('nothing new')
     expect(cardIn(await team.press(cardIn(kept), 'Undo'))?.text).not.toContain('action open')
 
     team.failReading('not allowed')
-    expect(textOf(await team.say('catch up'))).toMatch(/channels:history|Read Message History/)
+    expect(textOf(await team.say('/slo catch-up'))).toMatch(/channels:history|Read Message History/)
   })
 
   test('catching up on a thread that is too long goes on where it stopped', async () => {
     await using team = await open()
     await started(team)
-    await team.talk(Array.from({ length: 1050 }, (_, at) => ['colleague', `still looking, try ${at}`] as const))
+    await team.talk(Array.from({ length: 1050 }, () => ['colleague', 'thanks'] as const))
     // Reading goes on after a time, so this message needs a millisecond of its own.
     await setTimeout(5)
     await team.talk([['colleague', 'lesson: zebras are not a monitoring system']])
-    expect(textOf(await team.say('catch up'))).toMatch(/but not those after.*nothing new/s)
+    expect(textOf(await team.say('/slo catch-up'))).toMatch(/but not those after.*nothing new/s)
 
     const before = team.reads()
-    expect(textOf(await team.say('catch up'))).toMatch(/more message.*zebras/s)
+    expect(textOf(await team.say('/slo catch-up'))).toMatch(/more message.*zebras/s)
     expect(team.reads() - before).toBeLessThan(3)
   })
 
@@ -165,7 +167,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
   test('no thread is read unless the operator has turned that on', async () => {
     await using team = await open(false)
     expect(cardIn(await started(team))?.buttons.map(({ label }) => label)).not.toContain('Catch up')
-    expect(textOf(await team.say('catch up on this thread'))).toContain('NINES_READ_THREADS=1')
+    expect(textOf(await team.say('catch up on this thread'))).toContain('NINES_READ_THREADS=questions')
     expect(team.reads()).toBe(0)
   })
 })

@@ -34,6 +34,16 @@ test('it is not read without the setting, or from another thread, channel or wor
   expect(others.map(({ text }) => text)).toEqual(Array(3).fill(expect.stringContaining('I need a transcript')))
 })
 
+test('a pinned line is proposed for the timeline, whatever it says', async () => {
+  const lunch = { ...MIA, overhear: 'pizza is in the kitchen' }
+  const [, plain] = await send('1', lunch, CATCH_UP)
+  const [, pinned, wrong] = await send('1', { ...lunch, pinned: true }, CATCH_UP, { ...CATCH_UP, pinned: true })
+
+  expect(plain.answer.proposals).toEqual([])
+  expect(pinned.answer.proposals).toMatchObject([{ kind: 'timeline', text: lunch.overhear }])
+  expect(wrong.error.message).toBe('"pinned" only goes with "overhear"')
+})
+
 test('it needs a thread', async () => {
   expect(await send('1', { overhear: 'hello' })).toEqual([
     { error: { code: 'bad-line', message: '"overhear" needs a "thread"' } },

@@ -8,7 +8,17 @@ import { openBot } from '../support/world.ts'
 import type { Json } from './discord/check.ts'
 import * as people from './discord/people.ts'
 import { after, running } from './discord/run-bot.ts'
-import { ADA, CHANNEL, BOT as DISCORD_BOT, EVE, MENTION, OTHER_BOT, THREAD, written } from './discord/world.ts'
+import {
+  ADA,
+  CHANNEL,
+  BOT as DISCORD_BOT,
+  EVE,
+  interaction,
+  MENTION,
+  OTHER_BOT,
+  THREAD,
+  written,
+} from './discord/world.ts'
 import { mentioned, run } from './slack/run-bot.ts'
 import { BOT, type Fields } from './slack/web-api.ts'
 
@@ -72,6 +82,15 @@ describe('on Slack', () => {
     expect(textsIn(recent)).toEqual(['alert', 'm0', 'm1', 'm2', '', 'look'])
     expect(recent?.messages.slice(-2)).toMatchObject([{ hasPicture: true }, { forwarded: 'theirs' }])
     expect([recent?.missing, thread.requests()]).toEqual([undefined, 2])
+  })
+
+  test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {
+    const reacted = (...names: string[]) => ({ reactions: names.map((name) => ({ name, count: 1, users: ['U2'] })) })
+    const marks = [{ pinned_to: ['C1'] }, reacted('eyes', 'pushpin'), reacted('eyes'), { pinned_to: [] }]
+    await using thread = await open(talk(4, (at) => 90 - at).map((message, at) => ({ ...message, ...marks[at] })))
+    const recent = await (await thread.ask()).recent?.()
+
+    expect(recent?.messages.filter(({ isPinned }) => isPinned).map(({ text }) => text)).toEqual(['m0', 'm1'])
   })
 
   test.each([
@@ -157,12 +176,16 @@ describe('on Discord', () => {
     const program = await running({ bot })
     const { discord } = program
     discord.history.push({ ...written(OTHER_BOT, 'alert', CHANNEL), id: THREAD }, ...messages)
-    async function ask(place = THREAD, more: Json = {}): Promise<Asker> {
-      await after(program, 'MESSAGE_CREATE', people.mention('what is a quorum?', ADA, place, more))
+    async function act(event: string, data: Json): Promise<Asker> {
+      const before = last()
+      await after(program, event, data)
+      expect(last()).not.toBe(before)
       return last()
     }
+    const ask = (place = THREAD, more: Json = {}) =>
+      act('MESSAGE_CREATE', people.mention('what is a quorum?', ADA, place, more))
     const requests = () => discord.requests.filter(({ method, path }) => method === 'GET' && PAGES.test(path)).length
-    return { ask, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
+    return { ask, act, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
   }
   const talk = (count: number): Json[] => numbered(0, count).map((text) => written(EVE, text, THREAD))
 
@@ -174,6 +197,35 @@ describe('on Discord', () => {
     expect(textsIn(recent)).toEqual(['alert', 'm0', 'm1', ''])
     expect([recent?.messages.at(-1)?.hasPicture, recent?.missing]).toEqual([true, undefined])
     expect((await thread.ask(CHANNEL)).recent).toBeUndefined()
+  })
+
+  test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {
+    const reacted = (...names: string[]) => ({
+      reactions: names.map((name) => ({ emoji: { id: null, name }, count: 1, me: false })),
+    })
+    const marks = [{ pinned: true }, reacted('👀', '📌'), reacted('👀'), {}]
+    await using thread = await open(talk(4).map((message, at) => ({ ...message, ...marks[at] })))
+    const recent = await (await thread.ask()).recent?.()
+
+    expect(recent?.messages.filter(({ isPinned }) => isPinned).map(({ text }) => text)).toEqual(['m0', 'm1'])
+  })
+
+  test('a press and a form in a thread can read it too', async () => {
+    await using thread = await open(talk(2))
+    const inputs = [
+      interaction(
+        3,
+        { custom_id: 'button', component_type: 2 },
+        ADA,
+        { message: written(DISCORD_BOT, '', THREAD) },
+        THREAD,
+      ),
+      interaction(5, { custom_id: 'form', components: [] }, ADA, {}, THREAD),
+    ]
+    for (const input of inputs) {
+      const { recent } = await thread.act('INTERACTION_CREATE', input)
+      expect(textsIn(await recent?.())).toEqual(['alert', 'm0', 'm1'])
+    }
   })
 
   test('a thread of 5,000 gives its first message and its latest in three requests', async () => {

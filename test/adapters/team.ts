@@ -12,11 +12,18 @@ import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
 import * as people from './discord/people.ts'
 import { running } from './discord/run-bot.ts'
 import type { Discord } from './discord/server.ts'
-import { ADA, EVE, OTHER_BOT, THREAD, written } from './discord/world.ts'
+import { ADA, EVE, OTHER_BOT, snowflake, THREAD, written } from './discord/world.ts'
 import { overLimits } from './slack/check.ts'
 import { mentioned, type Running, run } from './slack/run-bot.ts'
 import { type Handle, see } from './slack/seen.ts'
 import { BOT_TOKEN, type Fields } from './slack/web-api.ts'
+
+interface Written {
+  /** In epoch milliseconds. Now by default. */
+  readonly at?: number
+  /** The platform's own fields. */
+  readonly more?: Json
+}
 
 /** Each action resolves to what is seen after it. */
 export interface Team extends AsyncDisposable {
@@ -34,7 +41,13 @@ export interface Team extends AsyncDisposable {
   remove(message: Seen | undefined): Promise<void>
   tick(now: Temporal.Instant): Promise<Seen[]>
   /** What people and apps write without mentioning the bot. */
-  talk(messages: readonly (readonly ['colleague' | 'app', string])[]): Promise<void>
+  talk(messages: readonly (readonly ['colleague' | 'app', string, Written?])[]): Promise<void>
+  /** Its author edits one of those messages, or without a new text deletes it. */
+  rewrite(old: string, text?: string): void
+  /** No request for the thread's messages is answered until the function that it returns is called. */
+  stallReading(): () => void
+  /** The bodies of all that the bot has sent. */
+  payloads(): unknown[]
   /** The next request for the thread's messages meets this. */
   failReading(how: 'rate limit' | 'not allowed'): void
   /** How many requests for the thread's messages came. */
@@ -53,6 +66,12 @@ function screenOf(all: readonly Seen[], idOf: (seen: Seen) => string | undefined
     if (each.how === 'removed') messages.delete(idOf(each))
     else messages.set(idOf(each), each)
   return [...messages.values()]
+}
+
+function rewriteIn(history: Json[], field: string, old: string, text: string | undefined, edited: Json): void {
+  const at = history.findIndex((message) => message[field] === old)
+  if (at < 0) throw new Error(`nobody wrote ${old}`)
+  history.splice(at, 1, ...(text === undefined ? [] : [{ ...history[at], [field]: text, ...edited }]))
 }
 
 async function botAndParts(readsThreads: boolean, withModel: WithModel | undefined, folder?: Folder) {
@@ -115,13 +134,17 @@ export async function onSlack(
     },
     tick: (now) => running.after(() => parts.tick(now)),
     async talk(messages) {
-      for (const [who, text] of messages)
+      for (const [who, text, { at = Date.now(), more = {} } = {}] of messages)
         api.history.push({
-          ts: (Date.now() / 1000 + api.history.length / 1000).toFixed(6),
+          ts: (at / 1000 + api.history.length / 1000).toFixed(6),
           text,
           ...(who === 'app' ? { bot_id: 'B1', username: 'Deploys' } : { user: bob }),
+          ...more,
         })
     },
+    rewrite: (old, text) => rewriteIn(api.history, 'text', old, text, { edited: { ts: `${Date.now() / 1000}` } }),
+    stallReading: () => api.hold('conversations.replies').release,
+    payloads: () => slack.sent.map(({ body }) => body),
     failReading: (how) =>
       api.next(
         'conversations.replies',
@@ -199,8 +222,17 @@ export async function onDiscord(readsThreads = true, withModel?: WithModel, fold
     remove: async (on) => discord.remove(handleOf(on).message?.id ?? ''),
     tick: (now) => after(() => parts.tick(now)),
     async talk(messages) {
-      for (const [who, text] of messages) discord.history.push(written(who === 'app' ? OTHER_BOT : EVE, text, THREAD))
+      for (const [who, text, { at, more } = {}] of messages)
+        discord.history.push(written(who === 'app' ? OTHER_BOT : EVE, text, THREAD, { id: snowflake(at), ...more }))
     },
+    rewrite: (old, text) =>
+      rewriteIn(discord.history, 'content', old, text, { edited_timestamp: new Date().toISOString() }),
+    stallReading() {
+      const { promise, resolve } = Promise.withResolvers<void>()
+      discord.onRequest((request) => request.method === 'GET' && path.test(request.path) && promise)
+      return resolve
+    },
+    payloads: () => discord.requests.flatMap(({ body }) => body ?? []),
     failReading: (how) =>
       discord.fail({
         method: 'GET',

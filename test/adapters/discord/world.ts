@@ -19,9 +19,9 @@ const FLAGS_APPLICATION = 1 << 23
 
 let count = 0n
 /** A new id, later than all before. */
-export function snowflake(): string {
+export function snowflake(at = Date.now()): string {
   count++
-  return String(((BigInt(Date.now()) - 1_420_070_400_000n) << 22n) | (count & 0x3fffffn))
+  return String(((BigInt(at) - 1_420_070_400_000n) << 22n) | (count & 0x3fffffn))
 }
 
 export interface Person {

@@ -64,7 +64,7 @@ async function loadMessages(context: Context, clock: Clock, after: Ms): Promise<
   }
   if (readsThreads) return asker.history(after)
   throw cannotRead(
-    'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=1. Until then, paste the messages under “catch up”, or use Add to review on them.',
+    'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
   )
 }
 
