@@ -22,7 +22,7 @@ describe('a day, and then', () => {
     const paste = `${hour}:05 errors started\n${hour}:11 pager fired\n${hour}:41 recovered`
     const { text } = await chat.tell(paste, 'slo facts start=14:05 end=14:41')
 
-    expect(first.text).toBe('Thu 19 Nov. When did it start and end?')
+    expect(first.text).toBe('Thu 19 Nov. When did it start and end? Mention me in your answer.')
     expect(text).toBe('14:05 to 14:41 (36 minutes). What share of requests failed?')
     expect(JSON.stringify((await chat.say('/slo review')).answer.lines)).toContain('2026-11-19T13:11')
   })

@@ -13,6 +13,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Receipt, Reply } from '../../../declarations/reply.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import { capitalized } from '../../../format/text.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
@@ -48,6 +49,13 @@ import { askIfLogged } from './logged-facts.ts'
 import { checkWindow } from './own-window.ts'
 import { editReply } from './reply.ts'
 import { type ChosenZone, clockForOptions } from './zones.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** A question back here has said that its answer needs a mention. */
+    readonly knowsToMention?: true | undefined
+  }
+}
 
 const OPTIONS = {
   ...SLOT_OPTIONS,
@@ -191,6 +199,12 @@ async function clockForSlots(review: Review, hasSlos: boolean, call: Call, conte
   return clockForOptions(options, call, review, context)
 }
 
+/** People answer a colleague without a mention, and such a message never reaches Nines. So a thread's first question says so. */
+function withHowToAnswer(question: string, { asker, thread }: Context): { question: string; thread?: Thread } {
+  if (!question || asker.direct || thread.knowsToMention) return { question }
+  return { question: `${question} Mention me in your answer.`, thread: { knowsToMention: true } }
+}
+
 async function saveFacts(values: Values, call: Call, context: Context): Promise<Reply> {
   const outage = await findToldOutage(values, call, context)
   const { review } = outage
@@ -241,14 +255,18 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const { traffic, indicator } = affectedService(review, outage).slo ?? {}
   const lacksTraffic = values.failed && !traffic && !facts.traffic && !indicator
   const cost = doubts[0] ? '' : await costClause(outage, after, values, context)
+  const { question, thread } = withHowToAnswer(
+    asked ? slotQuestion(asked, facts) : lacksTraffic ? "What's its usual traffic?" : '',
+    context,
+  )
   const slots = {
     news: news || otherwise,
     cost: cost && compact([cost, failedBeforeText(facts)]).join(' '),
-    question: asked ? slotQuestion(asked, facts) : lacksTraffic ? "What's its usual traffic?" : '',
+    question,
     buttons: doubts[0] && doubtButtons(doubts, review, context),
   }
   const answer = { ...reply.answer, ...pendingFacts(after) }
-  return { ...reply, answer, receipts: [{ ...receipt, slots }] }
+  return { ...reply, answer, thread: { ...reply.thread, ...thread }, receipts: [{ ...receipt, slots }] }
 }
 
 /** Somebody else's facts were saved first, so ours have to be laid over theirs. */
