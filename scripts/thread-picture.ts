@@ -10,11 +10,9 @@ const run = z.object({
   style: z.strictObject({ bold: z.boolean() }).optional(),
 })
 const section = z.object({ type: z.literal('rich_text_section'), elements: z.array(run) })
-const bullets = z.object({ type: z.literal('rich_text_list'), elements: z.array(section) })
 /** The blocks that can be drawn. Any other throws, so the picture never shows less than Slack would. */
 const drawable = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('header'), text: z.object({ text: z.string() }) }),
-  z.object({ type: z.literal('rich_text'), elements: z.array(z.discriminatedUnion('type', [section, bullets])) }),
+  z.object({ type: z.literal('rich_text'), elements: z.array(section) }),
   z.object({
     type: z.literal('actions'),
     elements: z.array(z.object({ type: z.literal('button'), text: z.object({ text: z.string() }) })),
@@ -47,13 +45,16 @@ function wrap(runs: readonly z.infer<typeof run>[]): string[] {
   return lines
 }
 
-const paragraphs = (element: z.infer<typeof section | typeof bullets>): z.infer<typeof run>[][] =>
-  element.type === 'rich_text_section'
-    ? [element.elements]
-    : element.elements.map((item) => [{ type: 'text', text: '• ' }, ...item.elements])
+export interface Said {
+  readonly time: string
+  readonly name: string
+  readonly text: string
+}
 
-/** @param messages Ada's as text, and the bot's as replies */
-export function threadPicture(messages: readonly (string | Reply)[]): string {
+const COLOURS = ['#c2571a', '#4a5fc1', '#9c3d8f']
+
+/** @param messages people's, and the bot's replies */
+export function threadPicture(messages: readonly (Said | Reply)[]): string {
   const shapes: string[] = []
   let y = 44
 
@@ -61,13 +62,15 @@ export function threadPicture(messages: readonly (string | Reply)[]): string {
     y += LINE
     shapes.push(`<text x="${LEFT}" y="${y}">${markup}</text>`)
   }
-  function author(name: string, colour: string): void {
-    y += 12
+  function author(name: string, colour: string, time = ''): void {
+    y += 8
     shapes.push(
       `<rect x="18" y="${y + 10}" width="36" height="36" rx="8" fill="${colour}"/>`,
       `<text x="36" y="${y + 34}" text-anchor="middle" font-size="18" font-weight="700" fill="#fff">${name[0]}</text>`,
     )
-    line(`<tspan font-weight="700">${name}</tspan>`)
+    line(
+      `<tspan font-weight="700">${name}</tspan>${time && `<tspan dx="8" font-size="12" fill="#616061">${time}</tspan>`}`,
+    )
   }
   function buttons(labels: readonly string[]): void {
     let x = LEFT
@@ -87,30 +90,26 @@ export function threadPicture(messages: readonly (string | Reply)[]): string {
       `<rect x="${LEFT + 48}" y="${y - 12}" width="28" height="14" rx="2" fill="#e8e8e8"/>`,
       `<text x="${LEFT + 62}" y="${y - 1}" text-anchor="middle" font-size="10" fill="#555">APP</text>`,
     )
-    if (reply.answer.type === 'review')
-      shapes.push(`<text x="${LEFT + 84}" y="${y}" font-size="12" fill="#616061">(edited after every change)</text>`)
     for (const block of z.array(drawable).parse(render(reply).flatMap(({ blocks }) => blocks))) {
       if (block.type === 'actions') buttons(block.elements.map(({ text }) => text.text))
-      else if (block.type === 'header') {
-        y += 4
-        line(`<tspan font-size="18" font-weight="700">${escaped(block.text.text)}</tspan>`)
-      } else block.elements.flatMap(paragraphs).flatMap(wrap).forEach(line)
+      else block.elements.flatMap(({ elements }) => wrap(elements)).forEach(line)
       y += BLOCK_GAP
     }
   }
 
+  const names = [...new Set(messages.flatMap((message) => ('name' in message ? message.name : [])))]
   for (const message of messages) {
-    if (typeof message !== 'string') {
+    if ('blocks' in message) {
       answer(message)
       continue
     }
-    author('Ada', '#c2571a')
-    for (const each of wrap([{ type: 'text', text: `@Nines ${message}` }]))
-      line(each.replace(/^@Nines/, '<tspan fill="#1264a3">$&</tspan>'))
+    const { name, time, text } = message
+    author(name, COLOURS[names.indexOf(name) % COLOURS.length] ?? '', time)
+    for (const each of wrap([{ type: 'text', text }])) line(each.replace(/^@Nines/, '<tspan fill="#1264a3">$&</tspan>'))
   }
   const height = y + 22
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="Lato, Inter, Helvetica, Arial, sans-serif" font-size="15" fill="#1d1c1d">
-<title>An incident review with Nines in a Slack thread</title>
+<title>Nines answers from a team's Slack thread</title>
 <rect x="0.5" y="0.5" width="${WIDTH - 1}" height="${height - 1}" rx="10" fill="#fff" stroke="#ddd"/>
 <text x="18" y="29"><tspan font-size="17" font-weight="700">Thread</tspan><tspan dx="10" font-size="13" fill="#616061">#incidents</tspan></text>
 <path d="M0 46H${WIDTH}" stroke="#ddd"/>

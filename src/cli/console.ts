@@ -10,7 +10,7 @@ import { threadKey } from '../bot/thread/conversation.ts'
 import { parseThread } from '../bot/thread/row.ts'
 import { describeFaults } from '../content/faults.ts'
 import { createPoster, type Event, type Poster, type Route } from '../declarations/adapter.ts'
-import { type Block, code, list, text } from '../declarations/reply.ts'
+import type { Block } from '../declarations/reply.ts'
 import { isReview } from '../declarations/thread.ts'
 import type { Log } from '../ops/log.ts'
 import { plainReply } from '../replies/plain-text.ts'
@@ -19,7 +19,8 @@ import { createTicker } from '../runtime/ticker.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { type StoreConfig, whenWritten } from '../store/config.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
-import { addDemoTeam, demoConfig, STORY, SUGGESTIONS } from './demo-team.ts'
+import { beginDemo } from './demo.ts'
+import { demoConfig } from './demo-team.ts'
 import { type Config, open, type Parts } from './open.ts'
 
 /** Logs errors to stderr. The logger is loaded only if there is one. */
@@ -126,26 +127,25 @@ async function isResumed({ store }: Parts): Promise<boolean> {
   return thread.question !== undefined || isReview(thread)
 }
 
-const greet = async (bot: Bot, parts: Parts): Promise<readonly Block[]> =>
-  usualGreeting(bot, process.stdin.isTTY && (await ifAnswered(isResumed(parts))))
+interface Beginning {
+  /** Answers what is typed at the prompt. */
+  readonly bot: Bot
+  readonly greeting: readonly Block[]
+}
 
-const DEMO_GREETING = [
-  text(
-    'This is a made-up shop with two SLOs, three recent incidents, and some old postmortems and runbooks. Nothing is stored, and no language model is used.',
-  ),
-  text('Tell me of an incident in your own words, such as ', code(STORY), '. Or try:'),
-  list(SUGGESTIONS.map((line) => [code(line)])),
-  text('Type ', code('/new'), ' before you go on to another incident.'),
-]
+const greet = async (bot: Bot, parts: Parts): Promise<Beginning> => ({
+  bot,
+  greeting: usualGreeting(bot, process.stdin.isTTY && (await ifAnswered(isResumed(parts)))),
+})
 
 export async function openDemo(): Promise<number> {
-  async function begin(bot: Bot, { store }: Parts): Promise<readonly Block[]> {
+  async function begin(bot: Bot, { store }: Parts): Promise<Beginning> {
     await store()
-    await addDemoTeam(bot, operator(Temporal.Now.instant()))
+    const demo = await beginDemo(bot, operator(Temporal.Now.instant()))
     // The prompt only greets a terminal, but the demo makes no sense without this.
     if (!process.stdin.isTTY)
-      process.stdout.write(`${plainReply({ blocks: DEMO_GREETING, answer: { type: 'help' } })}\n`)
-    return DEMO_GREETING
+      process.stdout.write(`${plainReply({ blocks: demo.greeting, answer: { type: 'help' } })}\n`)
+    return demo
   }
   await prompt(demoConfig(), { ticks: true, begin })
   return 0
@@ -154,7 +154,7 @@ export async function openDemo(): Promise<number> {
 interface PromptOptions {
   /** Nobody else uses this store, so questions that are due come here. */
   readonly ticks: boolean
-  /** Runs before the first prompt, and resolves to the greeting. */
+  /** Runs before the first prompt. */
   readonly begin?: typeof greet
 }
 
@@ -165,8 +165,8 @@ async function prompt(config: Config, { ticks, begin = greet }: PromptOptions): 
     post: (place, reply, key) => outbox.poster.post('console', place, reply, key),
     edit: (reference, reply) => outbox.poster.edit('console', reference, reply),
   }
-  const { bot, parts } = await openAtTerminal(config, { poster: createPoster({ console: here }) })
-  const greeting = await begin(bot, parts)
+  const { parts, ...opened } = await openAtTerminal(config, { poster: createPoster({ console: here }) })
+  const { bot, greeting } = await begin(opened.bot, parts)
   const ticker = createTicker({ tick: () => parts.tick(Temporal.Now.instant()), onError: () => {} })
   if (ticks && process.stdin.isTTY) ticker.start()
   const read = await runPrompt(bot, process.stdin, process.stdout, outbox, greeting)

@@ -1,13 +1,31 @@
-// The made-up team of `demo`: its SLOs, incidents and documents, and what to ask it.
+// The made-up team of `demo`: its SLOs, incidents, documents and one thread, and what to ask it.
 
 import { join } from 'node:path'
 import type { Bot } from '../bot/bot.ts'
 import type { Asker } from '../declarations/context.ts'
+import { mention } from '../format/mentions.ts'
 import { CONTENT } from '../runtime/paths.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { type Config, readEnvironment } from './open.ts'
 
-/** Each works by itself, and in any order. */
+/** What people wrote to each other in the thread that the demo opens with. */
+export const TALK = [
+  { time: '14:02', name: 'Ana', text: 'config push for payments is out' },
+  { time: '14:09', name: 'Raj', text: 'anyone else seeing card declines?' },
+  { time: '14:11', name: 'Ana', text: 'graphs say since 14:05, about a third of charges' },
+  { time: '14:15', name: 'Raj', text: 'restarted the workers, no change' },
+  { time: '14:24', name: 'Mia', text: 'found it, the push set the bank timeout to 300ms' },
+  { time: '14:36', name: 'Ana', text: 'reverted' },
+  { time: '14:41', name: 'Raj', text: 'charges are going through again' },
+] as const
+
+/** The first message there that mentions Nines. */
+export const QUESTION = { time: '14:50', name: 'Mia', text: 'what did that cost us?' } as const
+
+/** What else to ask in that thread. */
+export const THREAD_SUGGESTIONS = ['can we deploy?', 'what was the cause?', 'write the postmortem']
+
+/** For the direct chat. Each works by itself, and in any order. */
 export const SUGGESTIONS = [
   'can we deploy?',
   '/slo review 3',
@@ -22,7 +40,7 @@ export const STORY = 'search had an outage yesterday morning'
 
 /** It takes none of the operator's settings but the cache, so it can't reach their database, model or documents. */
 export const demoConfig = ({ NINES_CACHE_DIR } = process.env): Config => ({
-  ...readEnvironment({ NINES_CACHE_DIR, NINES_DOCS_DIR: join(CONTENT, 'demo') }),
+  ...readEnvironment({ NINES_CACHE_DIR, NINES_DOCS_DIR: join(CONTENT, 'demo'), NINES_READ_THREADS: 'questions' }),
   store: IN_MEMORY,
 })
 
@@ -66,5 +84,28 @@ export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
       const { writes } = await bot.answer({ say }, { ...asker, ...then })
       if (!writes) throw new Error(`The demo's line wasn't saved: ${say}`)
     }
+  }
+}
+
+/**
+ * Sets up the thread in a channel of its own, and resolves to what an asker has there.
+ * @param day any time on the day of the outage, in the team's zone
+ */
+export async function addDemoThread(bot: Bot, asker: Asker, day: Temporal.ZonedDateTime): Promise<Partial<Asker>> {
+  const channel = { place: 'payments', direct: false }
+  const earlier = { now: day.subtract({ days: 60 }).toInstant(), conversation: { id: 'demo-slo' } }
+  await bot.answer({ say: '/slo set payments 99.9 30d' }, { ...asker, ...channel, ...earlier })
+  const messages = TALK.map(({ time, name, text }) => ({
+    author: mention(name),
+    text,
+    at: day.withPlainTime(time).epochMilliseconds,
+  }))
+  return {
+    ...channel,
+    thread: 'demo-thread',
+    conversation: { id: 'demo-thread' },
+    names: async (people) => new Map(people.map((id) => [id, id === asker.person ? asker.name : id])),
+    recent: async () => ({ messages }),
+    history: async (after = 0) => ({ messages: messages.filter(({ at }) => at > after) }),
   }
 }

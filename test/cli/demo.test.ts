@@ -7,11 +7,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { operator } from '../../adapters/console/receive.ts'
-import { addDemoTeam, demoConfig, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig, STORY, SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
-import { DEMO_ANSWERS } from '../support/demo.ts'
+import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 
 test.each([
   '2027-01-01T00:00[UTC]',
@@ -22,11 +23,18 @@ test.each([
 ])('the suggestions work in either order on %s', async (time) => {
   const now = Temporal.ZonedDateTime.from(time)
   const asker = { ...operator(now.toInstant()), zone: async () => now.timeZoneId, conversation: { id: 'prompt' } }
-  const { bot, parts } = await open(demoConfig(), {})
+  const { parts, ...empty } = await open(demoConfig(), {})
   onTestFinished(parts.close)
   await parts.store()
-  await addDemoTeam(bot, asker)
+  const { bot, greeting } = await beginDemo(empty.bot, asker)
 
+  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(/If I've read this thread right, .*28%/)
+  for (const [at, say] of THREAD_SUGGESTIONS.entries())
+    expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(THREAD_ANSWERS[at] as RegExp)
+  const keep = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[0]?.token ?? ''
+  expect(plainReply((await bot.answer({ press: keep, on: 'private' }, asker)).reply)).toMatch(/36 minutes.*Kept/s)
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
   for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
     expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(
       DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp,
@@ -42,12 +50,12 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
     cwd,
     env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
-    input: '/slo review 3\n/slo set api 99.9',
+    input: '/new\n/slo review 3\n/slo set api 99.9',
     encoding: 'utf8',
   })
 
   expect(status).toBe(0)
-  for (const shown of [...SUGGESTIONS, 'Saved: api']) expect(stdout).toContain(shown)
+  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Saved: api']) expect(stdout).toContain(shown)
   expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
   expect(readdirSync(cwd)).toEqual([])
 })

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { derivedPages } from '../../scripts/docs.ts'
 import { commandsPage } from '../../scripts/pages.ts'
+import { playThread } from '../../scripts/readme-thread.ts'
 import { commands } from '../../src/commands.ts'
 import { questionMessage } from '../../src/features/quiz/messages.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -153,7 +154,17 @@ describe('the documentation', () => {
     }
   })
 
-  test('opens the page on reviews with a real conversation', async () => {
+  test("opens the page on reviews with the demo's thread, and Nines' real answer there", async () => {
+    const played = await playThread()
+    const lines = played.flatMap((each) =>
+      'blocks' in each ? plainReply(each).split('\n').filter(Boolean) : `${each.time} ${each.name}  ${each.text}`,
+    )
+    const shown = TEXTS.get('docs/reviews.md')?.match(/^ {4}.*/gm) ?? []
+
+    expect(shown.slice(0, lines.length).map((line) => line.trim())).toEqual(lines)
+  })
+
+  test('shows a real conversation on the page on reviews', async () => {
     const turns = [...(TEXTS.get('docs/reviews.md') ?? '').matchAll(/^ {4}> (.*)\n((?: {4}[^>].*\n)+)/gm)]
     const inOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ')
     const chat = openChat()

@@ -9,9 +9,9 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
-import { DEMO_ANSWERS } from '../support/demo.ts'
+import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 import { calls, serveModel, wrote } from '../support/model.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -81,10 +81,10 @@ describe.each([
   })
 
   test('answers all that the demo suggests, and stores nothing', () => {
-    const { status, stdout, stderr } = run(['demo'], SUGGESTIONS.join('\n'))
+    const { status, stdout, stderr } = run(['demo'], [...THREAD_SUGGESTIONS, '/new', ...SUGGESTIONS].join('\n'))
 
     expect([status, stderr]).toEqual([0, ''])
-    for (const answer of DEMO_ANSWERS) expect(stdout).toMatch(answer)
+    for (const answer of [...THREAD_ANSWERS, ...DEMO_ANSWERS]) expect(stdout).toMatch(answer)
     expect([...files(elsewhere), ...files(home)].filter((path) => path.includes('nines.db'))).toEqual([])
   })
 

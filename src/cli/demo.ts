@@ -1,0 +1,39 @@
+// How the demo goes: it opens in a team's thread with Nines' answer there, and `/new` leaves that for a direct chat.
+
+import type { Bot } from '../bot/bot.ts'
+import type { Asker } from '../declarations/context.ts'
+import { type Block, bold, code, list, text } from '../declarations/reply.ts'
+import { addDemoTeam, addDemoThread, QUESTION, STORY, SUGGESTIONS, TALK, THREAD_SUGGESTIONS } from './demo-team.ts'
+
+const IN_DIRECT_CHAT = [
+  text('This is a direct chat with two more SLOs, three recent incidents, and some old postmortems and runbooks.'),
+  text('Tell me of an incident in your own words, such as ', code(STORY), '. Or try:'),
+  list(SUGGESTIONS.map((line) => [code(line)])),
+  text('Type ', code('/new'), ' before you go on to another incident.'),
+]
+
+/** Fills an empty bot. Resolves to the greeting, and to a bot that answers in the thread until somebody moves on. */
+export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; greeting: readonly Block[] }> {
+  await addDemoTeam(bot, asker)
+  // The direct chat has an outage of its own yesterday.
+  const day = asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC').subtract({ days: 2 })
+  let thread: Partial<Asker> | undefined = await addDemoThread(bot, asker, day)
+  // It's asked now, because the answer's buttons only last a day.
+  const { reply } = await bot.answer({ say: QUESTION.text }, { ...asker, ...thread })
+  const said = [...TALK, { ...QUESTION, text: `@nines ${QUESTION.text}` }]
+  const greeting = [
+    text("This is a made-up shop's thread. Nothing is stored, and no language model is used."),
+    text(...said.flatMap((each, at) => [at > 0 && '\n', `${each.time} `, bold(each.name), `  ${each.text}`])),
+    ...reply.blocks,
+    text('Ask me more in this thread:'),
+    list(THREAD_SUGGESTIONS.map((line) => [code(line)])),
+    text('Then type ', code('/new'), " for a direct chat, with the shop's other incidents, its runbooks and a quiz."),
+  ]
+
+  const answer: Bot['answer'] = async (input, who) => {
+    if (!thread || !('call' in input) || input.call.form !== 'move-on') return bot.answer(input, { ...who, ...thread })
+    thread = undefined
+    return { ...(await bot.answer(input, who)), reply: { blocks: IN_DIRECT_CHAT, answer: { type: 'help' } } }
+  }
+  return { bot: { ...bot, answer }, greeting }
+}
