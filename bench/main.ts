@@ -45,6 +45,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
   similar: async () => (await import('./similar.ts')).benchSimilar(),
   documents: async () => (await import('./documents.ts')).benchDocuments(),
   report: async () => (await import('./report.ts')).benchReport(),
+  threads: async () => (await import('./threads.ts')).benchThreads(),
   async prometheus(whole) {
     const { benchPrometheus, SERIES } = await import('./prometheus.ts')
     return whole ? smaller(await benchPrometheus(SERIES / 10), `${SERIES} series`) : benchPrometheus()
