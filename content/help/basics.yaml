@@ -67,7 +67,7 @@ commands:
 mention:
   title: How to talk to me
   answer: >-
-    Mention me in every message that I should see, also in a thread, or write to me directly.
+    Mention me in every message that I should answer, also in a thread, or write to me directly.
     Plain English works, and so does any command after the mention.
   buttons: [All commands]
   asked: [do I have to mention you every time, why did you not answer, why are you ignoring me, can I dm you,

@@ -4,7 +4,7 @@ reading:
   title: Which messages I see
   answer: >-
     I only see messages that mention me, reply to me on Discord, or are sent to me directly or through their menu.
-    If whoever runs me allows it, I also read a thread when somebody there asks me something.
+    If whoever runs me allows it, I also read a thread when somebody there asks me something, and only add its words to a review after a press.
   keywords: [spy, listen]
   asked: [do you read all our messages, are you listening to everything in this channel, can you see private channels, can you read my dms,
     are you spying on us, do you only see messages that mention you, what can you see, are you recording this channel,
@@ -88,7 +88,7 @@ leavers:
 scopes:
   title: The permissions I need
   answer: >-
-    On Slack, my scopes let me take commands, mentions and direct messages, post, look up people and channels, and exchange files, and `nines manifest` lists them.
+    On Slack, my scopes let me take commands, mentions and direct messages, post, look up people and channels, exchange files and perhaps read threads, and `nines manifest` lists them.
     On Discord, I need no admin rights, only to view channels and their history, and to send messages, links and files.
   keywords: [permission, scope, intent]
   asked: [what slack permissions do you need, which oauth scopes do you use, what discord permissions does the bot need,

@@ -70,8 +70,20 @@ async function* check(): AsyncGenerator<Finding> {
     const { checkDiscord } = await import('../../adapters/discord/doctor.ts')
     yield* await withClock('Discord', () => checkDiscord(discord, commands, core.prefix, core.readsThreads))
   }
-  if (slack || discord) yield await checkPort(core)
+  if (slack || discord) yield* [threadsFinding(core), await checkPort(core)]
   else yield fine('Platforms', `no credentials are set, so \`${shellLine()}\` opens the console`)
+}
+
+/** A team may well choose not to have its threads read, so that's advice and no fault. */
+function threadsFinding({ readsThreads, overhears }: Config['core']): Finding {
+  if (overhears) return fine('Threads', 'I read a thread when somebody there asks me about it')
+  const reads = readsThreads
+    ? 'I only read a thread when somebody says "catch up"'
+    : 'I only see messages that mention me'
+  return {
+    ...fine('Threads', `${reads}, so I can't answer "what did that cost us?" from what people wrote to each other`),
+    fix: 'To allow that, set NINES_READ_THREADS=questions. See "Let it read threads" in docs/install.md',
+  }
 }
 
 /** A platform's findings, and how our clock compares with its own. */

@@ -6,7 +6,7 @@ export interface Finding {
   readonly ok: boolean
   /** What is so, or what is wrong; never a secret. */
   readonly says: string
-  /** What to do, where something is wrong. */
+  /** What to do, if something is wrong or could be better. */
   readonly fix?: string
 }
 

@@ -140,7 +140,7 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        '`1` lets people ask Nines to [catch up on a thread](../install.md#let-it-read-threads). With `questions`, the language model also sees the thread when it answers',
+        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `1`, it only does when somebody asks it to catch up',
       read: z.enum(['0', '1', 'questions'], 'must be 0, 1 or questions').default('0'),
       fallback: '0',
     },

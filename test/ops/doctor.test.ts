@@ -180,6 +180,19 @@ describe('Slack', () => {
       expect(text).not.toContain(BOT_TOKEN)
     }))
 
+  test.each([
+    ['0', /I only see messages that mention me, so I can't answer.*\n.*NINES_READ_THREADS=questions/],
+    ['1', /when somebody says "catch up", so I can't answer.*\n.*NINES_READ_THREADS=questions/],
+    ['questions', /Threads: I read a thread when somebody there asks me about it\nok/],
+  ])('with NINES_READ_THREADS=%s says what the team misses, and calls it no problem', (NINES_READ_THREADS, says) =>
+    onSlack(async (slack, env) => {
+      slack.api.next('auth.test', known([...SCOPES, 'channels:history', 'groups:history']))
+      const { code, text } = await doctor({ ...env, NINES_READ_THREADS })
+
+      expect([code, text]).toEqual([0, expect.stringMatching(says)])
+    }),
+  )
+
   test('names the scopes that the token lacks', () =>
     onSlack(async (slack, env) => {
       slack.api.next('auth.test', known(SCOPES.filter((scope) => scope !== 'im:history')))

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../../adapters/slack/limits.ts'
-import { manifest, manifestText } from '../../../adapters/slack/manifest.ts'
+import { HISTORY_SCOPES, manifest, manifestText } from '../../../adapters/slack/manifest.ts'
 import { commands } from '../../../src/commands.ts'
 import { coreConfig, readConfig } from '../../../src/runtime/config.ts'
 import { openBot } from '../../support/world.ts'
@@ -62,11 +62,12 @@ describe.each([
 
   test('asks for no scope without a reason that people can read', () => {
     const docs = readFileSync(join(import.meta.dirname, '../../../docs/install.md'), 'utf8')
-    const explained = docs
+    const table = docs.split('\n\n').find((each) => each.startsWith("| The app's scope")) ?? ''
+    const explained = table
       .split('\n')
       .flatMap((line) => (/^\| `/.test(line) ? ((line.split('|')[1] ?? '').match(/[\w:]+/g) ?? []) : []))
 
-    expect(explained).toEqual(oauth.scopes.bot)
+    expect(explained).toEqual([...oauth.scopes.bot, ...HISTORY_SCOPES])
   })
 
   test('reads no history but that of direct messages with the bot', () => {
