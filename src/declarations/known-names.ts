@@ -15,7 +15,7 @@ export type CalculatorName = Words<
 export type AnySubcommandName = CalculatorName | OtherSubcommandName
 type OtherSubcommandName = Words<
   | 'actions add added alerts answer ask ask-model balance board bring-back burn burns cannot card catch-up'
-  | 'change choose-quotes commands compare complain compose connect daily dependencies deploy disconnect discover'
+  | 'change choose-quotes commands compare complain compose connect convert daily dependencies deploy disconnect discover'
   | 'count-listed log-listed'
   | 'dismiss documents draft dropped edit end ended explain export forget freeze go-back greeting help help-entry'
   | 'help-guesses import import-documents importing in-review join change-heard keep-heard keep-quotes keep-review leave-out left level'
@@ -34,7 +34,7 @@ type OtherSubcommandName = Words<
 export type AnswerType = CalculatorName | OtherAnswerType
 type OtherAnswerType = Words<
   | 'actions alert-policy availability bug burn burn-rate burns calculators cannot catch-up choice comparison'
-  | 'composition concept dependencies document-list documents downtime error-budget form help incident'
+  | 'composition concept conversion dependencies document-list documents downtime error-budget form help incident'
   | 'incident-form incident-list model-words mttr numbers-form paged postmortem quiet quiz-board quiz-help'
   | 'quiz-mark quiz-no-mistakes quiz-paused quiz-person quiz-posted quiz-privacy quiz-question quiz-reveal quiz-schedule'
   | 'quiz-topics quiz-why quotes redundancy refusal reminder reminders repair report reports reports-weekly'

@@ -72,6 +72,23 @@ export interface Calculation {
   readonly option?: string | undefined
 }
 
+/** The availability that a thread's last sum came to, for "how much downtime is that?". Any other sum clears it. */
+export interface LastResult {
+  /** In percent. */
+  readonly availability: string
+  /** What it is: worked out from parts or repairs, measured, or only a target. */
+  readonly of: 'estimate' | 'measurement' | 'target'
+  /** The system that has it, as /availability reads it, and the one before that, for "undo that". */
+  readonly system?: string | undefined
+  readonly before?: string | undefined
+  /** The share of the system's failures that have a common cause. */
+  readonly shared?: string | undefined
+  /** The name of a new part whose figure was asked for. */
+  readonly adding?: string | undefined
+  /** The target that the last answer compared it with. It's empty while Nines asks for one. */
+  readonly target?: string | undefined
+}
+
 /** An SLO, an incident, an action or a document, as the options that name it. */
 export type ListedItem = {
   readonly name?: string
@@ -99,6 +116,7 @@ export interface Thread {
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
   readonly calculation?: Calculation | undefined
+  readonly result?: LastResult | undefined
   /** The last answer from the ledger, for "and last month?". */
   readonly about?: Call | undefined
 

@@ -6,9 +6,9 @@ import type { Message } from '../declarations/message.ts'
 
 /**
  * The order in which intents are heard. Only a plain message may write at once: an answer, a paste, a labelled line or a plain form. A
- * follow-up depends on the last answer, and a guess comes from the learned models, which have something to say about any message.
+ * result goes on from the last sum's figure or system, a follow-up depends on the last answer, and a guess comes from the learned models, which have something to say about any message.
  */
-export const STAGES = ['plain', 'label', 'follow-up', 'write', 'question', 'ledger', 'guess'] as const
+export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write', 'question', 'ledger', 'guess'] as const
 
 /** Something that people can want in plain words. */
 export interface Intent {

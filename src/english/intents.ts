@@ -3,6 +3,7 @@
 import { ACTIONS } from './actions.ts'
 import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
+import { TERM_SUMMARY } from './named-term.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
 import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
@@ -10,6 +11,10 @@ import { OVERLAP } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
+import { CLUSTER } from './results/cluster.ts'
+import { CONVERT_RESULT } from './results/convert.ts'
+import { EDIT_SYSTEM } from './results/edit-system.ts'
+import { NAMED_PARTS } from './results/part-names.ts'
 import { CREDIT } from './review/credit.ts'
 import { DONE_ELSEWHERE, PASTED_ERROR } from './review/elsewhere.ts'
 import { LABELLED, PASTE } from './review/keep.ts'
@@ -47,9 +52,13 @@ export const INTENTS: readonly Intent[] = [
   PASTE,
   LABELLED,
   PLAIN_FORM,
+  EDIT_SYSTEM,
+  CONVERT_RESULT,
+  CLUSTER,
   LISTED_ACTION,
   WHILE_AWAY,
   ACROSS,
+  TERM_SUMMARY,
   RECALCULATE,
   TEAM_TERMS,
   FOLLOW_UP,
@@ -80,6 +89,7 @@ export const RULES: readonly Rule[] = [
   ...THREAD_RULES,
   ...DECIDING_WORD_RULES,
   NO_ASSUMED_COPIES,
+  NAMED_PARTS,
   STATED_PERIOD,
   ...SILENCE_RULES,
   MISSED_CHANGE,

@@ -178,6 +178,12 @@ const exactThings: Step = async ({ message, readerContext }) => {
     : { ...answeredByReview(exact, message, readerContext), steps: exact.steps, isPlain: true }
 }
 
+/** These only calculate, and what a thread has just worked out goes before any other source. */
+const lastResult: Step = async ({ message, readerContext }) => {
+  const read = await decide(message, readerContext, ['result'])
+  return read && { ...read, isPlain: true }
+}
+
 const pointers: Step = async ({ message, readerContext, isPasted, review }) => {
   const pointing = await decide(message, readerContext, ['label'])
   if (!pointing) return undefined
@@ -186,6 +192,9 @@ const pointers: Step = async ({ message, readerContext, isPasted, review }) => {
   const tellsOfNewOutage = pointing.ask && !lines[0] && !message.asks && tellsOfOutage(partsOf(message.text), message)
   return correctsToldTimes || tellsOfNewOutage ? undefined : asGuess(pointing, message, readerContext, isPasted)
 }
+
+/** A thread without an incident has none to sum up, so a term goes before the readers of reviews and the ledger. */
+const termsFirst: Step = ({ message, readerContext }) => decide(message, readerContext, ['term'])
 
 /** Until somebody reviews it, what happened to a measured SLO is a question for Prometheus. */
 const measuredBurns: Step = async ({ message, readerContext, isPasted, review }) => {
@@ -207,7 +216,15 @@ const partsOfReview: Step = async ({ message, readerContext, review }) => {
 }
 
 /** The first step that reads a message wins, and the intents take whatever is left. */
-const STEPS: readonly Step[] = [exactThings, pointers, measuredBurns, ledgerKeeping, partsOfReview]
+const STEPS: readonly Step[] = [
+  exactThings,
+  lastResult,
+  pointers,
+  termsFirst,
+  measuredBurns,
+  ledgerKeeping,
+  partsOfReview,
+]
 
 /** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
 export async function readMessage(

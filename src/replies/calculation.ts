@@ -9,6 +9,7 @@ import type { Args, Options } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import { type Block, type Button, buttons, compact, type Maybe } from '../declarations/reply.ts'
 import { subcommand } from '../declarations/subcommand.ts'
+import type { Thread } from '../declarations/thread.ts'
 import { type Ratio, toNumber } from '../math/rational.ts'
 import { type Working, workingBlocks } from './working.ts'
 
@@ -35,6 +36,8 @@ export interface Result<A> extends Working {
   readonly buttons?: readonly Maybe<Button>[]
   readonly answer: Exact<A>
   readonly again?: Call
+  /** What the thread keeps of it, besides its call. */
+  readonly thread?: Thread
 }
 
 /** What a calculation returns whose answer has this schema. */
@@ -63,6 +66,7 @@ export function calculation<const O extends Options, S extends z.ZodType<Answer>
           blocks: [...compact(result.blocks), ...workingBlocks(result), ...buttons(result.buttons ?? [])],
           answer: toJson(result.answer) as Answer,
           ...(result.again && { again: result.again }),
+          thread: { result: undefined, ...result.thread },
         }
       } catch (error) {
         if (!(error instanceof Refusal) || error.example !== '') throw error

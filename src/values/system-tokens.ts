@@ -4,6 +4,7 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { readNumber } from './scan/numbers.ts'
 import { compile, matchesOf } from './scan/patterns.ts'
+import { isStop } from './scan/words.ts'
 
 export const MOST_PARTS = 1000
 const EXAMPLE = '/availability lb 99.99 > (app 99.9 x3 need 2) > (db 99.95 || replica 99.9)'
@@ -65,6 +66,13 @@ const NOISE = new Set(
     /\s+/,
   ),
 )
+
+/** Whether a lower-case word can be a part of a name. Words for counts and signs can't. */
+export function isNameWord(word: string): boolean {
+  const [{ groups } = { groups: undefined }] = matchesOf(word, TOKEN)
+  const isSign = ONE_IS_ENOUGH.test(word) || ALL_ARE_NEEDED.test(word)
+  return groups?.word === word && !NOISE.has(word) && !isStop(word) && !isSign && !readNumber(word)
+}
 
 /** "two databases 99.5 and 99.9": as many as are counted, so that the count says nothing more. */
 const NAMED_ONE_BY_ONE = new RegExp(

@@ -13,6 +13,7 @@ import { countText, targetText } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
 import type { SystemPart } from '../math/availability.ts'
 import type { Ratio } from '../math/rational.ts'
+import { childrenOf } from '../math/system-edits.ts'
 import { spotsOfOneValue } from './spots.ts'
 import { EXPRESSION, MOST_PARTS, refuse, type SystemToken, tokens } from './system-tokens.ts'
 import { readTarget } from './target.ts'
@@ -24,7 +25,11 @@ export function writeExpression(part: SystemPart, inside = false): string {
       return [part.name, targetText(part.availability).replace('%', '')].filter(Boolean).join(' ')
     case 'repeat': {
       const need = part.need === 1 ? '' : ` need ${part.need}`
-      const one = `${writeExpression(part.part, true)} x${part.times}${need}`
+      const copied = writeExpression(part.part, true)
+      // Two counts in a row wouldn't read back.
+      const isCounted =
+        part.part.kind === 'repeat' ? part.part.need === 1 : part.part.kind === 'choose' && part.part.need > 1
+      const one = `${brackets(copied, isCounted)} x${part.times}${need}`
       return inside && need !== '' ? `(${one})` : one
     }
     case 'series':
@@ -54,16 +59,13 @@ export function drawExpression(part: SystemPart): string {
   // `head` stands before its own line, and `indent` before those below it.
   const draw = (each: SystemPart, head: string, indent: string): string[] => {
     if (each.kind === 'repeat' && each.part.kind === 'part') return [`${head}${label(each)} ${label(each.part)}`]
-    const below = partsOf(each).flatMap((child, at, all) =>
+    const below = childrenOf(each).flatMap((child, at, all) =>
       at === all.length - 1 ? draw(child, `${indent}└─ `, `${indent}   `) : draw(child, `${indent}├─ `, `${indent}│  `),
     )
     return [head + label(each), ...below]
   }
   return draw(part, '', '').join('\n')
 }
-
-const partsOf = (each: SystemPart): readonly SystemPart[] =>
-  each.kind === 'series' ? each.parts : each.kind === 'choose' ? each.of : each.kind === 'repeat' ? [each.part] : []
 
 const DEEPEST = 32
 const LONGEST_NAME = 30
@@ -122,7 +124,7 @@ function choose(need: number, of: readonly SystemPart[]): SystemPart {
 }
 
 /** The system that a text describes. Throws a Refusal that says where it stops making sense. */
-function readExpression(text: string): SystemPart {
+export function readExpression(text: string): SystemPart {
   const { list, mode, all, any } = tokens(text)
   const namesFirst = list.find(({ kind }) => kind === 'word' || kind === 'target')?.kind === 'word'
   const copies = list.some(({ kind }) => kind === 'ahead' || kind === 'times' || kind === 'of')
@@ -229,7 +231,7 @@ function readExpression(text: string): SystemPart {
 
 /** How many parts a system has, with every repetition written out. */
 function size(part: SystemPart): number {
-  const below = partsOf(part).reduce((sum, each) => sum + size(each), 0)
+  const below = childrenOf(part).reduce((sum, each) => sum + size(each), 0)
   return part.kind === 'part' ? 1 : part.kind === 'repeat' ? part.times * below : below
 }
 

@@ -117,8 +117,7 @@ describe('a follow-up', () => {
     ['what the SLO is after a fresh start', [DOWN, 'start over', 'we were down 10 minutes, how much is left?']],
     ['how much longer it was', [DOWN, 'it was actually longer than that', 'and for 99.95?']],
     ['which part', [CHAIN, 'what if the cache is 99.99?']],
-    ['where an added part goes', ['two app servers at 99.5, either is enough', 'add a db at 99.9']],
-    ['what an added part stands beside', ['three nodes at 99, one is enough', 'now add a load balancer at 99.99']],
+    ['where an added part goes', [CHAIN, 'add a second region', 'add a queue at 99.9']],
     ['which outage', [DOWN, 'plus 5 min', 'redis was 7 min']],
     ['what a difference applies to', [DOWN, 'we were off by 5 minutes']],
     ['what an earlier message changed', [DOWN, 'plus 5 min', 'those overlapped', 'and for 99.95?']],
@@ -155,7 +154,7 @@ describe('a follow-up to a calculator', () => {
 
   test.each([
     [QUORUM, '4?', 'refusal'],
-    [QUORUM, 'what if we lose 2 nodes', 'refusal'],
+    [QUORUM, 'what if we lose 2 nodes', 'quorum'],
     [RTO, 'restore 10 min faster', 'refusal'],
     [RTO, 'give me 5 min', 'quiet'],
     ['/calc quorum 5', 'good one', 'quiet'],

@@ -42,7 +42,6 @@ test.each([
 test.each([
   'we run 7 zookeepers, how many can die?',
   '2 of our 6 nodes got cut off, can the rest elect a leader?',
-  'can a 4 node cluster survive losing 2?',
   'last backup was at 02:00 and the db died at 09:30, how much data did we lose?',
   'timeline: 09:10 bad deploy, 09:18 alarm, 10:05 service restored. TTD and TTR?',
   'db crashed 09:10, we spotted it 09:18, healthy again 10:05. time to detect?',

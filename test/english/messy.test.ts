@@ -23,7 +23,7 @@ describe('series or parallel', () => {
     ['web 99.9, api 99.95, cache 99.5 (optional, we work without it). total availability?', '99.9 > 99.95'],
     ['each of our 6 dependencies has 0.1% downtime. what is our availability?', '99.9 x6 need 6'],
   ])('%s', async (text, system) => {
-    expect(String((await say(text)).answer.expression).replace(/\b[a-z]+ (?=9)/gi, '')).toBe(system)
+    expect(String((await say(text)).answer.expression).replace(/\b(?:[a-z]+ )+(?=9)/gi, '')).toBe(system)
   })
 
   test('is asked if the words leave it open, and either answer can be pressed or typed', async () => {

@@ -142,9 +142,21 @@ describe('inside the reader', () => {
       'topic',
     ],
     // Guesses, and the checks on them
-    ...['numbers', 'quiz-schedule.ts', 'readers', 'quiz.ts', 'rules', 'typed-line.ts', 'left-over.ts', 'offer.ts'],
+    ...[
+      'numbers',
+      'results',
+      'quiz-schedule.ts',
+      'readers',
+      'quiz.ts',
+      'rules',
+      'typed-line.ts',
+      'left-over.ts',
+      'offer.ts',
+    ],
     // One subject each
     ...['team-terms.ts', 'actions.ts', 'concepts.ts', 'slo', 'review', 'overheard', 'plain-forms', 'thread', 'sources'],
+    // The last resort for a term
+    'named-term.ts',
     // The order in which they're heard
     ...['plain.ts', 'intents.ts', 'understand.ts', 'read.ts', 'explain.ts'],
   ]

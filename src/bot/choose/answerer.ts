@@ -6,6 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Translation } from '../../declarations/model.ts'
 import type { Alternatives, SourceChoice } from '../../declarations/offer.ts'
+import { termInstead } from '../../english/named-term.ts'
 import { collectOffers, type Reading } from '../../english/sources/offers.ts'
 import type { Decision } from '../../english/understand.ts'
 import { choose } from './choose.ts'
@@ -34,10 +35,12 @@ export async function withChosenSource(read: Read, message: Message, readerConte
   const choice = { about, offers: all, lead }
   if (!lead && (about === 'talk' || read.call.form === 'quiet'))
     return { ...replaced(read, homeCall('quiet'), true), choice }
+  const term = !translation && (!lead || lead === own) && termInstead(read, message, readerContext)
   const mayBeInDocuments = about !== 'nines' && lead?.source !== 'documents' && lead?.source !== 'command'
   const alternatives = {
-    offers: others.filter((offer) => lead || offer !== own),
-    gap: mayBeInDocuments ? offers.gap(lead !== undefined) : undefined,
+    offers: others.filter((offer) => (term ? offer.source === 'documents' : lead || offer !== own)),
+    gap: mayBeInDocuments ? offers.gap(Boolean(lead ?? term)) : undefined,
   }
+  if (term) return { ...replaced(read, term.call, true), ...term, choice, alternatives }
   return { ...(lead && lead !== own ? replaced(read, lead.call, !own) : read), choice, alternatives }
 }

@@ -6,7 +6,7 @@ import { secondsOf, UNIT } from '../../values/scan/lengths.ts'
 import { scanFully } from '../../values/scan/respell.ts'
 import { pointedAt } from './follow-up.ts'
 import { joinsIn } from './joins.ts'
-import { withOneItem } from './one-item.ts'
+import { withOneTier } from './one-tier.ts'
 import { knownIn } from './thread.ts'
 
 interface Change {
@@ -99,5 +99,5 @@ export function factsAfterChange(text: string, before: Question, clock: Clock): 
   const [changed] = CHANGES.filter(
     ({ said }) => !other && said.exec(masked)?.[0].includes('#') === (by !== undefined),
   ).flatMap(({ apply }) => apply(known, { text, by, before, at }) ?? [])
-  return changed ? [changed] : before.facts.parts || before.facts.tiers ? withOneItem(known, message) : []
+  return changed ? [changed] : before.facts.tiers ? withOneTier(known, message) : []
 }

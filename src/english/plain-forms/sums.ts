@@ -6,7 +6,6 @@ import { hasOutage } from '../../features/review/record/review.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
-import { systemText } from '../numbers/system.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
 import { threadSlo } from '../topic/subject.ts'
 import { type PlainForm, SAVED } from './form.ts'
@@ -73,19 +72,6 @@ export const SUM_FORMS: readonly PlainForm[] = [
       // After an outage, it rather asks what that outage costs at each target.
       if (hasOutage(subject) || (question && !question.isSaved && tellsCase(knownIn(question)))) return undefined
       return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(readerContext) })
-    },
-  },
-  {
-    does: 'Gives a part of the last system a redundant copy',
-    templates: ['[what] (if we (add|added|had|run)|with|about|add) a (second|redundant|backup) {term} [?]'],
-    examples: ['what if we add a second cdn?'],
-    after: 'api 99.95, db 99.99, cdn 99.9, what is the total?',
-    read({ term = '' }, _, { thread: { question } }) {
-      const { parts = [], ...facts } = question?.wanted === 'together' && !question.unsure ? question.facts : {}
-      const part = parts.find(({ name }) => name?.toLowerCase() === term.toLowerCase())
-      if (!part || part.copies || part.spares) return undefined
-      const system = systemText({ ...facts, parts: parts.with(parts.indexOf(part), { ...part, copies: 2 }) })
-      return system ? availabilityCall('compose', { system }) : undefined
     },
   },
   {

@@ -1,18 +1,20 @@
 // The intents that any message may have, in the order in which they're heard: names of terms, follow-ups, questions with numbers, the
 // subcommands' own sentences, and at last the library's search.
 
-import { type Call, homeCall } from '../../declarations/call.ts'
+import { availabilityCall, type Call, homeCall } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isKnownSymptom, likelyEntries } from '../../features/concepts/answer.ts'
+import { parseQuestion } from '../../features/concepts/question.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { SENTENCE_RULES, spellOut } from '../../typed/shorthand.ts'
 import { findMistypedValue } from '../../typed/typos.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
+import { replaceRange } from '../../values/spots.ts'
 import { withoutQuantities } from '../../values/take-values.ts'
 import { withoutRetracted, withSpokenInFigures } from '../../values/values.ts'
 import { stripCodeAndBlockquoteMarks } from '../analyse.ts'
@@ -20,6 +22,7 @@ import type { Intent } from '../intent.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { readQuestion, verdictCall } from '../numbers/question.ts'
 import { factsAfterChange, isRelative } from '../numbers/relative.ts'
+import { numbersIn, percentIn } from '../results/last.ts'
 import { questionBefore } from '../topic/question.ts'
 import { OF_BUDGET } from '../topic/subject.ts'
 import { notUnderstood } from './ask-back.ts'
@@ -39,8 +42,17 @@ export const EXPLAIN =
 /** How likely a calculator must be to go before the reader of budget questions. */
 export const CERTAIN = 0.9
 
+/** After three parts with their figures, the "three" of "we need all three" counts no copies. */
+function withoutCountOfAll(text: string): string {
+  const values = numbersIn(text)
+  const count = values.at(-1)
+  const isOfAll =
+    count?.kind === 'number' && count.value === values.length - 1 && words(text.slice(0, count.from)).at(-1) === 'all'
+  return isOfAll && values.slice(0, -1).every(percentIn) ? replaceRange(text, count, 'of them') : text
+}
+
 const spelled = cacheRecent((unquotedText) =>
-  spellOut(withoutRetracted(withSpokenInFigures(unquotedText)), SENTENCE_RULES),
+  spellOut(withoutCountOfAll(withoutRetracted(withSpokenInFigures(unquotedText))), SENTENCE_RULES),
 )
 /** The words as the learned models know them. */
 const sentenceOf = ({ unquotedText }: Message): string => spelled(unquotedText)
@@ -123,6 +135,16 @@ function numbersQuestion(message: Message, readerContext: ReaderContext): Candid
   const facts = candidate.next?.question?.facts
   const isLookUp = candidate.call.command === 'concept'
   if (hasQuoted && (facts ? saysNothingSpent(facts) : isLookUp)) return readAsked(opened, readerContext)
+  // What "five nines" means is a figure, which the definition of nines doesn't have.
+  const [only, another] = scan(text)
+  if (
+    isLookUp &&
+    only?.kind === 'nines' &&
+    !another &&
+    parseQuestion(text).aspect === 'definition' &&
+    words(text).includes('mean')
+  )
+    return { call: availabilityCall('table', { target: only.text, show: 'nines' }), isCertain: true }
   // A term's card is no answer to a sum.
   if (isLookUp && quantitiesIn(text).filter((each) => /\d/.test(each.text)).length > 1) {
     const [route] = routesIn(text, readerContext)

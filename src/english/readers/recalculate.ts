@@ -296,10 +296,12 @@ async function choicesFor(call: Call, change: Raw, subcommand: Subcommand, conte
   const choice = (dropped?: string) => {
     const names = kept.filter((name) => name !== dropped)
     const label = Object.entries(change).map(([name, value]) => `${nameOf(name)}: ${value}`)
+    // How the answer is put isn't a value.
+    const values = names.filter((name) => name !== 'show')
     return {
       label: capitalized([...label, ...(dropped ? [`find the ${nameOf(dropped)}`] : [])].join(', ')),
       call: { ...call, raw: { ...Object.fromEntries(names.map((name) => [name, call.raw[name] ?? ''])), ...change } },
-      carried: names.length > 2 ? ['all other values'] : names.map((name) => `the ${nameOf(name)}`),
+      carried: values.length > 2 ? ['all other values'] : values.map((name) => `the ${nameOf(name)}`),
     }
   }
   const fault = (dropped?: string): Promise<string | undefined> =>

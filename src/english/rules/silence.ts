@@ -6,6 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isDirectMessage } from '../../declarations/people.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
+import { parseQuestion } from '../../features/concepts/question.ts'
 import { unsureCall } from '../../features/help/quiet.ts'
 import { words } from '../../values/scan/words.ts'
 import { WEAK_GUESS } from '../about-alert.ts'
@@ -107,7 +108,7 @@ export const SILENCE_RULES = inConversation([
         EXPLAIN.test(unquotedText)
       )
         return undefined
-      if (asksWhatToDo(message)) return undefined
+      if (asksWhatToDo(message) || parseQuestion(unquotedText).aspect === 'difference') return undefined
       return message.speech.numbers >= LEAST_NUMBERS && !readerContext.context.library.isName(unquotedText)
         ? readWithoutNumbers(unquotedText, readerContext)
         : undefined

@@ -6,7 +6,7 @@ import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { type Message, SPEECH, type Speech } from '../../declarations/message.ts'
 import type { Question } from '../../declarations/question.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { findAnswer, toldIn } from '../../features/concepts/answer.ts'
+import { findAnswer, isSpecific, toldIn } from '../../features/concepts/answer.ts'
 import type { Library } from '../../features/concepts/library.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import type { RankedPassage } from '../../features/concepts/ranking/rank-passages.ts'
@@ -24,6 +24,9 @@ export const ASKS =
 export const QUIET: Candidate = { call: homeCall('quiet') }
 
 const MOST_IN_FRAGMENT = 3
+/** From this score on, a passage outweighs the words for the team's own state. */
+const STRONG_PASSAGE = 2
+export const CLEARLY_TERM = 0.8
 
 /** What each kind of speech adds to a passage's score. A remark has the same words as a symptom, so there its tone counts for more. */
 const LEAN: Record<'followUp' | 'asked' | 'statedToUs' | 'statedToAll', Partial<Likely>> = {
@@ -48,16 +51,31 @@ export const likeliestOf = (speech: Likely): Speech =>
   SPEECH.reduce((best, kind) => (speech[kind] > speech[best] ? kind : best))
 
 /** Words for the team's own systems and events, and those that ask for advice on them. */
-const OWN =
-  /\b(?:our|my|are we|did|was|were|(?:have|do) we(?= have| use| run|$)|left|so far|right now|currently|today|yesterday|(?:this|last) (?:week|month|quarter|year))\b/i
+const OWN = /\b(?:our|my|are we|did|was|were|(?:have|do) we(?= have| use| run|$)|left)\b/i
+const TIMES = /\b(?:so far|right now|currently|today|yesterday|(?:this|last) (?:week|month|quarter|year))\b/i
 const ADVICE = /\b(?:why|should|need|can(?! you)|could|would|will|if|how (?:do|to)|good|enough)\b/i
+
+export const isWithTime = (text: string): boolean => TIMES.test(text)
 
 /** It asks for a fact about the team's own systems, which the library can't know. */
 export const isOwnState = (unquotedText: string): boolean =>
-  OWN.test(unquotedText.replace(/^.*[.!] /s, '')) &&
+  [OWN, TIMES].some((each) => each.test(unquotedText.replace(/^.*[.!] /s, ''))) &&
   !ADVICE.test(unquotedText) &&
   !EXPLAIN.test(unquotedText) &&
   !parseQuestion(unquotedText).isSymptom
+
+/** A passage that answers the question outweighs a word such as "we" or "was", unless the question is about a moment. */
+function outweighsOwnWords(text: string, speech: Likely, library: Library): boolean {
+  const question = parseQuestion(text)
+  const { best, isWritten } = findAnswer({ question }, library)
+  if (isWithTime(text) || !best || best.score < STRONG_PASSAGE || !isSpecific(best, question)) return false
+  const said = words(text)
+  // "Do we use optimistic locking?" and "how is our cache set up?" share their words with many passages.
+  const isOpen = ['what', 'how'].includes(said[0] ?? '') && !said.includes('our')
+  if (speech.term > CLEARLY_TERM) return isOpen || isWritten === true
+  const isOfTeam = speech.term < 0.5 && said.some((word) => ['we', 'my', 'the'].includes(word))
+  return isOpen && !isOfTeam && best.score >= 2 * STRONG_PASSAGE
+}
 
 /** "Kinesis partition" is a product and a name with nothing else, so it can only be a query. */
 function isProductsTerm(text: string, library: Library): boolean {
@@ -80,7 +98,8 @@ export function wantsCard(text: string, speech: Likely, context: Context, before
   if (library.isName(text)) return !DOING.test(text)
   if (library.isNearName(text)) return isMistypedName(text, speech, before)
   if (!before && !isReview(context.thread) && isProductsTerm(text, library)) return true
-  return !isOwnState(text) && hasGoodPassage(text, speech, context, before)
+  if (isOwnState(text) && !outweighsOwnWords(text, speech, library)) return false
+  return hasGoodPassage(text, speech, context, before)
 }
 
 /** It was written for a question that shares no word with this one, and its text leaves out most of what was asked. */
@@ -98,7 +117,7 @@ function hasGoodPassage(text: string, speech: Likely, context: Context, before: 
   const { best, nearest, missing } = findAnswer({ question, told: toldIn(context) }, library)
   const isAsked = question.asks || (question.aspect !== undefined && !question.isSymptom)
   // Without a passage the library says so, and offers the nearest entries.
-  if (!best) return (isAsked || asker.direct) && nearest.length > 0 && speech.term > 0.8
+  if (!best) return (isAsked || asker.direct) && nearest.length > 0 && speech.term > CLEARLY_TERM
   // A definition doesn't say whether "that" is a SEV-1.
   if (question.aspect === 'is-this' && best.passage.section === 'definition' && best.by !== 'search') return false
   if (!isAsked && best.evidence.remark) return false

@@ -24,6 +24,10 @@ export const PHRASES: Readonly<Record<string, string>> = {
   read: '(open|read|show [me]|tell me about)',
   whole: 'the (whole|full) (postmortem|runbook|document|thing)',
   section: '(what (was|were) the {label}|what did (we|they) learn [from (it|that)]) [?]',
+  'undo-edit': '(undo|revert|take back|scratch) [that|it|this|the last change]|(go|change it|put it) back',
+  part: '[part|one|link|component]',
+  'weakest-part':
+    "((which <part> is|what's|whats|what is|where is|where's) [the|our] (weakest|bottleneck|worst) <part> [now]|(what|which <part>) should (we|I) (improve|fix) [first]) [?]",
   quiz: 'the [daily] quiz',
   wish: "(I (want|need|would like) to|I wanna|I'd like to|let me|let's|can I|could I|help me)",
   give: "((give|ask|send|throw) me|gimme|hit me with|(can|could) I (have|get)|I (want|need|would like)|I'd like)",

@@ -5,6 +5,7 @@ import { command } from '../../declarations/command.ts'
 import { checkable } from '../../replies/claims.ts'
 import { compare } from './compare.ts'
 import { compose } from './compose.ts'
+import { convert } from './convert.ts'
 import { dependencies } from './dependencies.ts'
 import { allowance } from './downtime-table.ts'
 import { observed } from './observed.ts'
@@ -19,6 +20,7 @@ const subcommands = {
   repair: checkable(repair, { percent: 'availability', duration: 'mttrSeconds' }),
   dependencies,
   compare,
+  convert,
 }
 
 export const availability = command({

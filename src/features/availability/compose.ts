@@ -18,11 +18,12 @@ import { listText } from '../../format/text.ts'
 import { commonCause, type SystemPart, unavailability } from '../../math/availability.ts'
 import { compare, complement, div, mul, type Ratio } from '../../math/rational.ts'
 import { bounds, type Contribution, contributions } from '../../math/system.ts'
+import { childrenOf, leavesOf } from '../../math/system-edits.ts'
 import { table } from '../../replies/blocks.ts'
 import { calculation, type ResultOf, refusal } from '../../replies/calculation.ts'
 import { share } from '../../values/amount.ts'
 import { drawExpression, system, writeExpression } from '../../values/system.ts'
-import { downtimeSchema, downtimes, ninesOrNull, ninesText, YEAR } from './downtime-table.ts'
+import { downtimeSchema, downtimes, keeping, ninesOrNull, ninesText, YEAR } from './downtime-table.ts'
 
 /** Rows of the table of parts. */
 const PARTS_SHOWN = 8
@@ -79,7 +80,7 @@ export function composeSystem(
   context: Context,
   raw: Raw,
 ): ResultOf<typeof composition> {
-  const count = partsIn(whole)
+  const count = leavesOf(whole).length
   if (count > MOST_WRITTEN)
     throw refusal(
       'too-many',
@@ -95,6 +96,7 @@ export function composeSystem(
   const worst = ranked.length > 1 ? ranked[0] : undefined
   const together = shared && commonCause(whole, shared)
   const exact = exactText(availability)
+  const last = context.thread.result
   return {
     blocks: [
       text(
@@ -143,6 +145,11 @@ export function composeSystem(
         ? context.button('If they fail independently', availabilityCall('compose', { system: expression }))
         : hasCopies(whole) && ifShared(context, raw.system ?? expression),
     ],
+    thread: keeping(complement(together ?? down), 'estimate', {
+      system: expression,
+      before: last?.system === expression ? last.before : last?.system,
+      shared: shared && targetText(shared),
+    }),
     answer: {
       type: 'composition',
       expression,
@@ -166,8 +173,8 @@ export const ifShared = (context: Context, system: string): Button | undefined =
 function systemText(part: SystemPart, nested = false): string {
   if (part.kind === 'part') return `${part.name ? `${part.name} at ` : ''}${targetText(part.availability)}`
   if (part.kind === 'repeat' && part.times === 1) return systemText(part.part, nested)
-  const parts = listText(children(part).map((each) => systemText(each, true)))
-  const count = part.kind === 'repeat' ? part.times : children(part).length
+  const parts = listText(childrenOf(part).map((each) => systemText(each, true)))
+  const count = part.kind === 'repeat' ? part.times : childrenOf(part).length
   const how =
     part.kind === 'series' || part.need === count
       ? ' in series'
@@ -178,10 +185,5 @@ function systemText(part: SystemPart, nested = false): string {
   return nested ? `(${whole})` : whole
 }
 
-const children = (part: SystemPart): readonly SystemPart[] =>
-  part.kind === 'series' ? part.parts : part.kind === 'choose' ? part.of : part.kind === 'repeat' ? [part.part] : []
-/** Parts as they are written: copies count once. */
-const partsIn = (part: SystemPart): number =>
-  part.kind === 'part' ? 1 : children(part).reduce((sum, each) => sum + partsIn(each), 0)
 const hasCopies = (part: SystemPart): boolean =>
-  part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || children(part).some(hasCopies)
+  part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || childrenOf(part).some(hasCopies)

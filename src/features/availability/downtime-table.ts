@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { availabilityCall, budgetCall, type Call, type Raw } from '../../declarations/call.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { bold, compact, text } from '../../declarations/reply.ts'
+import type { LastResult, Thread } from '../../declarations/thread.ts'
 import {
   availabilityText,
   durationText,
@@ -17,7 +18,7 @@ import {
 import { capitalized } from '../../format/text.ts'
 import { ninesOf } from '../../math/availability.ts'
 import { budgetOf } from '../../math/error-budget.ts'
-import { complement, equal, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
+import { complement, equal, floor, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'
 import { calculation, type ResultOf } from '../../replies/calculation.ts'
 import { windowClause, windowName } from '../../replies/window.ts'
@@ -141,6 +142,7 @@ export const allowance = calculation({
         ),
         context.button('Error budget', budget(asked)),
       ],
+      thread: keeping(goal, 'target'),
       answer: {
         type: 'availability' as const,
         target: goal,
@@ -157,3 +159,14 @@ export const allowance = calculation({
 
 /** A target as it is typed: "99.95". */
 export const percentOf = ({ ratio: goal }: Target): string => targetText(goal).replace('%', '')
+
+const KEPT_DIGITS = ratio(10n ** 16n)
+
+/** An availability for a later call. It's rounded down, so that it misses every target that the exact one misses. */
+export const percentToKeep = (availability: Ratio): string =>
+  targetText(ratio(floor(mul(availability, KEPT_DIGITS)), KEPT_DIGITS.n)).replace('%', '')
+
+/** What a thread keeps of a sum that came to this availability, if it has one. */
+export const keeping = (availability: Ratio | null, of: LastResult['of'], more: Partial<LastResult> = {}): Thread => ({
+  result: availability ? { availability: percentToKeep(availability), of, ...more } : undefined,
+})

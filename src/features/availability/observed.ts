@@ -23,7 +23,7 @@ import { excluded } from '../../values/downtime.ts'
 import { type Outages, outages, type ParsedOutage } from '../../values/outages.ts'
 import { byName } from '../../values/phrases.ts'
 import { endingAt, type Window, window } from '../../values/window.ts'
-import { ninesOrNull, ninesText } from './downtime-table.ts'
+import { keeping, ninesOrNull, ninesText } from './downtime-table.ts'
 
 /** "That meets 99.5% but misses 99.9%." */
 function targetsMetText(availability: Ratio): string {
@@ -108,6 +108,7 @@ export const observed = calculation({
         ],
         assumes: ['every request counts the same'],
         sources: ['workbook-slo'],
+        thread: keeping(sli, 'measurement'),
         answer: { type: 'success' as const, bad, total, ratio: sli, availability: sli, nines: sli && ninesOrNull(sli) },
       }
     }
@@ -146,6 +147,7 @@ export const observed = calculation({
         countPlanned(context, again),
         !up && context.button('Budget left at 99.9%', budgetCall('left', { ...pinnedRaw, target: '99.9' })),
       ],
+      thread: keeping(availability, 'measurement'),
       answer: {
         type: 'downtime' as const,
         windowSeconds: over.seconds,

@@ -10,7 +10,7 @@ import { askFor, calculation, refusal } from '../../replies/calculation.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { targetKind } from '../../values/target.ts'
 import { composeSystem, composition, ifShared } from './compose.ts'
-import { percentOf } from './downtime-table.ts'
+import { keeping, percentOf } from './downtime-table.ts'
 
 const COPIES = 'replicas?|copies|nodes?|instances?|servers?|machines?|vms?|boxes|pods?|regions?|zones?|of|x|×'
 
@@ -111,6 +111,7 @@ export const redundancy = calculation({
       ],
       sources: ['aws-beyond', 'calculus'],
       buttons: [asked && ifShared(context, copies(asked.count))],
+      thread: keeping(availability, 'estimate'),
       answer: {
         type: 'redundancy' as const,
         target: target.ratio,

@@ -19,7 +19,7 @@ import { askFor, calculation, outOfRange, type ResultOf } from '../../replies/ca
 import { duration, wholeNumber } from '../../values/amount.ts'
 import { pinCalendar, readCalendar } from '../../values/calendar.ts'
 import { targetKind } from '../../values/target.ts'
-import { ninesOrNull, ninesText } from './downtime-table.ts'
+import { keeping, ninesOrNull, ninesText } from './downtime-table.ts'
 
 /** The same kind, which takes the length of a calendar period too. */
 const orCalendar = (kind: ValueKind<Ratio>): ValueKind<Ratio> => ({
@@ -122,6 +122,7 @@ const SOURCES = ['calculus', 'aws-beyond'] as const
 const commonResult = (mtbf: Ratio, mttr: Ratio, availability: Ratio): Omit<Repair, 'blocks' | 'formula'> => ({
   assumes: ASSUMES,
   sources: SOURCES,
+  thread: keeping(availability, 'estimate'),
   answer: { type: 'repair', mtbfSeconds: mtbf, mttrSeconds: mttr, availability, nines: ninesOrNull(availability) },
 })
 

@@ -2,14 +2,35 @@
 // a group that forgets the missing ones elects a second leader.
 
 import { z } from 'zod'
-import { needed } from '../../declarations/option.ts'
-import { bold, text } from '../../declarations/reply.ts'
+import { needed, optional } from '../../declarations/option.ts'
+import { type Block, bold, text } from '../../declarations/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { sentences } from '../../replies/blocks.ts'
+import { choice } from '../../values/choice.ts'
+import { byName } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { EXAMPLE, split } from './options/cluster.ts'
 import { majorityOf } from './quorum.ts'
+
+function lossOfSite(total: number, sites: readonly number[]): Block {
+  const [majority, largest] = [majorityOf(total), Math.max(...sites)]
+  const left = sites.reduce((sum, size) => sum + size, 0) - largest
+  const spread = `With ${listText(sites.map(String))} nodes, that leaves`
+  if (left >= majority)
+    return text(
+      bold('You can lose any one site'),
+      `. ${spread} at least ${left} of ${total}, and a majority is ${majority}.`,
+    )
+  const isAny = total - Math.min(...sites) < majority
+  return text(
+    bold(isAny ? 'Losing any one site loses quorum' : `Losing the site with ${plural(largest, 'node')} loses quorum`),
+    `. ${spread} ${left} of ${total}, and a majority is ${majority}.`,
+    !isAny && ` You'd survive losing ${sites.length === 2 ? 'the other one' : 'the smallest'}.`,
+    sites.length === 2 &&
+      '\nNo split over two sites survives the loss of either, so put a node or a witness in a third.',
+  )
+}
 
 export const majority = calculator({
   name: 'majority',
@@ -20,6 +41,10 @@ export const majority = calculator({
       split,
       'How many nodes, and how they are split: 5 into 3 2',
       'How many nodes are there, and how are they split?',
+    ),
+    show: optional(
+      byName(choice('view', { sites: 'What the loss of a site does' }, EXAMPLE)),
+      'If the groups are sites, and one of them is lost: show=sites',
     ),
   },
   asked: [
@@ -45,7 +70,7 @@ export const majority = calculator({
     groups: z.array(z.strictObject({ size: z.number(), goesOn: z.boolean() })),
     missing: z.number(),
   },
-  run({ split: { total, groups } }) {
+  run({ split: { total, groups }, show }) {
     const majority = majorityOf(total)
     const sides = groups.map((size) => ({ size, goesOn: size >= majority }))
     const winner = sides.findIndex(({ goesOn }) => goesOn)
@@ -56,18 +81,20 @@ export const majority = calculator({
     const because = `, because a majority of ${total} is ${majority} (split into ${listText(groups.map(String))}).`
     return {
       blocks: [
-        groups.length === 2 && groups[1] === 0
-          ? text(
-              bold(wins === undefined ? "You've lost quorum" : 'You still have quorum'),
-              ` with ${groups[0]} of ${total} nodes up. A majority is ${majority}.`,
-            )
-          : wins === undefined
+        show
+          ? lossOfSite(total, groups)
+          : groups.length === 2 && groups[1] === 0
             ? text(
-                bold('No side keeps working'),
-                because,
-                isTie && ' A witness or an odd number of nodes would break the tie.',
+                bold(wins === undefined ? "You've lost quorum" : 'You still have quorum'),
+                ` with ${groups[0]} of ${total} nodes up. A majority is ${majority}.`,
               )
-            : text(bold(`Only the side with ${plural(wins, 'node')} keeps working`), because),
+            : wins === undefined
+              ? text(
+                  bold('No side keeps working'),
+                  because,
+                  isTie && ' A witness or an odd number of nodes would break the tie.',
+                )
+              : text(bold(`Only the side with ${plural(wins, 'node')} keeps working`), because),
         sentences(
           "A side without a majority can't elect a leader or write, and its reads may be stale.",
           missing > 0 && `The total includes ${plural(missing, 'node')} on no side.`,

@@ -3,11 +3,12 @@
 
 import { z } from 'zod'
 import { needed, optional } from '../../declarations/option.ts'
-import { bold, text } from '../../declarations/reply.ts'
+import { bold, spans, type Text, text } from '../../declarations/reply.ts'
 import { numberText, plural } from '../../format/numbers.ts'
 import { outOfRange } from '../../replies/calculation.ts'
 import { wholeNumber } from '../../values/amount.ts'
-import { askIfImplied } from '../../values/phrases.ts'
+import { choice } from '../../values/choice.ts'
+import { askIfImplied, byName } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { clusterSize, withDigitPatterns, withSizeFromFailures } from './options/cluster.ts'
 
@@ -17,6 +18,57 @@ export const majorityOf = (n: number): number => Math.floor(n / 2) + 1
 const size = { least: 1, most: 1000 }
 
 const FREE = '(?<![\\p{L}\\p{N}])'
+
+const VIEWS = {
+  overlap: 'Whether reads see the last write',
+  failures: 'How many can fail',
+  writes: 'How many can fail before writes stop',
+  size: 'How many make a quorum',
+}
+
+interface Sizes {
+  readonly n: number
+  readonly r: number
+  readonly w: number
+}
+
+const areMajorities = ({ n, r, w }: Sizes): boolean => r === majorityOf(n) && w === r
+
+function withNodesDown(sizes: Sizes, down: number): Text {
+  const { n, r, w } = sizes
+  const up = n - down
+  const state = ` with ${up} of ${plural(n, 'node')} up.`
+  if (areMajorities(sizes))
+    return spans(bold(up >= w ? 'You still have quorum' : 'You lose quorum'), `${state} A majority is ${w}.`)
+  const [reads, writes] = [r, w].map((needed) => (up >= needed ? 'still work' : 'stop'))
+  const verdict = reads === writes ? `Reads and writes ${reads}` : `Reads ${reads}, but writes ${writes}`
+  return spans(bold(verdict), `${state} A read needs ${r}, and a write ${w}.`)
+}
+
+function inView(sizes: Sizes, view: keyof typeof VIEWS): Text {
+  const { n, r, w } = sizes
+  const copies = plural(n, 'copy', 'copies')
+  if (view === 'overlap')
+    return spans(
+      bold(r + w > n ? 'Reads see the last finished write' : 'Reads can miss the last write'),
+      `, because reading ${r} and writing ${w} of ${copies} ${r + w > n ? 'always overlap' : "don't always overlap"}.\nYou can lose ${n - r} and still read, or ${n - w} and still write.`,
+    )
+  if (view === 'writes' || (view === 'failures' && !areMajorities(sizes)))
+    return spans(
+      bold(`You can lose ${n - w} and still write`),
+      `, because a write needs ${w} of ${copies}.`,
+      view === 'failures' && ` Reads need ${r}, so they survive the loss of ${n - r}.`,
+    )
+  if (view === 'size')
+    return areMajorities(sizes)
+      ? spans(bold(`The quorum is ${w}`), `, a majority of ${n}. So you can lose ${plural(n - w, 'node')}.`)
+      : spans(bold(`A write needs ${w} and a read ${r}`), ` of the ${copies}.`)
+  return spans(
+    bold(`You can lose ${plural(n - w, 'node')}`),
+    `, because a majority of ${n} is ${w}.`,
+    n % 2 === 0 && ` That's no better than with ${plural(n - 1, 'node')}.`,
+  )
+}
 
 export const quorum = calculator({
   name: 'quorum',
@@ -80,6 +132,11 @@ export const quorum = calculator({
       'W, how many must have a write: 3 (a majority by default)',
     ),
     nodes: optional(clusterSize, 'How many nodes there are, if each record is on N of them only: 7 nodes'),
+    down: optional(
+      byName(wholeNumber({ least: 0, most: size.most, name: 'number that are down', sample: '2' })),
+      'How many of the N are down: down=2',
+    ),
+    show: optional(byName(choice('view', VIEWS, '/calc quorum n=5 show=size')), 'What to say first: show=size'),
   },
   asked: [
     'do my reads see the last write with n 3 r 2 w 2',
@@ -115,7 +172,7 @@ export const quorum = calculator({
     survivesWrite: z.number(),
     nodes: z.number().optional(),
   },
-  run({ n, r: read, w: write, nodes }) {
+  run({ n, r: read, w: write, nodes, down, show }) {
     if (nodes !== undefined && nodes < n)
       throw outOfRange(`${plural(n, 'copy', 'copies')} don't fit on ${plural(nodes, 'node')}. Which of the two is it?`)
     const [r, w] = [read ?? majorityOf(n), write ?? majorityOf(n)]
@@ -123,6 +180,7 @@ export const quorum = calculator({
       throw outOfRange(
         `${r > n ? `R = ${r}` : `W = ${w}`} can't be more than N = ${n}. I read plain numbers as N, R and W, in that order.`,
       )
+    if (down !== undefined && down > n) throw outOfRange(`There are only ${n}, so ${down} can't be down.`)
     const [overlaps, writesOverlap] = [r + w > n, 2 * w > n]
     const given = read !== undefined || write !== undefined
     const spread =
@@ -131,18 +189,12 @@ export const quorum = calculator({
       ` Having ${nodes} nodes doesn't change that, because each record is on only ${n}.`
     return {
       blocks: [
-        given
-          ? text(
-              bold(overlaps ? 'Reads see the last finished write' : 'Reads can miss the last write'),
-              `, because reading ${r} and writing ${w} of ${plural(n, 'copy', 'copies')} ${overlaps ? 'always overlap' : "don't always overlap"}.\nYou can lose ${n - r} and still read, or ${n - w} and still write.`,
-              spread,
-            )
-          : text(
-              bold(`You can lose ${plural(n - w, 'node')}`),
-              `, because a majority of ${n} is ${w}.`,
-              n % 2 === 0 && ` That's no better than with ${plural(n - 1, 'node')}.`,
-              spread,
-            ),
+        text(
+          ...(down === undefined
+            ? inView({ n, r, w }, show ?? (given ? 'overlap' : 'failures'))
+            : withNodesDown({ n, r, w }, down)),
+          spread,
+        ),
         !writesOverlap && text('Two writes at once can succeed on different copies, and then one is lost.'),
       ],
       formula: [`R + W − N = ${r} + ${w} − ${n} = ${numberText(r + w - n)}`],

@@ -66,6 +66,24 @@ function isSure(ranked: RankedPassage): boolean {
   return score >= LEAST[evidence.symptom ? 'symptom' : evidence.short ? 'short' : by]
 }
 
+/** The definition and "how it works" stand in for nearly any aspect, so they don't show that a question was understood. */
+export const isSpecific = ({ passage: { section } }: RankedPassage, { aspect }: Inquiry['question']): boolean =>
+  section !== 'definition' && (section !== 'how' || aspect === 'how')
+
+/** Whoever asks how to do something knows what it is, so the answer to "What is a guard?" gives way to any other, however many words it shares. */
+function withoutKnownDefinitions(
+  sure: readonly RankedPassage[],
+  { aspect, text }: Inquiry['question'],
+): readonly RankedPassage[] {
+  const said = words(text)
+  const asksForSteps =
+    aspect === 'how' &&
+    said.slice(said.indexOf('how'), said.indexOf('how') + 3).some((word) => ['i', 'we', 'to'].includes(word))
+  const defines = ({ passage: { question = '' } }: RankedPassage): boolean =>
+    asksForSteps && question.startsWith('What is a')
+  return sure.every(defines) ? sure : sure.filter((each) => !defines(each))
+}
+
 /** With the words that the library doesn't know put right, if they're one slip away from a word that it does. */
 function correctSpelling({ question }: Inquiry, { search, answers }: Library): Inquiry['question'] {
   const isKnown = (word: string): boolean => stemsOf(word).every(answers().knows) || search.knows(word)
@@ -73,12 +91,14 @@ function correctSpelling({ question }: Inquiry, { search, answers }: Library): I
   return text === question.text ? question : { ...parseQuestion(text), aspect: question.aspect }
 }
 
+/** Whether only other fields have this word. */
+export const isForeignWord = (word: string, { search, answers }: Library): boolean =>
+  !stemsOf(word).some(answers().knows) && search.hits(word).elsewhere > SURELY_FOREIGN
+
 /** "My kitchen circuit breaker" isn't ours, whatever else the query shares with a passage. */
-function isEveryday(text: string, { search, answers, namesIn }: Library): boolean {
-  const isForeign = (word: string): boolean =>
-    !stemsOf(word).some(answers().knows) && search.hits(word).elsewhere > SURELY_FOREIGN
-  return namesIn(text).length > 0 && words(text).some((word, at, all) => all[at - 1] === 'my' && isForeign(word))
-}
+const isEveryday = (text: string, library: Library): boolean =>
+  library.namesIn(text).length > 0 &&
+  words(text).some((word, at, all) => all[at - 1] === 'my' && isForeignWord(word, library))
 
 export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const question = correctSpelling(inquiry, library)
@@ -99,7 +119,7 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const isTeams = ({ by, passage }: RankedPassage) =>
     by === 'name' && passage.entries.every(({ id }) => library.teamTerm(id))
   const sure = ranked.map((each) => (isTeams(each) ? each.withScore(TEAM_SCORE) : each)).filter(isSure)
-  const [best, ...rest] = sure[0]?.evidence.symptom ? byLikelyCause(sure) : sure
+  const [best, ...rest] = sure[0]?.evidence.symptom ? byLikelyCause(sure) : withoutKnownDefinitions(sure, question)
   const [one, other] = inquiry.terms || !question.asks ? [] : widerSubject(question.text, best, library)
   if (one?.type === 'topic' && !other) return { ...none, nearest, topic: one }
   const compared = ranked.find(

@@ -26,12 +26,12 @@ const TABLE = {
   },
   difference: {
     cues: `vs, versus, alternative, diff, differ, difference, different from, different to, different than, different$, compare,
-      compared, comparison, same thing, same as, relate to`,
+      compared, comparison, same thing, same as, relate to, which is which`,
     sections: ['difference', 'confusedWith'],
   },
   simpler: {
     cues: `simpler$, simpler please, simply, simplify, plain english, plain words, simple terms, simple words, simpler terms,
-      simpler words, layman, other words, eli5, like i * five, like i * 5, dumb * down, don get it, dont get it, don understand$,
+      simpler words, layman, other words, eli5, like i * five, like i * 5, like im five, like im 5, dumb * down, don get it, dont get it, don understand$,
       don follow, confused$, lost me, i lost$, too technical, too complicated, jargon, tldr, tl dr, shorter$, rephrase, ^huh`,
     sections: ['plainWords', 'definition', 'why', 'examples', 'how'],
   },

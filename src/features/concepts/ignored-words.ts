@@ -2,7 +2,7 @@
 
 import { type Concept, type Entry, unmarkedText } from '../../content/entry.ts'
 import { bold, spans } from '../../declarations/reply.ts'
-import { words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { isFraming } from './asked-name.ts'
 import type { Library } from './library.ts'
 import { type Passage, passagesOf } from './passages.ts'
@@ -36,7 +36,10 @@ function ignoredWords(
   const setting = all.includes('in') ? all.slice(all.lastIndexOf('in') + 1) : []
   const isUsualSetting = (word: string): boolean => setting.includes(word) && stemsOf(word).every(isTopical)
   const isOfSubject = (word: string): boolean => stemsOf(word).some((stem) => subject.includes(stem))
-  const asked = all.filter((word) => isOfSubject(word) && !isFraming(word) && !isUsualSetting(word))
+  // A word further ahead, as in "a rundown of write skew", is how the question was put, and makes no longer term.
+  const start = library.namesIn(text).find((each) => each.entry.id === entry.id)?.from ?? 0
+  const from = all.slice(0, start).findLastIndex(isStop) + 1
+  const asked = all.slice(from).filter((word) => isOfSubject(word) && !isFraming(word) && !isUsualSetting(word))
   const isUsed = (word: string): boolean => stemsOf(word).every((stem) => inReply.has(stem))
   const rest = asked.filter((word) => !isUsed(word) && !isUsed(respell(word) ?? word))
   if (rest.length === 0 || passages[0]?.section === 'definition') return rest

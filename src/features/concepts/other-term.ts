@@ -7,7 +7,7 @@ import { compile } from '../../values/scan/patterns.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
 import { type LookupResult, stripQuestionWords } from './lookup.ts'
-import { parseQuestion } from './question.ts'
+import { parseQuestion, stemsOf } from './question.ts'
 
 const MOST_WORDS = 4
 /** Shorter names are one slip away from other terms: RPO and RPS. */
@@ -26,7 +26,7 @@ export function otherTerm(asked: string, found: LookupResult, library: Library):
   const term = isFramed ? bare.replace(SETTING, '') : bare
   const list = words(term)
   const isTermLike = isFramed
-    ? !list.every(isStop) && !/^(?:our|my|your|this|that|it|we|i)$/.test(list[0] ?? '')
+    ? stemsOf(term).length > 0 && !/^(?:our|my|your|this|that|it|we|i)$/.test(list[0] ?? '')
     : text.startsWith(bare) && !list.some(isStop) && !/[:,]/.test(bare)
   if (!isTermLike || list.length === 0 || list.length > MOST_WORDS || library.isName(term)) return undefined
   const named = library.namesIn(term)

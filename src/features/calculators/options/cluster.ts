@@ -87,7 +87,8 @@ const EVENLY =
   /(?<!\p{L})(?:evenly|equally|in half|in halves|half and half|fifty[- ]fifty|50[/ ]50|down the middle)(?!\p{L})(?:\s+(?:in|into|across|over|between|among)\s+(?<count>\d{1,2}|two|three|four|five))?/iu
 const MOST_EVEN = 20
 
-function splitEvenly(total: number, count: number): readonly number[] | undefined {
+/** Undefined if there are too few nodes for so many groups. */
+export function splitEvenly(total: number, count: number): readonly number[] | undefined {
   if (!(count >= 2 && count <= MOST_EVEN && total >= count)) return undefined
   return Array.from({ length: count }, (_, at) => Math.floor((total + count - 1 - at) / count))
 }

@@ -1,0 +1,87 @@
+// Changes a system of parts: another figure, more or fewer copies, a part more or less. A part is told by its identity, not by its name.
+
+import type { Leaf, SystemPart } from './availability.ts'
+
+export type Copies = Extract<SystemPart, { kind: 'repeat' }>
+
+export const childrenOf = (part: SystemPart): readonly SystemPart[] =>
+  part.kind === 'series' ? part.parts : part.kind === 'choose' ? part.of : part.kind === 'repeat' ? [part.part] : []
+
+/** The part and all that is inside it, in the order in which it's written. */
+export const nodesOf = (part: SystemPart): SystemPart[] => [part, ...childrenOf(part).flatMap(nodesOf)]
+
+/** Copies count once. */
+export const leavesOf = (whole: SystemPart): Leaf[] => nodesOf(whole).filter((each) => each.kind === 'part')
+
+export const parentOf = (whole: SystemPart, part: SystemPart): SystemPart | undefined =>
+  nodesOf(whole).find((each) => childrenOf(each).includes(part))
+
+/** Whether a group works with one of its members down. */
+export const hasSpare = (group: SystemPart | undefined): boolean =>
+  group?.kind === 'repeat' ? group.need < group.times : group?.kind === 'choose' && group.need < group.of.length
+
+export function copiesOf(whole: SystemPart, part: SystemPart): Copies | undefined {
+  const parent = parentOf(whole, part)
+  return parent?.kind === 'repeat' ? parent : undefined
+}
+
+const repeat = (part: SystemPart, times: number, need: number): SystemPart =>
+  times === 1 ? part : { kind: 'repeat', part, times, need: Math.min(need, times) }
+
+function series(members: readonly SystemPart[]): SystemPart | undefined {
+  const parts = members.flatMap((each) => (each.kind === 'series' ? each.parts : each))
+  return parts[1] ? { kind: 'series', parts } : parts[0]
+}
+
+const choose = (of: readonly SystemPart[], need: number): SystemPart | undefined =>
+  of[1] ? { kind: 'choose', of, need: Math.min(need, of.length) } : of[0]
+
+function rebuilt(whole: SystemPart, old: SystemPart, by: SystemPart | undefined): SystemPart | undefined {
+  if (whole === old) return by
+  if (whole.kind === 'part' || !nodesOf(whole).includes(old)) return whole
+  const children = childrenOf(whole).flatMap((each) => rebuilt(each, old, by) ?? [])
+  if (whole.kind === 'repeat') return children[0] && { ...whole, part: children[0] }
+  return whole.kind === 'series' ? series(children) : choose(children, whole.need)
+}
+
+export const withReplaced = (whole: SystemPart, old: SystemPart, by: SystemPart): SystemPart =>
+  rebuilt(whole, old, by) ?? by
+
+/** Without a part and all of its copies. Undefined if nothing is left. */
+export const withoutPart = (whole: SystemPart, part: SystemPart): SystemPart | undefined =>
+  rebuilt(whole, part, undefined)
+
+/** With a further part that `group` can't do without. */
+export const withNeededPart = (whole: SystemPart, group: SystemPart, added: SystemPart): SystemPart =>
+  withReplaced(whole, group, series([group, added]) ?? added)
+
+/** With so many copies of a part. Unless `need` says otherwise, a chain of copies stays one, and of new copies one is enough. */
+export function withCopies(whole: SystemPart, part: SystemPart, times: number, need?: number): SystemPart {
+  const copies = copiesOf(whole, part)
+  const usual = !copies || copies.times === 1 ? 1 : hasSpare(copies) ? copies.need : times
+  return withReplaced(whole, copies ?? part, repeat(part, times, need ?? usual))
+}
+
+/** With `other` in the place of one of a part's copies. */
+export function withOneCopyAs(whole: SystemPart, copies: Copies, other: SystemPart): SystemPart {
+  const { part, times, need } = copies
+  if (times === 1) return withReplaced(whole, copies, other)
+  const rest =
+    need === 1 || need === times
+      ? [repeat(part, times - 1, need)]
+      : Array.from({ length: times - 1 }, () => structuredClone(part))
+  const all = [...rest, other]
+  return withReplaced(whole, copies, (need === times ? series(all) : choose(all, need)) ?? other)
+}
+
+/** With something that stands in for a part: one more copy of it, or `standby`. In a chain of copies, each gets one. */
+export function withStandby(whole: SystemPart, part: SystemPart, standby?: Leaf): SystemPart {
+  const parent = parentOf(whole, part)
+  if (parent?.kind === 'choose')
+    return withReplaced(whole, parent, { ...parent, of: [...parent.of, standby ?? structuredClone(part)] })
+  if (parent?.kind !== 'repeat' || !hasSpare(parent))
+    return withReplaced(whole, part, standby ? { kind: 'choose', need: 1, of: [part, standby] } : repeat(part, 2, 1))
+  const more = { ...parent, times: parent.times + 1 }
+  const grown = withReplaced(whole, parent, more)
+  return standby ? withOneCopyAs(grown, more, standby) : grown
+}
