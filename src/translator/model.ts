@@ -203,7 +203,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       const done = await send({ ...request, limits, turns }, deadlineFor(request))
       await deletions.check()
       if (done.outcome === 'answered') return people.restore(done.value)
-      fallback = done.outcome
+      if (!request.isOptional || !('tokens' in done)) fallback = done.outcome
       return undefined
     }
 

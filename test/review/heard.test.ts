@@ -392,6 +392,21 @@ describe('keeping it', () => {
     expect((await chat.record()).code).toBe('no-incident')
   })
 
+  test("an end that somebody doesn't know isn't filled in again", async () => {
+    const chat = await openThread()
+    await chat.change(await chat.say('what did that cost us?'), { end: 'unknown' })
+
+    expect((await chat.say('what did that cost us?')).text).toContain('when was it back?')
+  })
+
+  test('Change opens the usual form once the review is kept', async () => {
+    const chat = await openThread()
+    const answer = await chat.say('what did that cost us?')
+    await chat.press(answer.tokenOf('Keep this review'))
+
+    expect((await chat.press(answer.tokenOf('Change'))).answer.type).toBe('review-form')
+  })
+
   test('a second range is a relapse, unless it goes on from the first', () => {
     expect(parseCorrections('9:00-9:10, 9:10-9:20 5%, 9:40-9:50', FRIDAY)).toMatchObject([
       { start: '9:00', end: '9:10' },
@@ -572,6 +587,13 @@ describe('with a language model', () => {
     expect(text).toMatch(/A timeout broke charges.*That's if I've read this thread right/s)
     expect(labels.slice(0, 2)).toEqual(['Keep this review', 'Change'])
     expect(labels).not.toContain('Publish')
+  })
+
+  test("it's still asked for the answer if its reading is of no use", async () => {
+    const chat = await openWithModel()
+    model.says(calls('slo write for=postmortem'), '{"no":1}', wrote('# Card declines\nA timeout broke charges.'))
+
+    expect((await chat.say('write the postmortem')).text).toContain('A timeout broke charges')
   })
 
   test('the picker stands in if it fails to read', async () => {

@@ -22,7 +22,8 @@ const LONGEST_FOLLOW_UP = 5
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
   const { thread, library } = context
   const isOwnSum = message.report.outages[0] && message.targets[0] && message.mood !== 'hypothetical'
-  if (isOwnSum || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
+  // Catching up reads the thread by itself.
+  if (isOwnSum || call.form === 'catch-up' || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
   const isSum = !isDeclined(call) && call.command !== 'slo' && message.targets[0] !== undefined
   const isWholeSum = isSum && message.text.split(' ').length > LONGEST_FOLLOW_UP
   const hasValue = thread.wasHeard ? message.values[0] : message.values.find(({ kind }) => kind === 'time')

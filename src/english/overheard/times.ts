@@ -21,6 +21,8 @@ const LEEWAY_MS = 2 * MINUTE_MS
 const HALF_DAY = 720
 /** So many of the days that a thread names are tried for a time without one. */
 const MOST_DAYS = 2
+/** A shorter length in chat is a timeout or a latency. */
+const SHORTEST_SECONDS = 60
 
 export interface TimeCandidate {
   readonly at: Ms
@@ -101,7 +103,7 @@ function readingsOf(
 ): Reading[] {
   const zone = item.zone ?? usual
   if (value.kind === 'length')
-    return !value.relation || value.relation === 'ago'
+    return value.seconds >= SHORTEST_SECONDS && (!value.relation || value.relation === 'ago')
       ? [{ at: toMinute(item.at - 1000 * value.seconds), how: [`back ${value.relation}`] }]
       : []
   if (value.kind === 'minute') {
@@ -273,7 +275,7 @@ export const startCandidates = (thread: ReadThread): TimeCandidate[] => [
 /** With the start known, a length gives an end, and a time on the clock is most likely the next one after the start. */
 function endReadings({ roled: { value }, readings }: TypedValue, start: Ms, written: Ms): Reading[] {
   if (value.kind === 'length' && value.relation !== 'ago')
-    return [{ at: start + 1000 * value.seconds, how: ['length'] }]
+    return value.seconds >= SHORTEST_SECONDS ? [{ at: start + 1000 * value.seconds, how: ['length'] }] : []
   const [first] = readings
   if (!first || value.kind === 'length') return [...readings]
   const step = value.kind === 'minute' ? HOUR_MS : value.kind === 'time' && value.mayBePm ? DAY_MS / 2 : DAY_MS

@@ -9,6 +9,7 @@ import { haveSamePhases } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { RUNNING, UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
+import type { Item } from '../imports/proposals.ts'
 import { applyEdits } from '../record/edits.ts'
 import { type Facts, placeSpells } from '../record/facts.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -37,16 +38,25 @@ const slotValues = (facts: Facts): Record<HeardSlot, unknown> => ({
   share: facts.share,
 })
 
-/** Once people have kept lines, those that they've left out or dropped stay out. */
-function withoutDecided(offer: Offer, { lines }: Review, { caughtUp = 0 }: Thread): Offer {
-  const since = lines.some(({ author }) => author) ? caughtUp : 0
-  return { ...offer, proposals: offer.proposals.filter(({ at, editedAt = at }) => editedAt > since) }
+/** Once people have kept lines, whatever they've left out or dropped stays out. That goes for an end or a share too. */
+function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp = 0 }: Thread): Offer {
+  const since = record.lines.some(({ author }) => author) ? caughtUp : 0
+  const isNew = (item?: Pick<Item, 'at' | 'editedAt'>): boolean => (item?.editedAt ?? item?.at ?? Infinity) > since
+  const isTimed = toldOutageOf(record).facts.start !== undefined
+  const decided = {
+    ...(!isNew(heard.ends[0]?.source) && { end: undefined }),
+    ...(!isNew(heard.shares[0]?.source) && { share: undefined }),
+  }
+  const facts = (offer.facts ?? []).map((fact) =>
+    fact.what === 'heard' && isTimed ? { ...fact, slots: { ...fact.slots, ...decided } } : fact,
+  )
+  return { ...offer, facts, proposals: offer.proposals.filter(isNew) }
 }
 
 export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
   const { items, heard } = found
   const record = await inScope(real, found.offer, context)
-  const offer = withoutDecided(found.offer, record, context.thread)
+  const offer = withoutDecided(found, record, context.thread)
   const edits = offerEdits(offer, record)
   const kept = applyEdits(record, edits)
   const outage = toldOutageOf(kept)

@@ -17,6 +17,7 @@ import { targetKind } from '../../../values/target.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { targetToPercent } from '../../slo/set.ts'
+import { recordFormSubcommand } from '../editing/record-form.ts'
 import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
 import type { IncidentFact } from '../imports/facts.ts'
 import type { HeardTime } from '../imports/heard.ts'
@@ -140,7 +141,13 @@ export const changeHeard = subcommand({
   hidden: 'plumbing',
   options: OFFER,
   async run({ offer: id }, context, raw): Promise<Reply> {
-    const { fields = [] } = await heldOffer(id, await reviewHere(context), context)
+    const review = await reviewHere(context)
+    const offer = await heldOffer(id, review, context).catch((error: unknown) => {
+      if (!(error instanceof Refusal && review.incidents[0])) throw error
+    })
+    // The button stays under the answer after the review is kept.
+    if (!offer) return recordFormSubcommand.call({}, context)
+    const { fields = [] } = offer
     const about = "Pick what's right. I'll then keep the review, with the lines that I've sorted from this thread."
     const form = context.form(
       'Change and keep',

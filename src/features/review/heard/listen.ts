@@ -55,7 +55,8 @@ function slotsOfPhases(phases: readonly Phase[], review: Review): SlotTexts[] {
 /** A model reads better than the picker, and can do phases. If it fails or has no room, the picker's findings stand. */
 export async function withModelReading(found: Findings, review: Review, { model }: Context): Promise<Findings> {
   const { items, heard, offer } = found
-  const reading = model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model))
+  const reading =
+    model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model, true))
   if (!reading) return found
   const phases = reading.facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
   const [first, ...later] = slotsOfPhases(phases, review)

@@ -39,7 +39,7 @@ export async function unseenIncident(why: Unseen, call: Call, { clock }: Review,
   const message = `${WHY[why]}${why === 'none' ? '' : ", so I don't know what happened here"}. When was it down?`
   return new Refusal('no-incident', message, '/slo log checkout 14:02-14:49').offering(
     compact([
-      { label: 'Fill in the times', call: sloCall('record', { incident: NEW }) },
+      { label: 'Fill in the times', call: sloCall('record', { incident: NEW, part: 'start' }) },
       why !== 'none' &&
         why !== 'refused' &&
         context.readsThreads && { label: 'Catch up on this thread', call: sloCall('catch-up') },

@@ -219,10 +219,18 @@ export async function readWithModel(
   items: readonly Item[],
   review: Review,
   model: Model,
+  isOptional = false,
 ): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly IncidentFact[] } | undefined> {
   const turns = [buildRequest(items, review)]
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
-  const reading = await model.ask({ system: SYSTEM, instructions: INSTRUCTIONS, turns, schema: MODEL_PICKS, limits })
+  const reading = await model.ask({
+    system: SYSTEM,
+    instructions: INSTRUCTIONS,
+    turns,
+    schema: MODEL_PICKS,
+    limits,
+    isOptional,
+  })
   if (!reading) return undefined
   const source: Source = { items, words: items.map(({ text }) => text.toLowerCase()).join('\n'), review }
   // A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too.
