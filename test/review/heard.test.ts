@@ -97,6 +97,8 @@ describe('an answer from the thread', () => {
 
   test.each([
     ['can we deploy?', /^If I've read this thread right, yes.* 31 minutes left/],
+    ["how much of this month's error budget went in this?", /^If I've read this thread right, .*12 (of|spent)/],
+    ['how much budget is left this month?', /12 spent.*November 2026/],
     ['how long was it down?', /^If I've read this thread right, that's 36 minutes/],
     ['catch me up', /14:05 to 14:41.*bank timeout.*alert on declines/s],
     ['what was the cause?', /^Cause: “found it, the push set the bank timeout to 300ms” \(@?Mia/],
@@ -126,6 +128,23 @@ describe('an answer from the thread', () => {
 
     expect(text).toMatch(/began at 23:10 on 19 Nov.*when was it back\?/)
     expect(answer.spentSeconds).toBeUndefined()
+  })
+
+  test('takes "until" for the end of a running outage, and not for a step that shares a word', async () => {
+    const chat = await openThread(
+      OUTAGE.replace('restarted the workers, no change', 'restarting the workers, takes a while'),
+    )
+
+    expect((await chat.askAt('14:20', 'what if it takes until 15:05?')).answer.spentSeconds).toBe(20 * 60)
+  })
+
+  test("moves no step to a time that's still to come", async () => {
+    const chat = await openThread()
+    await chat.askAt('14:50', 'checkout was down from 14:05 to 14:41')
+    await chat.askAt('14:50', '14:20 grew the volume')
+    const { text } = await chat.askAt('14:50', 'what if we had grown the volume at 15:30?')
+
+    expect(text).toContain('I can only move a step to a time that has passed')
   })
 
   test('has no plain yes for a what-if', async () => {

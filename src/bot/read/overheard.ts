@@ -67,8 +67,9 @@ export async function readOverheard(
     : isMeant && overhearing.concerns(call, context)
   const hearing = isNeeded ? await overhearing.hear(context, isPressed) : undefined
   if (!hearing) return { request }
-  // A question that names a period is about the ledger, and would lose that period if it were read as one on the incident.
-  const isOfPeriod = message?.period && call.command === 'slo' && !overhearing.isOfIncident(call)
+  // The ledger's question about a period would lose that period if it were read as one on the incident.
+  const isOfPeriod =
+    message?.period && call.command === 'slo' && !overhearing.isOfIncident(call) && call.form !== 'would'
   const reread = mayReread && !isOfPeriod && hearing.context !== context ? await read(hearing.context) : undefined
   for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
     const meant = hearing.meant(each.call)

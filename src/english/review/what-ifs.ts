@@ -5,7 +5,7 @@ import { defined, sloCall } from '../../declarations/call.ts'
 import { compact } from '../../declarations/reply.ts'
 import { optionsToFindOutage } from '../../features/review/record/find.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { hasSeveralServices, linesOfKind } from '../../features/review/record/review.ts'
+import { hasSeveralServices, isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { bestMatches } from '../../features/review/timeline/events.ts'
 import { clockText } from '../../features/slo/incident-time.ts'
 import { splitIntoPhases } from '../../features/slo/phases.ts'
@@ -84,7 +84,8 @@ const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => O
     const steps = bestMatches(linesOfKind(review, 'timeline'), rest)
     // In "if the rollback at 17:40 had worked", the step stays where it was.
     const stays = steps.some(({ happenedAt }) => clockText(happenedAt ?? 0, review.clock.zone) === at?.padStart(5, '0'))
-    const step = stays ? undefined : steps[0]?.text
+    // "If it takes until 1:00" is about the end, whatever words a step shares with it.
+    const step = stays || (isRunning(review) && words(rest).includes('until')) ? undefined : steps[0]?.text
     return at && (step ? { share, step, at } : { share, end: at })
   },
   detected({ at, length, share, rest }) {

@@ -5,6 +5,7 @@ import { findSubcommand, type Hearing, type Overhearing } from '../../../declara
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { isJoinedLate } from '../../../declarations/history.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
+import { printOutages } from '../../../values/outage/print.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import { mayBeOutage } from '../imports/picked.ts'
@@ -65,8 +66,10 @@ function concerns(call: Call, { thread }: Context): boolean {
 }
 
 /** The ledger's own calls would leave out an outage that isn't logged. */
-function forReview(call: Call): Call {
+function forReview(call: Call, { subject }: Review): Call {
   const { form, raw } = call
+  if (form === 'would' && !raw.outages && !raw.as && subject.told[0])
+    return withArguments(call, { outages: printOutages(subject.told) })
   if (form === 'show') return sloCall('measure', { what: 'left', period: raw.period })
   return form === 'deploy' || form === 'freeze' ? sloCall('measure', { what: form }) : call
 }
@@ -105,7 +108,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
   return {
     context: there,
     meant(call) {
-      if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call) : call
+      if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call, review) : call
       // What somebody tells Nines after an answer is stored, and Nines has no need to ask for the rest.
       if (call.form === 'facts' && isOutage && copy.filled[0])
         return withArguments(call, {

@@ -75,7 +75,11 @@ function movedStep(
     throw badWhen(
       `${clockText(event.at, review.clock.zone)} wasn't during the outage, so I can't tell what moving it would change.`,
     )
-  return [event.at, readInstant(at, 'at', event.at, clock)]
+  const imagined = readInstant(at, 'at', event.at, clock)
+  // A time that is still to come is read as yesterday's, which would put the step before the outage.
+  if (event.at - imagined > DAY_MS / 2 && imagined < incident.startsAt)
+    throw badWhen(`I can only move a step to a time that has passed. Ask “what if it ends at ${at}?”.`)
+  return [event.at, imagined]
 }
 
 /**
