@@ -7,6 +7,7 @@ import { SLO_WEIGHTS } from '../src/english/models/ledger.ts'
 import { weightsFile } from '../src/english/models/weights.ts'
 import { CHAT_WEIGHTS } from '../src/english/overheard/pick.ts'
 import { COMMAND_WEIGHTS } from '../src/english/readers/route.ts'
+import { ATTEMPT_WEIGHTS } from '../src/english/tagger/attempts.ts'
 import { GIST_WEIGHTS } from '../src/english/tagger/gist.ts'
 import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/english/tagger/parts.ts'
 import { ROLE_WEIGHTS } from '../src/english/tagger/roles.ts'
@@ -19,6 +20,7 @@ import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
 import { measure, questionData } from './learning/questions.ts'
 import {
+  attemptData,
   causeData,
   gistData,
   kindData,
@@ -43,6 +45,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'kinds', path: KIND_WEIGHTS, readData: kindData },
   { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },
   { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
+  { name: 'attempts', path: ATTEMPT_WEIGHTS, readData: attemptData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
   { name: 'timelines', path: EDGE_WEIGHTS, readData: timelineData },
   // It learns from what the tagger says, so it comes after that.

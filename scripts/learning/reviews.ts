@@ -134,3 +134,40 @@ export function gistData(): TrainingData {
     ],
   }
 }
+
+const JOINTS = [', ', ' but ', '. ', ' and ', ' ']
+/** How many steps each outcome is put behind. */
+const STEPS_PER_OUTCOME = 14
+
+/** The same steps come with both outcomes, so that only the words of the outcome decide. */
+export function attemptData(): TrainingData {
+  const said = linesIn('said')
+  const wordsOf = (kinds: string): string[] =>
+    said.flatMap((line) =>
+      [...line.matchAll(new RegExp(`\\{(?:${kinds}):([^}«]+)\\}`, 'g'))].map(([, words = '']) => words),
+    )
+  const steps = wordsOf('event|fix').filter((step) => !step.includes(',') && !step.includes(' but '))
+  const told = linesIn('attempts').flatMap((line, nth) => {
+    const [outcome, words] = line.split(' | ')
+    return Array.from({ length: STEPS_PER_OUTCOME }, (_, at) => {
+      const step = steps[(7 * (nth * STEPS_PER_OUTCOME + at)) % steps.length]
+      return { text: `${step}${JOINTS[at % JOINTS.length]}${words}`, label: Number(outcome === 'failed') }
+    })
+  })
+  const ofChat = linesIn('chat').flatMap((line) => {
+    const [, kinds = '', text = ''] = /\[([a-z,]*)\] (.+)/.exec(line) ?? []
+    // A short attempt doesn't say yet how it went.
+    if (kinds.includes('tried')) return text.includes(', ') && text.split(' ').length > 8 ? { text, label: 1 } : []
+    return kinds || oneIn(4)(line) ? { text, label: 0 } : []
+  })
+  const others = [
+    ...steps,
+    ...wordsOf('cause|factor|impact|guess|ruledout|note|lesson|detected|start|end|relapse').filter(oneIn(2)),
+  ]
+  const examples = [...told, ...ofChat, ...others.map((text) => ({ text, label: 0 }))].map(({ text, label }) => ({
+    features: gistFeatures(text),
+    label,
+  }))
+  const training = { classes: 2, least: 3, most: 8000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  return { datasets: [{ examples, training }] }
+}

@@ -14,6 +14,7 @@ export type Call = { readonly command: CommandName; readonly form: AnySubcommand
 /**
  * The argument `wording` says that a line's text comes from a language model, which has either quoted or worded it. It's no option, so
  * nobody can type it. It's part of the call, so it survives a question back and its button.
+ * If it's a mention, the text is that person's own sentence, and only its heading is a guess.
  */
 export type Wording = 'quote' | 'model'
 

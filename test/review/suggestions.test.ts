@@ -112,7 +112,7 @@ describe('a message with several parts', () => {
     const { reply } = await played(
       `${REVIEW} || my takeaway is that a health check shouldn't depend on user content. on the plus side, the stack dump found it fast`,
     )
-    expect(reply.text).toContain('\nWhat went well: the stack dump found it fast')
+    expect(reply.text).toContain('\nWhat went well: on the plus side, the stack dump found it fast')
   })
 
   test('gives what it logs no note from its other parts', async () => {

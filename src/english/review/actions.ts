@@ -35,19 +35,9 @@ function gapOf(a: MessagePart, b: MessagePart, text: string): number {
   return SENTENCE * (10 * count('\n') + count('.!?;)')) + count(',') + between.length / 100
 }
 
-/** An action goes on to the end of its clause, or to the next part. The weights may stop at what looks like its end. */
-function withWholeClause(part: MessagePart, next: MessagePart | undefined, text: string): MessagePart {
-  const [rest = ''] = /^(?: [\p{L}\d'’-]+)+(?=[,.;\n]|$)/u.exec(text.slice(part.to)) ?? []
-  const to = part.to + rest.length
-  const isCut =
-    part.kind === 'action' && to < (next?.from ?? Infinity) && keywords(rest).length > 0 && words(rest).length > 2
-  return isCut ? { ...part, to, text: part.text + rest } : part
-}
-
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
 export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: string): readonly AssignedPart[] {
-  const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
-  const { details = [], tasks = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'tasks'))
+  const { details = [], tasks = [] } = Object.groupBy(parts, (part) => (isDetail(part) ? 'details' : 'tasks'))
   // In "add a canary, I'll own that one", the task is the new action.
   const isEcho = (part: MessagePart, at: number): boolean =>
     part.kind === 'task' && tasks[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
@@ -87,7 +77,6 @@ export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: str
   })
 }
 
-const BEFORE_DUE = [' by', ' before', ' until', ' due']
 const SPEAKER = new Set(['i', 'ill', 'im', 'imma', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
@@ -132,14 +121,18 @@ export function dueDayOf(text: string, clock: Clock): string | undefined {
 }
 
 /** The new action's text, owner and due day. */
-function actionOf(part: AssignedPart, tagged: Tagged): { text: string; owner: string | null; due: string | null } {
+function actionOf(
+  part: AssignedPart,
+  whole: string,
+  tagged: Tagged,
+): { text: string; owner: string | null; due: string | null } {
   const { message, review, context } = tagged
   const { who, due: day } = part
   const due = day && dueDayOf(day.text, review.clock)
   // A verb that we don't know keeps its subject. And a day that can't be read stays in the text.
-  const wording = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
-  const last = day?.from === part.to + 1 && BEFORE_DUE.find((word) => wording.endsWith(word))
-  const text = `${last ? wording.slice(0, -last.length) : wording}${day && !due ? ` (${day.text})` : ''}`
+  const isAfterOwner = who?.to === part.from - 1 && whole.startsWith(part.text.split(' ', 1).join())
+  const wording = isAfterOwner ? (asOrder(whole) ?? `${who.text} ${whole}`) : whole
+  const text = `${wording}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
   const one = read && !second ? read : { text, owner: null, due: null }
   return {
@@ -149,8 +142,9 @@ function actionOf(part: AssignedPart, tagged: Tagged): { text: string; owner: st
   }
 }
 
-export function newAction(part: AssignedPart, tagged: Tagged): Call {
-  const { text, owner, due } = actionOf(part, tagged)
+/** @param whole its words with the rest of their sentence */
+export function newAction(part: AssignedPart, tagged: Tagged, whole = part.text): Call {
+  const { text, owner, due } = actionOf(part, whole, tagged)
   return sloCall('note', { text, kind: 'action', owner: owner ?? undefined, due: due ?? undefined })
 }
 

@@ -112,9 +112,7 @@ export async function readParts(tagged: Tagged, readAlone: ReadAlone, isCorrecti
   const isImagined = parts.some(({ kind, chance }) => (kind === 'whatif' || kind === 'sum') && chance >= LIKELY)
   const told = factCalls(tagged, isCorrection)
   const ofFacts = isImagined && !parts.some((part) => isOf('fact', part) && part.chance >= SURE) ? [] : told.calls
-  const lines = parts.flatMap((part) =>
-    parts.some((each) => isOf('request', each)) && part.chance < OPENS ? [] : lineCalls(part, told, tagged),
-  )
+  const lines = lineCalls(told, tagged)
   const writes = await asWrites([...ofFacts, ...lines], tagged)
   const requests = await requestCandidates(tagged, writes.length > 0, readAlone)
   const slo = findName(ofFacts[0]?.raw.name ?? '', slos) ?? review.slo

@@ -13,6 +13,7 @@ import { utcText } from '../../features/review/record/instants.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { linesOfKind } from '../../features/review/record/review.ts'
 import { sharedWords } from '../../features/review/timeline/events.ts'
+import { mention } from '../../format/mentions.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'
 import { keywords } from '../../values/review/keywords.ts'
@@ -26,12 +27,15 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { changedAction, newAction } from './actions.ts'
 import { strangeIn } from './asked.ts'
+import { TRIED } from './attempts.ts'
 import { OPENS } from './begin.ts'
 import { timesChangeOnly } from './claims.ts'
+import { isDenial } from './naming.ts'
 import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
+import { type Piece, type WholeLine, wholeLines } from './whole-lines.ts'
 
 /** The kinds of parts that are kept as lines. */
 const LINES: Partial<Record<PartKind, LineKind>> = {
@@ -71,7 +75,16 @@ function timeOfPart(
   const claim = claims.find(
     (each) => each.part === part && !['day', 'share', 'shift', 'length'].includes(each.role) && each.text !== RUNNING,
   )
-  const moment = claim && unlessRefused(() => parseMoment(claim.text, undefined, clock))
+  // In "the queue needed another hour", the length doesn't say when the fix was made.
+  const isLength =
+    claim?.role === 'step' &&
+    chatValuesIn(part.text).some(
+      (value) =>
+        value.from + part.from === claim.from &&
+        value.kind === 'length' &&
+        !['ago', 'later', 'in'].includes(value.relation ?? ''),
+    )
+  const moment = claim && !isLength && unlessRefused(() => parseMoment(claim.text, undefined, clock))
   // The call finds out whether it's on the review's clock or the writer's.
   if (subject.zone && incidents[0] && moment && 'minutes' in moment && !moment.zone && !moment.mayBePm)
     return claim.text
@@ -85,7 +98,9 @@ function timeOfPart(
 function lineAtOldTime(text: string, facts: Facts, review: Review): ReviewLine | undefined {
   const old = chatValuesIn(text).find(({ from }) => text.slice(0, from).endsWith('not '))
   const at = old?.kind === 'time' && placeMoment(old, facts)
-  return linesOfKind(review, 'timeline').find((line) => line.happenedAt === at && sharedWords(line.text, text) > 0)
+  return linesOfKind(review, 'timeline', 'tried', 'fix').find(
+    (line) => line.happenedAt === at && sharedWords(line.text, text) > 0,
+  )
 }
 
 /** The alert's line, if the part has moved the detection away from it. */
@@ -119,18 +134,22 @@ function withoutLastTime(text: string): string {
   return AWAITS_TIME.test(before) || !before.endsWith(' ') ? text : before.trim()
 }
 
-/** The likeliest kinds of line, if a part is a statement worth keeping but of no sure kind. */
-function unsortedCall({ text, ranked }: MessagePart): Call[] {
-  const kinds = ranked.flatMap(({ kind }) => LINES[kind] ?? []).slice(0, 2)
-  return keywords(text).length < 3 ? [] : [sloCall('keep-unsorted', { text, kinds: kinds.join(' ') })]
+/** A part with the heading that it's kept under, and what it changes besides. */
+interface SortedPart extends Piece {
+  readonly part: AssignedPart
+  readonly changes: readonly Call[]
+  readonly time?: string | undefined
 }
 
-/** The calls that keep a part as a line, or change a line or a field by it. */
-export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): Call[] {
+/** The calls for a part that changes a line or a field, and is no line itself. Undefined for any other. */
+function changeCalls(
+  part: AssignedPart,
+  incident: string | undefined,
+  told: FactCalls,
+  tagged: Tagged,
+): Call[] | undefined {
   const { kind, text, chance } = part
-  const { review, message } = tagged
-  // Without this, a line that begins a review would go to a recent logged incident.
-  const incident = review.subject.review === tagged.thread.subject?.review ? undefined : NEW
+  const { message } = tagged
   const isQuestion = isAsked(part, message.text) && kind !== 'guess' && !part.who
   if (isQuestion || isOf('request', part)) return []
   if (kind === 'task' || kind === 'done') return chance < LIKELY ? [] : compact([changedAction(part, tagged)])
@@ -145,16 +164,33 @@ export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): 
   )
     return denialCalls(text, tagged)
   if (kind === 'severity') return message.asks && !tagged.parts[1] ? [] : severityCalls(part, told, tagged)
-  return newLineCalls(part, incident, told, tagged)
+  return undefined
 }
 
-function newLineCalls(part: AssignedPart, incident: string | undefined, told: FactCalls, tagged: Tagged): Call[] {
-  const { kind, text, chance, detail } = part
+/** Undefined for a part that is neither a line nor has gone anywhere else. Its words stay with their neighbour. */
+function sortedPart(
+  part: AssignedPart,
+  incident: string | undefined,
+  told: FactCalls,
+  tagged: Tagged,
+): SortedPart | undefined {
+  const { kind, text, chance, detail, from, to } = part
   const { review } = tagged
   const time = timeOfPart(part, told, review)
+  const sorted = (as: LineKind | undefined, changes: readonly Call[] = []): SortedPart => ({
+    part,
+    from,
+    to,
+    kind: as,
+    changes,
+    time,
+    details: compact([part.who, part.due]),
+  })
+  const changes = changeCalls(part, incident, told, tagged)
+  if (changes) return sorted(undefined, changes)
+  if (detail === TRIED) return sorted('tried')
   // In the timeline, it would count as the detection.
-  if ((kind === 'event' || kind === 'detected') && timesChangeOnly(text))
-    return [sloCall('note', { text, kind: 'note', incident })]
+  if ((kind === 'event' || kind === 'detected') && timesChangeOnly(text)) return { ...sorted('note'), time: undefined }
   const isStep =
     kind === 'event' ||
     (kind === 'detected' &&
@@ -163,24 +199,64 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
       detail !== 'corr')
   const moved =
     kind === 'event' ? lineAtOldTime(text, told.facts, review) : lineOfOldDetection(part, told.facts, review)
-  if (time && moved) return [sloCall('line', { line: `id${moved.id}`, time })]
-  if (time && isStep) return [sloCall('note', { text: withoutLastTime(text), kind: 'timeline', time, incident })]
+  if (time && moved) return sorted(undefined, [sloCall('line', { line: `id${moved.id}`, time })])
+  if (time && isStep) return sorted('timeline')
   const isUsed = told.claims.some(
     (claim) => claim.part === part && claim.text && claim.role !== 'day' && claim.role !== 'step',
   )
   const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
-  if (!line) return []
-  if (chance < leastChance(kind, review)) return unsortedCall(part)
-  if (line === 'action') return [withArguments(newAction(part, tagged), { incident })]
-  if (line === 'note' && keywords(text).length < 2) return []
+  // The record has a fact's values, and they may yet be corrected there.
+  if (!line) return chatValuesIn(text)[0] || kind === 'open' ? sorted(undefined) : undefined
+  if (chance < leastChance(kind, review)) return sorted('unsorted')
   const old =
     kind === 'ruledout'
-      ? causeRuledOut(part, review)
+      ? isDenial(text) && causeRuledOut(part, review)
       : detail === 'corr' && kind === 'cause' && linesOfKind(review, 'cause').at(-1)
-  return compact([
-    old && sloCall('line', { line: `id${old.id}`, to: 'drop' }),
-    sloCall('note', { text, kind: line, time, incident }),
-  ])
+  return sorted(line, old ? [sloCall('line', { line: `id${old.id}`, to: 'drop' })] : [])
+}
+
+/** The likeliest kinds of line, if words are a statement worth keeping but of no sure kind. */
+export function unsortedCall(text: string, ranked: MessagePart['ranked'] = []): Call | undefined {
+  const kinds = [...new Set([...ranked.flatMap(({ kind }) => LINES[kind] ?? []), 'note', 'cause'])].slice(0, 2)
+  return keywords(text).length < 3 ? undefined : sloCall('keep-unsorted', { text, kinds: kinds.join(' ') })
+}
+
+function keepCall(
+  { piece, text, isNamed }: WholeLine<SortedPart>,
+  incident: string | undefined,
+  tagged: Tagged,
+): Call | undefined {
+  const { part, kind, time } = piece
+  if (kind === 'unsorted') return unsortedCall(text, part.ranked)
+  if (kind === 'action') return withArguments(newAction(part, tagged, text), { incident })
+  if (kind === 'note' && keywords(part.text).length < 2) return undefined
+  const call = sloCall('note', {
+    text: kind === 'timeline' ? withoutLastTime(text) : text,
+    kind: kind === 'ruled-out' && !isNamed ? 'guess' : kind,
+    time,
+    incident,
+  })
+  return isNamed ? call : { ...call, raw: { ...call.raw, wording: mention(tagged.context.asker.person) } }
+}
+
+/** The calls that keep a message's statements as lines, or change a line or a field by them. */
+export function lineCalls(told: FactCalls, tagged: Tagged): Call[] {
+  const { parts, review, message } = tagged
+  // Without this, a line that begins a review would go to a recent logged incident.
+  const incident = review.subject.review === tagged.thread.subject?.review ? undefined : NEW
+  const hasRequest = parts.some((each) => isOf('request', each))
+  const sorted = compact(
+    parts.map((part) =>
+      hasRequest && part.chance < OPENS
+        ? { part, from: part.from, to: part.to, kind: undefined, changes: [] }
+        : sortedPart(part, incident, told, tagged),
+    ),
+  )
+  const lines = wholeLines<SortedPart>(message.text, sorted)
+  return sorted.flatMap((piece) => {
+    const line = lines.find((each) => each.piece === piece)
+    return compact([...piece.changes, line && keepCall(line, incident, tagged)])
+  })
 }
 
 /** Only an incident has a severity, so until there's one it's a note. */

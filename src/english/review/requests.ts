@@ -164,7 +164,9 @@ const REQUESTS: Partial<Record<PartKind, ToCall>> = {
   customers: view,
   // Before there are any actions, "who's doing what?" is about the steps that people are taking.
   actions: (part, tagged) =>
-    !linesOfKind(tagged.review, 'action')[0] && tagged.review.lines.some(({ author }) => author)
+    !linesOfKind(tagged.review, 'action')[0] &&
+    (tagged.review.subject.isHeard || isRunning(tagged.review)) &&
+    tagged.review.lines.some(({ author }) => author)
       ? sloCall('recall', { what: 'people', question: part.text })
       : view(part, tagged),
   timeline: view,

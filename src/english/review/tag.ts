@@ -4,6 +4,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import { freshSubject } from '../../features/review/editing/move-on.ts'
+import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { toNumber } from '../../math/rational.ts'
@@ -14,7 +15,9 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
 import { assignOwnersAndDueDates } from './actions.ts'
+import { withAttempts } from './attempts.ts'
 import { looksLikeTarget } from './roled-values.ts'
+import { withCodeAsWord } from './sentences.ts'
 import type { Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
 
@@ -22,7 +25,7 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const review = await threadReview(readerContext.context)
   const isFirst = !review.facts && !review.incidents[0]
   // There's no second service before the first.
-  const told = partsOf(message.text)
+  const told = withAttempts(partsOutsideCode(message.text), message.text, toldOutageOf(review).facts)
     .map((part, at, all) => withLeadingDay(part, all[at - 1]?.to ?? 0, message.text))
     .map((part) => (review.facts && !review.slo ? asSameService(part) : part))
     .flatMap((part) => (isRunning(review) ? withNewShareApart(part) : part))
@@ -36,6 +39,13 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
   return { ...readerContext, message, parts, review }
 }
+
+/** A pasted log reads like several statements, but is a part of the one that it stands in. */
+const partsOutsideCode = (text: string): readonly MessagePart[] =>
+  partsOf(text.includes('```') ? withCodeAsWord(text) : text).map((part) => ({
+    ...part,
+    text: text.slice(part.from, part.to),
+  }))
 
 /** The tagger leaves out a lead-in such as "and then", but "the next day" dates the times that follow it. */
 function withLeadingDay(part: MessagePart, from: number, text: string): MessagePart {

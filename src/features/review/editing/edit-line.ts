@@ -121,7 +121,7 @@ export function lineEdits(
   if (Object.keys(action).length > 0 && kind !== 'action')
     throw new Refusal('no-line', 'Only an action has an owner, a due day and a ticket.', '/slo actions')
   if (state && kind !== 'action') throw new Refusal('no-line', 'Only an action can be done or open.', '/slo actions')
-  if (kind !== 'timeline' && time !== undefined)
+  if (kind !== 'timeline' && line.happenedAt === null && time !== undefined)
     throw new Refusal('bad-when', 'Only a line of the timeline has a time.', '/slo line 14:22 to 14:25', [], 'time')
   if (action.due) action.due = dueDay(action.due, review.clock)
   const [first = '', ...others] = text.split('\n').filter((each) => each.trim() !== '')

@@ -9,6 +9,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { personOf } from '../../../format/mentions.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -163,7 +164,7 @@ function splitIntoLines({ text, kind, time }: TextToKeep): readonly LineToKeep[]
   const isList = defaultKind === 'action' || parts.every((each) => BULLET.test(each) || stampsIn(each)[0]?.from === 0)
   return isList && lines[1]
     ? parts.map((each) => ({ kind: defaultKind, text: each.replace(BULLET, '') }))
-    : [{ kind: defaultKind, text: parts.join(' ') }]
+    : [{ kind: defaultKind, text: parts.join(text.includes('```') ? '\n' : ' ') }]
 }
 
 /** Picks the clock for reading a single line's time. If the bot has to ask for the zone, the answer comes back in `time`. */
@@ -194,7 +195,8 @@ function replacement({ replaces, kind, text }: LineToKeep, review: Review, isWor
 export async function keepText(given: TextToKeep, which: Which, context: Context, call: Call): Promise<Reply> {
   const { text: typed, kind, time, ...more } = given
   const wording = call.raw.wording === FORWARDED ? undefined : call.raw.wording
-  const mayBePasted = wording !== 'model' && (!kind || kind === 'timeline')
+  const author = more.author ?? (wording && personOf(wording) ? wording : undefined)
+  const mayBePasted = wording !== 'model' && author === more.author && (!kind || kind === 'timeline')
   const postmortem = mayBePasted ? readPostmortem(typed) : undefined
   if (postmortem?.timeline) return keepPostmortem(postmortem, findTimeline(typed)?.request ?? '', which, context)
   const lines = splitIntoLines(given)
@@ -218,7 +220,7 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
   const timed = lines.filter((line) => line.kind === 'timeline').map((line) => line.text)
   checkTimesAreClear([time, ...timed], call, { ...review, clock })
   const at = time === undefined ? undefined : timeOfLine(time, { ...review, clock }, zone)
-  const source = { link: more.link ?? (await context.asker.link?.()), author: more.author }
+  const source = { link: more.link ?? (await context.asker.link?.()), author }
   // A review takes its zone from the first line that has one, so store the review's zone and not the writer's.
   const reviewZone = clock !== review.clock && { zone: review.clock.zone }
   // A model's line may come with others under one Yes, where a question for its time would go unanswered and lose it.

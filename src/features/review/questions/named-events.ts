@@ -27,7 +27,10 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   const { ordinal, rest } = pointerIn(phrase)
   const picked = review.incidents.length > 1 && review.incidents[ordinal ?? -1]
   if (picked) return eventsFor(rest, onlyWith(picked, review))
-  const events = timelineEvents(review)
+  const events = timelineEvents(
+    review,
+    review.lines.filter(({ kind, happenedAt }) => kind === 'timeline' || (kind === 'tried' && happenedAt !== null)),
+  )
   const kept = events.filter(({ line }) => line)
   if (stampsIn(phrase).length > 0) {
     const { at } = timedLine(phrase, review, review.clock.zone)

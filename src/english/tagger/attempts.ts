@@ -1,0 +1,15 @@
+// Tells an attempt that didn't help from a fix. The tagger can't, since it only marks the step and not how it went.
+
+import { join } from 'node:path'
+import { chancesOf, type LinearModel } from '../../math/regression.ts'
+import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { openModels } from '../../runtime/weights.ts'
+import { gistFeatures } from './gist.ts'
+
+export const ATTEMPT_WEIGHTS = join(REVIEW_TRAINING, 'attempts/weights.bin')
+
+/** The chance that a text tells of an attempt that didn't help. */
+export function failedChance(text: string): number {
+  const [model] = openModels(ATTEMPT_WEIGHTS).models as [LinearModel]
+  return chancesOf(model, gistFeatures(text))[1] ?? 0
+}

@@ -1,0 +1,126 @@
+// A review keeps people's whole sentences, whichever words of them the tagger marks.
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { type Piece, wholeLines } from '../../src/english/review/whole-lines.ts'
+import { words } from '../../src/values/scan/words.ts'
+import { openChat } from '../support/chat.ts'
+
+const TOLD = '/slo set checkout 99.9 30d || checkout was down today from 10:00 to 10:40'
+const SEED = { seed: Number(process.env.SEED ?? 1) }
+
+async function linesAfter(messages: string): Promise<string[]> {
+  const { answer } = await openChat().say(`${TOLD} || ${messages} || /slo review summary`)
+  return (answer.lines as { kind: string; text: string }[]).map(({ kind, text }) => `${kind}: ${text}`)
+}
+
+describe('a line is whole', () => {
+  test('wherever its parts begin and end, each word is in a line, and a line ends with its clause', () => {
+    const clause = fc.record({
+      length: fc.integer({ min: 1, max: 6 }),
+      from: fc.nat(5),
+      count: fc.integer({ min: 1, max: 6 }),
+      kind: fc.constantFrom(undefined, 'cause', 'fix', 'timeline', 'guess', 'unsorted', 'lesson' as const),
+      joint: fc.constantFrom(', ', ' and ', ', but ', '; ', ' - '),
+    })
+    const property = fc.property(fc.array(clause, { minLength: 1, maxLength: 5 }), (clauses) => {
+      let text = ''
+      const pieces: Piece[] = []
+      const said = clauses.map(({ length, from, count, kind, joint }, nth) => {
+        const own = Array.from({ length }, (_, at) => `w${nth}x${at}`).join(' ')
+        text += nth > 0 ? joint : ''
+        const [first, last] = [from % length, Math.min(length, (from % length) + count)]
+        if (kind) pieces.push({ kind, from: text.length + 5 * first, to: text.length + 5 * last - 1 })
+        text += own
+        return own
+      })
+      fc.pre(pieces.length > 0)
+      const lines = wholeLines(text, pieces)
+
+      for (const each of said) expect(lines.filter((line) => line.text.includes(each))).toHaveLength(1)
+    })
+    fc.assert(property, { ...SEED, numRuns: 500 })
+  })
+
+  test('a sentence that is kept loses only its lead-in, its joints, its owner and its day', async () => {
+    const sentence = fc.tuple(
+      fc.constantFrom(
+        ['root cause was ', 'a stale lock on the invoices table'],
+        ['the fix was ', 'rolling back the schema change'],
+        ['', 'Noor cordoned the node at 10:12 by hand'],
+        ['', 'we suspected the payment provider'],
+        ['', 'the canary only gets internal traffic'],
+        ['the lesson is that ', 'staging needs realistic data'],
+        ['Mia will ', 'add an alert on lock waits', ' by Friday'],
+      ),
+      fc.constantFrom(
+        '',
+        ', which surprised the storage team',
+        ' (see https://wiki.example.com/a?b=1, second graph)',
+        ', although the dashboards looked healthy',
+        ' and the vendor agrees',
+        ', mostly in the Frankfurt cluster',
+      ),
+    )
+    const property = fc.asyncProperty(sentence, async ([[lead, own, day = ''], rest]) => {
+      const kept = words((await linesAfter(`${lead}${own}${day}${rest}`)).join(' '))
+
+      expect(words(`${own}${rest}`).filter((word) => word !== 'and' && !kept.includes(word))).toEqual([])
+    })
+    await fc.assert(property, { ...SEED, numRuns: 30 })
+  })
+
+  test.each([
+    ['root cause was a full disk on the primary', ['cause: a full disk on the primary']],
+    [
+      'Oskar could you move the seat map to its own cluster in the next three weeks?',
+      ['action: move the seat map to its own cluster'],
+    ],
+    [
+      'we suspected the bank gateway. we crossed that off, their sandbox answered normally',
+      ['guess: we suspected the bank gateway. we crossed that off, their sandbox answered normally'],
+    ],
+    [
+      'the cert on the proxy had expired. nobody owned the renewal',
+      ['cause: the cert on the proxy had expired', 'factor: nobody owned the renewal'],
+    ],
+  ])('%s', async (said, lines) => {
+    expect(await linesAfter(said)).toEqual(lines)
+  })
+
+  test('it has its author, also after somebody else has reworded it', async () => {
+    const chat = openChat()
+    await chat.say(`${TOLD} || I paused the importer at 10:12`, { person: 'UANA' })
+    await chat.say('/slo line 10:12 text="I paused both importers"', { person: 'UBEN' })
+
+    const { answer } = await chat.say('/slo postmortem', {
+      names: async (people) => new Map(people.map((id) => [id, id])),
+    })
+
+    expect(answer.markdown).toMatch(/10:12: @?UANA: I paused both importers/)
+  })
+})
+
+describe('an attempt that failed', () => {
+  test.each([
+    "i thought it was the deploy so i rolled that back at 10:05, didn't help",
+    'we doubled the workers first. no luck, they all hung too',
+    'restarting the auth pods did nothing',
+    'flushed the cache at 10:15 and it fell over again right away',
+  ])('is never the fix, the end or a relapse: %s', async (said) => {
+    expect(await linesAfter(said)).toEqual([`tried: ${said}`])
+    expect((await openChat().say(`${TOLD} || ${said} || what did it cost?`)).answer).not.toHaveProperty('doubts')
+  })
+
+  test('leaves a relapse after the end a relapse', async () => {
+    const { text } = await openChat().say(`${TOLD} || we redeployed at 11:15 and it went down again`)
+
+    expect(text).toMatch(/Down again/)
+  })
+
+  test('differs from one that worked', async () => {
+    expect(await linesAfter('we fixed it by restarting the auth pods, no errors since')).toEqual([
+      'fix: restarting the auth pods, no errors since',
+    ])
+  })
+})
