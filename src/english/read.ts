@@ -16,11 +16,11 @@ import { STAGES } from './intent.ts'
 import { isWrite } from './is-write.ts'
 import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
-import { offerWrite } from './offer.ts'
+import { askIfGuest, offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
 import { isLookAlike, tellsMore, tellsOfOutage } from './review/begin.ts'
 import { exactInReview } from './review/exact.ts'
-import { asLeftover } from './review/leftovers.ts'
+import { asLeftover, keepLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
 import { BURNS } from './slo/measured.ts'
@@ -101,6 +101,13 @@ async function readByIntents(
   // The last intent takes any message.
   const read = (await decide(message, readerContext, STAGES.slice(STAGES.indexOf('follow-up')))) as Decision
   const candidate = review ? asLeftover(read, message, readerContext, review) : read
+  const kept = review && !isPasted && keepLeftover(candidate, message)
+  if (kept)
+    return asTagged(
+      (await askIfGuest([kept], readerContext.context)) ?? { call: kept, isCommand: true },
+      true,
+      readerContext,
+    )
   const steps =
     candidate.call === read.call ? read.steps : [...read.steps, { name: 'it has no place in a review', candidate }]
   return asGuess({ ...candidate, steps }, message, readerContext, isPasted)

@@ -124,3 +124,26 @@ describe('an attempt that failed', () => {
     ])
   })
 })
+
+describe('a statement about the incident is never met with silence', () => {
+  test.each([
+    ['customers were getting empty results, no errors, which is why the alerts stayed quiet', 'impact'],
+    ['Tom pushed it without review again, which is how it got to prod', 'unsorted'],
+    ['the log said ```ERROR swap: 0 docs. continuing? yes\n  at swap.py:41```', 'note'],
+  ])('%s', async (said, kind) => {
+    expect(await linesAfter(said)).toEqual([`${kind}: ${said}`])
+  })
+
+  test.each(['lol what a morning', 'thanks all, great work', 'anyway, see you all tomorrow'])(
+    'but talk is: %s',
+    async (said) => {
+      expect((await openChat().say(`${TOLD} || ${said}`)).text).toBe('')
+    },
+  )
+
+  test.each(['what did we try?', 'what has been tried?'])('%s', async (asked) => {
+    const { text } = await openChat().say(`${TOLD} || restarting the auth pods did nothing || ${asked}`)
+
+    expect(text).toMatch(/^Tried: “restarting the auth pods did nothing”/)
+  })
+})

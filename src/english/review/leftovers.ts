@@ -23,8 +23,10 @@ import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { matchWhole } from '../templates/template.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { asksAboutSystem, isAboutSomethingElse } from './asked.ts'
+import { unsortedCall } from './lines.ts'
 import { offerReadings, readingsOf } from './readings.ts'
 import { quoteCall } from './requests.ts'
+import { withCodeAsWord } from './sentences.ts'
 
 /** A longer message without a question is no follow-up on a term. */
 const FEW_WORDS = 8
@@ -123,6 +125,16 @@ function mayHaveMeant(message: Message, readerContext: ReaderContext, review: Re
     !parts.some(({ chance }) => chance >= LIKELY) &&
     readerContext.context.library.mentioned(message.text).includes('postmortem')
   return isNamed ? offerReadings([{ label: 'the postmortem', call: sloCall('postmortem') }]) : undefined
+}
+
+/** The call that keeps a statement about the incident which no reader had a use for. Undefined for talk and for questions. */
+export function keepLeftover({ call }: Candidate, { text }: Message): Call | undefined {
+  const prose = withCodeAsWord(text)
+  const hasLog = text.includes('```') && !prose.includes('?')
+  if (hasLog && ['quiet', 'cannot'].includes(call.form)) return sloCall('note', { text, kind: 'note' })
+  return call.form === 'quiet' && gistOf(prose).tells >= LIKELY
+    ? unsortedCall(text, partsOf(text)[0]?.ranked)
+    : undefined
 }
 
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */

@@ -35,7 +35,7 @@ import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
-import { type Piece, type WholeLine, wholeLines } from './whole-lines.ts'
+import { type Piece, sentencesLeft, type WholeLine, wholeLines } from './whole-lines.ts'
 
 /** The kinds of parts that are kept as lines. */
 const LINES: Partial<Record<PartKind, LineKind>> = {
@@ -167,6 +167,13 @@ function changeCalls(
   return undefined
 }
 
+function kindWithoutSlot({ kind, text, detail }: MessagePart): LineKind | undefined {
+  if (detail === 'corr') return undefined
+  // "Customers were getting empty results" reads like a start, but has no time.
+  const isSymptom = (kind === 'start' || kind === 'outage') && !chatValuesIn(text)[0] && strangeIn(text).length > 1
+  return isSymptom ? 'impact' : WITHOUT_SLOT[kind]
+}
+
 /** Undefined for a part that is neither a line nor has gone anywhere else. Its words stay with their neighbour. */
 function sortedPart(
   part: AssignedPart,
@@ -204,7 +211,7 @@ function sortedPart(
   const isUsed = told.claims.some(
     (claim) => claim.part === part && claim.text && claim.role !== 'day' && claim.role !== 'step',
   )
-  const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
+  const line = LINES[kind] ?? (isUsed ? undefined : kindWithoutSlot(part))
   // The record has a fact's values, and they may yet be corrected there.
   if (!line) return chatValuesIn(text)[0] || kind === 'open' ? sorted(undefined) : undefined
   if (chance < leastChance(kind, review)) return sorted('unsorted')
@@ -253,10 +260,13 @@ export function lineCalls(told: FactCalls, tagged: Tagged): Call[] {
     ),
   )
   const lines = wholeLines<SortedPart>(message.text, sorted)
-  return sorted.flatMap((piece) => {
+  const calls = sorted.flatMap((piece) => {
     const line = lines.find((each) => each.piece === piece)
     return compact([...piece.changes, line && keepCall(line, incident, tagged)])
   })
+  // Without any line, the other readers get the message first.
+  const left = calls[0] ? sentencesLeft(message.text, sorted, parts) : []
+  return [...calls, ...compact(left.map((text) => unsortedCall(text)))]
 }
 
 /** Only an incident has a severity, so until there's one it's a note. */

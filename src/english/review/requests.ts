@@ -194,7 +194,7 @@ export function requestCall(part: MessagePart, tagged: Tagged): Call | undefined
     return quoteCall(part.text, tagged.review)
   // The tagger has no detail for attempts, but a question about them uses their label.
   if (
-    words(part.text).some((word) => kindOfLabel(word) === 'tried') &&
+    words(part.text).some((word) => kindOfLabel(word) === 'tried' || (word === 'try' && part.kind === 'recall')) &&
     !['whatif', 'howto', 'history'].includes(part.kind)
   )
     return sloCall('recall', { what: 'tried', question: part.text })

@@ -121,6 +121,8 @@ function wholeLine<P extends Piece>(piece: P, range: TextRange, after: string, t
 /** What came of a step or a suspicion is often told in the next sentence. */
 const GOES_ON: readonly (LineKind | undefined)[] = ['timeline', 'fix', 'tried', 'guess', 'ruled-out']
 
+const tellsOfIncident = (text: string): boolean => gistOf(text).tells >= LIKELY / 2 && keywords(text).length > 0
+
 /** The sentences, where one that has no part of its own stays with the line before it, unless it's talk. */
 function withRests(text: string, pieces: readonly Piece[]): TextRange[] {
   const kept: TextRange[] = []
@@ -134,14 +136,19 @@ function withRests(text: string, pieces: readonly Piece[]): TextRange[] {
       before !== 'action' &&
       !isAsked(sentence, text) &&
       !text.slice(last.from, sentence.from).endsWith('\n') &&
-      (own[0]
-        ? GOES_ON.includes(before) && own.every(({ kind }) => kind === 'unsorted')
-        : gistOf(said).tells >= LIKELY / 2 && keywords(said).length > 0)
+      (own[0] ? GOES_ON.includes(before) && own.every(({ kind }) => kind === 'unsorted') : tellsOfIncident(said))
     if (isRest) kept.splice(-1, 1, { from: last.from, to: sentence.to })
     else kept.push(sentence)
   }
   return kept
 }
+
+/** The sentences that tell of the incident, but that no line and no value takes in. */
+export const sentencesLeft = (text: string, pieces: readonly Piece[], parts: readonly TextRange[]): string[] =>
+  withRests(text, pieces)
+    .filter((sentence) => ![...pieces, ...parts].some((each) => isWithin(each, sentence)) && !isAsked(sentence, text))
+    .map(({ from, to }) => trimmed(text.slice(from, to)))
+    .filter((said) => gistOf(said).tells >= LIKELY)
 
 /** @param pieces in the order of the text */
 export function wholeLines<P extends Piece>(text: string, pieces: readonly P[]): WholeLine<P>[] {
