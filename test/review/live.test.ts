@@ -211,13 +211,13 @@ test('a review names its service and target before any SLO is saved, also beside
   expect(await chat.spent('web')).toBe(0)
 })
 
-test('a guess that was ruled out is no open guess in the postmortem', async () => {
+test('a guess and its verdict share a heading in the postmortem', async () => {
   const { reply } = await played(
     `${PASTE} || guess: ddos || guess: a bad deploy || ruled out: ddos, traffic was flat || /slo postmortem`,
   )
 
-  expect(/## Guesses that nobody has confirmed\n\n(.*)\n\n/.exec(String(reply.answer.markdown))?.[1]).toBe(
-    '- a bad deploy',
+  expect(reply.answer.markdown).toContain(
+    '## What was suspected\n\n- Guess: ddos\n- Guess: a bad deploy\n- Ruled out: ddos, traffic was flat\n',
   )
 })
 

@@ -49,13 +49,10 @@ test('has the phases, the severity, tickets and what was ruled out', async () =>
 
     **Root cause:** the certificate expired
 
-    ## Ruled out
+    ## What was suspected
 
-    - a DDoS
-
-    ## Guesses that nobody has confirmed
-
-    - the new cache
+    - Ruled out: a DDoS
+    - Guess: the new cache
 
     ## Timeline (Berlin time)
 
@@ -78,7 +75,6 @@ test('has the phases, the severity, tickets and what was ruled out', async () =>
     ## Loose ends
 
     - Not recorded yet: when it was detected, the fix and lessons.
-    - 1 guess is neither confirmed nor ruled out.
     - Action 1 has no owner.
     - Action 1 has no due day."
   `)

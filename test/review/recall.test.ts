@@ -134,7 +134,7 @@ test('a postmortem names an earlier occurrence in its summary, and ends with its
   )
 
   expect(text).toMatch(/repeat of #1 on payments \(2 November 2026\), and 1 action from then is still open.*# Impact/s)
-  expect(text).toMatch(/# Loose ends[^#]*1 guess is neither[^#]*Action 1 has no owner[^#]*$/)
+  expect(text).toMatch(/# Loose ends[^#]*Action 1 has no owner[^#]*$/)
 })
 
 test('the latest outage is the one that happened last', async () => {

@@ -14,6 +14,9 @@ async function linesAfter(messages: string): Promise<string[]> {
   return (answer.lines as { kind: string; text: string }[]).map(({ kind, text }) => `${kind}: ${text}`)
 }
 
+const documentAfter = async (messages: string): Promise<string> =>
+  `${(await openChat().say(`${TOLD} || ${messages} || /slo postmortem`)).answer.markdown}`
+
 describe('a line is whole', () => {
   test('wherever its parts begin and end, each word is in a line, and a line ends with its clause', () => {
     const clause = fc.record({
@@ -145,5 +148,47 @@ describe('a statement about the incident is never met with silence', () => {
     const { text } = await openChat().say(`${TOLD} || restarting the auth pods did nothing || ${asked}`)
 
     expect(text).toMatch(/^Tried: “restarting the auth pods did nothing”/)
+  })
+})
+
+describe("a postmortem's summary", () => {
+  const SYMPTOM = 'first alarm at 10:04, the resize pods were getting oom killed'
+  const UNNAMED = 'a decoder upgrade loaded whole files into memory'
+
+  test('states the cause that people named, and no other', async () => {
+    const document = await documentAfter(`${SYMPTOM} || root cause is a decoder upgrade`)
+
+    expect(document).toMatch(/^# Postmortem: .*\(a decoder upgrade\)/)
+    expect(document).toContain('Cause: a decoder upgrade.')
+    expect(document).not.toMatch(/cause:\W*the resize pods/i)
+  })
+
+  test.each([`${SYMPTOM} || ${UNNAMED}`, `${UNNAMED} || ${SYMPTOM}`])(
+    'otherwise quotes the one that the rest bears out: %s',
+    async (said) => {
+      const document = await documentAfter(`${said} || action: pin the decoder`)
+
+      expect(document).toContain(`wrote: “${UNNAMED}”`)
+      expect(document).not.toMatch(/cause:/i)
+    },
+  )
+
+  test('states a cause once it is confirmed, and Undo takes that back', async () => {
+    const chat = openChat()
+    const kept = await chat.say(`${TOLD} || ${UNNAMED}`)
+    const confirmed = await chat.send({ press: kept.tokenOf("It's the cause"), on: 'public' })
+
+    expect((await chat.say('/slo postmortem')).answer.markdown).toContain(`Cause: ${UNNAMED}.`)
+    await chat.send({ press: confirmed.tokenOf('Undo'), on: 'public' })
+    expect((await chat.say('/slo postmortem')).answer.markdown).toContain(`wrote: “${UNNAMED}”`)
+  })
+
+  test('keeps suspicions in their order under one heading, and calls none open', async () => {
+    const document = await documentAfter('guess: the bank gateway || ruled out: DNS || maybe it was the cache')
+
+    expect(document).toMatch(
+      /## What was suspected\s+- Guess: the bank gateway\n- Ruled out: DNS\n- .*maybe it was the cache/,
+    )
+    expect(document).not.toMatch(/confirmed/)
   })
 })

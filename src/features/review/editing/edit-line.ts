@@ -115,7 +115,10 @@ export function lineEdits(
   clock = review.clock,
 ): Edit[] {
   const { state, text = line.text, time, kind = line.kind, wording, ...actionValues } = values
-  const { id, author, link } = line
+  const { id, link } = line
+  // Whoever gives a quote the kind that it has confirms it.
+  const isConfirmed = values.kind === line.kind && kind !== 'action' && kind !== 'timeline' && Boolean(line.author)
+  const author = isConfirmed ? null : line.author
   if (state === 'drop') return [{ op: 'drop-line', id }]
   const action = givenFields(ACTION_FIELDS, actionValues)
   if (Object.keys(action).length > 0 && kind !== 'action')
@@ -135,7 +138,7 @@ export function lineEdits(
         return asGivenByModel(lineToDrafts(next, review, context, at), next.text, wording)
       })
       .map((draft) => addLine({ happenedAt: at, ...draft, ...more, author, link }))
-  if (kind !== line.kind)
+  if (kind !== line.kind || isConfirmed)
     return [
       { op: 'drop-line', id },
       ...added([first], { ...action, isWorded, ...(kind === 'action' && state === 'done' && { done: 1 }) }),

@@ -143,7 +143,8 @@ function wholeText(line: ReviewLine, review: Snapshot): string {
   if (line.kind === 'timeline') return `Timeline, ${timeText(line, review)}: ${line.text}`
   if (line.kind === 'action')
     return `Action ${line.number}${line.done ? ', done' : ''}: ${actionText(line, review.clock)}`
-  return `${lineTitle(line.kind)}: ${line.text}`
+  // Somebody's own sentence may hold the verdict too.
+  return `${line.kind === 'guess' && line.author ? 'Suspicion' : lineTitle(line.kind)}: ${line.text}`
 }
 
 export const showLines = subcommand({

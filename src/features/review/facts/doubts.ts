@@ -1,5 +1,6 @@
 // What a review's figures rest on, and what may still change them: a value that wasn't used, a guessed time, or an open question.
 
+import { likeliestLine, namedLines } from '../record/findings.ts'
 import { z } from 'zod'
 import type { Choice, Raw } from '../../../declarations/call.ts'
 import { sloCall } from '../../../declarations/call.ts'
@@ -183,14 +184,15 @@ export async function withBasis(
     return `${hasSeveralServices(review) ? `${affectedService(review, incident).name} on ` : ''}${basisText(incident, clock, isAssumed)}`
   })
   const basis = bases.length > MOST_NAMED ? plural(bases.length, 'outage') : bases.join('; ')
-  const cause = linesOfKind(review, 'cause').map((line) => quoted(line.text, 120))
+  const named = namedLines(review, 'cause')
+  const cause = (named[0] ? named : compact([likeliestLine(review, 'cause')])).map((line) => quoted(line.text, 120))
   const unsorted = linesOfKind(review, 'unsorted').length
   const sentences = {
     // Prometheus has counted the failures, so the share that people gave decides nothing.
     figure: review.slo?.indicator ? '' : `The outage: ${basis}.`,
     'what-if': '',
     draft: '',
-    document: `Check what I read: ${basis}.${cause[0] ? ` Cause: ${listText(cause)}.` : ''}${unsorted ? ` I left out ${plural(unsorted, 'unsorted note')}.` : ''}`,
+    document: `Check what I read: ${basis}.${cause[0] ? ` ${named[0] ? 'Cause' : 'Likeliest cause'}: ${listText(cause)}.` : ''}${unsorted ? ` I left out ${plural(unsorted, 'unsorted note')}.` : ''}`,
   }
   const leftOut = use === 'draft' ? [] : outages.map(({ facts }) => failedBeforeText(facts))
   const open = incidents.some(isShareOpen) ? [{ slot: 'share', text: 'Nobody has said how many requests failed.' }] : []

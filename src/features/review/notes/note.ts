@@ -253,7 +253,14 @@ function keptReply(saved: SavedReview, remark: string, context: Context): Reply 
   const assign = lines.some((line) => line.kind === 'action' && !(line.owner && line.due))
     ? context.button('Set owner and due day', sloCall('record', { ...pointerTo(review), part: 'owners' }))
     : undefined
-  return addedReply(saved, context, { remark, thread: term, next: assign })
+  const quote = lines.findLast(({ kind, author }) => author && (kind === 'cause' || kind === 'fix'))
+  const confirm =
+    quote &&
+    context.answerButton(
+      `It's ${KINDS[quote.kind].phrase}`,
+      sloCall('line', { line: `id${quote.id}`, kind: quote.kind }),
+    )
+  return addedReply(saved, context, { remark, thread: term, next: assign ?? confirm })
 }
 
 export const keepUnsorted = subcommand({

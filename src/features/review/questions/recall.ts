@@ -9,7 +9,7 @@ import { compact, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
-import { CAUSES } from '../../../values/review/kinds.ts'
+import { CAUSES, SUSPECTS } from '../../../values/review/kinds.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
@@ -135,7 +135,10 @@ function recallPeople(_: string, review: Review): Recalled {
 }
 
 function recallRuledOut(question: string, review: Review): Recalled {
-  const lines = narrowed(linesOfKind(review, 'ruled-out'), question)
+  const named = matchingLines(question, { lines: linesOfKind(review, ...SUSPECTS) }, 0)
+  const denied = linesOfKind(review, 'ruled-out')
+  // A suspicion may hold its own verdict.
+  const lines = named[0] ? named : denied[0] ? denied : linesOfKind(review, 'guess').filter(({ author }) => author)
   return quotesOr('Nothing has been ruled out so far', lines[0] ? lines : matchingLines(question, review), review)
 }
 

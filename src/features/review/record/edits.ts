@@ -197,11 +197,16 @@ function applyEdit(review: Review, edit: Edit): Review {
   }
 }
 
-/** An unsorted note goes once its words are kept as another kind. */
+/** An unsorted note goes once its words are kept as another kind, and so does a quoted cause or fix once somebody names it as such. */
 function withLine(review: Review, draft: LineDraft): Review {
-  if (review.lines.some((line) => isRepeat(draft, line))) return review
-  const others = review.lines.filter(({ kind, text }) => kind !== 'unsorted' || text !== draft.text)
-  return { ...review, lines: [...others, newLine(draft, review)] }
+  const isNamed = !draft.author && (draft.kind === 'cause' || draft.kind === 'fix')
+  const isReplaced = ({ kind, text, author }: ReviewLine): boolean =>
+    text === draft.text &&
+    (kind === 'unsorted' ? draft.kind !== kind : isNamed && kind === draft.kind && Boolean(author))
+  const others = review.lines.filter((line) => !isReplaced(line))
+  return others.some((line) => isRepeat(draft, line))
+    ? review
+    : { ...review, lines: [...others, newLine(draft, review)] }
 }
 
 /** Copies a severity or a lead to all incidents of a review with several services, because they're one outage. */

@@ -9,7 +9,6 @@ import type { DocumentLink } from '../../../store/documents.ts'
 import type { IncidentKey, ReviewKey } from '../../../store/reviews.ts'
 import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import type { Facts } from './facts.ts'
@@ -134,15 +133,6 @@ export function withNextService(subject: Subject, review: Services): Subject {
 
 export const linesOfKind = ({ lines }: Pick<Review, 'lines'>, ...kinds: readonly LineKind[]): readonly ReviewLine[] =>
   kinds.flatMap((kind) => lines.filter((line) => line.kind === kind))
-
-/** The guesses that no line has ruled out or named as a cause in the same words. */
-export function openGuesses(review: Pick<Review, 'lines'>): readonly ReviewLine[] {
-  const settled = linesOfKind(review, 'ruled-out', ...CAUSES).map(({ text }) => new Set(keywords(text)))
-  return linesOfKind(review, 'guess').filter(({ text }) => {
-    const words = new Set(keywords(text))
-    return words.size === 0 || !settled.some((each) => words.isSubsetOf(each))
-  })
-}
 
 export const isRunning = ({ incidents }: { readonly incidents: readonly Incident[] }): boolean =>
   incidents.some(({ endsAt }) => endsAt === null)

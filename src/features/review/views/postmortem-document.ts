@@ -1,8 +1,8 @@
 import { type Block, bold, heading, type Span, spans, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
-import { listText, withStop } from '../../../format/text.ts'
+import { listText, oneLine, withStop } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { CAUSES, KINDS, LESSONS, type LineKind } from '../../../values/review/kinds.ts'
+import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { conditionText } from '../../slo/condition.ts'
 import { tookText } from '../../slo/incident.ts'
@@ -11,6 +11,7 @@ import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { firstPage } from '../cost/impact.ts'
 import { doubtsOf } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { likeliestLine, namedLines } from '../record/findings.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
@@ -19,7 +20,6 @@ import {
   incidentNotes,
   linesOfKind,
   openActions,
-  openGuesses,
   type Review,
 } from '../record/review.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
@@ -136,7 +136,13 @@ const timelineBlocks = (review: Review): Block[] =>
 
 function causeBlocks(review: Review): Block[] {
   const paragraphs = linesOfKind(review, ...CAUSES).map((line) =>
-    text(bold(`${line.kind === 'cause' ? 'Root cause' : KINDS[line.kind].title}:`), ' ', ...timedText(line, review)),
+    line.kind === 'cause' && line.author
+      ? text(...timedText(line, review))
+      : text(
+          bold(`${line.kind === 'cause' ? 'Root cause' : KINDS[line.kind].title}:`),
+          ' ',
+          ...timedText(line, review),
+        ),
   )
   const isNoteNew = !review.lines.some((line) => normalizeWords(line.text) === normalizeWords(incidentNotes(review)))
   return [
@@ -154,22 +160,35 @@ function repeatText({ incident, slo, open }: Similar, { clock }: Review): string
   return ` This may be a repeat of #${incident.number} on ${slo.name} (${longDate(incident.startsAt, clock.zone)})${left}.`
 }
 
+/** Quotes the likeliest cause or fix, unless people have named one. */
+function quotedFinding(review: Review, kind: 'cause' | 'fix'): string | undefined {
+  const line = namedLines(review, kind)[0] ? undefined : likeliestLine(review, kind)
+  return line && `On the ${kind}, ${line.author} wrote: “${oneLine(line.text)}”.`
+}
+
+function fixText(review: Review): string {
+  const fixes = namedLines(review, 'fix').map(({ text }) => text.replace(/\.$/, ''))
+  return fixes[0] ? `Fix: ${withStop(fixes.slice(0, 3).join('; '))}` : (quotedFinding(review, 'fix') ?? '')
+}
+
+/** Suspicions and their verdicts, in the order in which they were said. */
+const suspicionItems = (review: Review): Span[][] =>
+  linesOfKind(review, ...SUSPECTS)
+    .toSorted((a, b) => Math.abs(a.id) - Math.abs(b.id))
+    .map((line) => [...spans(!line.author && `${lineTitle(line.kind)}: `), ...timedText(line, review)])
+
 function summaryBlock({ review, costs, repeats }: Postmortem): Block {
   const [cost] = knownCosts(costs)
   const [actions, open] = [linesOfKind(review, 'action').length, openActions(review).length]
-  const firstOf = (kind: 'impact' | 'fix'): Span[] =>
-    linesOfKind(review, kind)
-      .slice(0, 1)
-      .flatMap((line) =>
-        toFormattedSpans(` ${KINDS[kind].title}: ${withStop(line.author ? lineWords(line) : line.text)}`),
-      )
+  const [impact] = linesOfKind(review, 'impact')
+  const sentence = (words: string | undefined): Span[] => (words ? toFormattedSpans(` ${words}`) : [])
   return text(
     `${storyText(review)}${detectionText(review)}`,
     cost &&
       ` ${review.slo || hasSeveralServices(review) ? 'It' : `Measured against a target of ${objectiveText(cost)}, it`} took ${sharesText(costs)}.`,
-    ...firstOf('impact'),
-    ...toFormattedSpans(` ${causeText(review, 600)}`),
-    ...firstOf('fix'),
+    ...sentence(impact && `Impact: ${withStop(impact.author ? lineWords(impact) : impact.text)}`),
+    ...sentence(quotedFinding(review, 'cause') ?? causeText(review, 600)),
+    ...sentence(fixText(review)),
     actions > 0
       ? ` ${open === 0 ? 'All actions are done' : `${plural(open, 'action is', 'actions are')} open${open < actions ? ` and ${plural(actions - open, 'is', 'are')} done` : ''}`}.`
       : '',
@@ -190,10 +209,9 @@ function actionsWithout(field: 'owner' | 'due', noun: string, review: Review): s
 
 /** What's still unexplained, or nobody's job. */
 function looseEnds(review: Review): (string | false)[] {
-  const [missing, guesses] = [missingParts(review), openGuesses(review).length]
+  const missing = missingParts(review)
   return [
     missing.length > 0 && `Not recorded yet: ${listText(missing)}.`,
-    guesses > 0 && `${plural(guesses, 'guess is', 'guesses are')} neither confirmed nor ruled out.`,
     actionsWithout('owner', 'owner', review),
     actionsWithout('due', 'due day', review),
     waitingText(review),
@@ -221,11 +239,7 @@ export function buildDocument(postmortem: Postmortem): string {
     ...section('Impact', impactBlocks(review, [...listItems(review, 'impact'), ...budgetItems(postmortem)])),
     ...section('Detection', bullets([...detectionItems(postmortem.review), ...pagingItems(postmortem)])),
     ...section('Causes', causeBlocks(review)),
-    ...section('Ruled out', bullets(listItems(review, 'ruled-out'))),
-    ...section(
-      'Guesses that nobody has confirmed',
-      bullets(openGuesses(review).map((line) => timedText(line, review))),
-    ),
+    ...section('What was suspected', bullets(suspicionItems(review))),
     ...section(KINDS.tried.title, bullets(listItems(review, 'tried'))),
     ...section('Fix', linesBlock(listItems(review, 'fix'))),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),

@@ -37,6 +37,7 @@ import { isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
+import { namedLines } from '../record/findings.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
   affectedService,
@@ -90,7 +91,7 @@ export const fileName = ({ incidents: [first], clock }: Review, kind: string): s
 
 /** The postmortem's title. By default it says what failed, for how long, and why if the cause is short. */
 export function headline(review: Review): string {
-  const [line] = linesOfKind(review, ...CAUSES)
+  const line = namedLines(review, 'cause')[0] ?? linesOfKind(review, ...CAUSES)[0]
   // Somebody's whole message is no title.
   const cause = line?.author ? '' : (line?.text ?? incidentNotes(review))
   const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''

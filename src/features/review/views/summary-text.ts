@@ -5,6 +5,7 @@ import { capitalized, oneLine, shortened, withStop } from '../../../format/text.
 import { actionText } from '../../../replies/action-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, kindOfLabel, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
+import { namedLines } from '../record/findings.ts'
 import {
   hasSeveralServices,
   incidentNotes,
@@ -55,7 +56,8 @@ export function progressText(review: Review): string {
  */
 export function causeText(review: Review, most: number): string {
   const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0)
-  const causes = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
+  const named = kind ? namedLines(review, kind) : []
+  const causes = kind && joinedText((named[0] ? named : linesOfKind(review, kind)).slice(0, 4), most)
   // A line such as "The reason was that …" already says what it is, so it needs no label.
   if (causes)
     return !causes.startsWith('“') && causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
