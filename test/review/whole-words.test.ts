@@ -192,3 +192,62 @@ describe("a postmortem's summary", () => {
     expect(document).not.toMatch(/confirmed/)
   })
 })
+
+describe('a correction arrives', () => {
+  const outageAfter = async (messages: string) => {
+    const { answer } = await openChat().say(`/slo set wiki 99 30d || ${messages} || /slo review summary`)
+    return (answer.incidents as object[])[0]
+  }
+
+  test.each([
+    ['from 09:15 to around ten || got the precise finish from the logs, 09:51', { seconds: 36 * 60 }],
+    ['from about 9 to 09:45 || the first error is at 09:07', { seconds: 38 * 60 }],
+    ['from 09:15 to 10:00 || it was over at 09:51 for the EU', { seconds: 45 * 60 }],
+    ['from 09:00 to 11:00 || it was twenty minutes before anybody spotted it', { detected: '2026-11-20T08:20:00Z' }],
+    ['from 09:00 to 10:00 || the cron ran again at 10:20 and made more locks', { seconds: 3600, share: 1 }],
+    ['from 09:00 to 10:00 || a half-finished script broke it', { share: 1 }],
+  ])('down %s', async (said, outage) => {
+    expect(await outageAfter(`wiki was down today ${said}`)).toMatchObject(outage)
+  })
+
+  test.each([
+    [
+      'the schema change we made on monday',
+      'that change was tuesday not monday btw',
+      'the schema change we made on tuesday',
+    ],
+    [
+      'the schema change we made on monday',
+      'sorry, the schema change was on tuesday',
+      'the schema change we made on tuesday',
+    ],
+    [
+      'the nightly reindex swapped the alias',
+      "correction, it's the weekly reindex, not the nightly one",
+      'the weekly reindex swapped the alias',
+    ],
+    [
+      'nobody renewed it since Pat left',
+      "oh and it wasn't Pat who left, it was Sam",
+      'nobody renewed it since Sam left',
+    ],
+    [
+      'a lock on orders',
+      'sorry it was the payments table not orders',
+      'a lock on orders (corrected later: "sorry it was the payments table not orders")',
+    ],
+  ])('%s: %s', async (cause, said, corrected) => {
+    const told = `wiki was down yesterday from 09:00 to 10:00 || cause: ${cause}`
+
+    expect(await linesAfter(`cause: ${cause} || ${said}`)).toEqual([`cause: ${corrected}`])
+    expect(await outageAfter(`${told} || ${said}`)).toEqual(await outageAfter(told))
+  })
+
+  test("the outage's own day still moves, although a line names it", async () => {
+    const told = 'wiki was down on monday from 09:00 to 10:00 || cause: the deploy on monday'
+
+    expect(await outageAfter(`${told} || sorry, it was tuesday not monday`)).toMatchObject({
+      from: '2026-11-17T08:00:00Z',
+    })
+  })
+})

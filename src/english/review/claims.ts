@@ -11,6 +11,7 @@ import { TROUBLE } from '../../values/outage/roles.ts'
 import { saysFullyDown } from '../../values/outage/share.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { type ChatValue, wordSet, wordsAfter, wordsBefore, wordsOf } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
@@ -35,6 +36,8 @@ export interface Claim {
   readonly part?: MessagePart | undefined
   /** An unsure claim is only offered. */
   readonly standing?: 'derived' | 'assumed' | 'unsure' | undefined
+  /** It came with a word such as "about". */
+  readonly isRough?: boolean
 }
 
 /** The text of a claim that has no value to set. It stays as a doubt. */
@@ -163,12 +166,20 @@ function standingOf(
   return lacksAnchor ? 'assumed' : undefined
 }
 
+const ROUGH = wordSet('about abt around approx approximately roughly maybe nearly almost ish ~')
+
+export const isRough = ({ from, to, text: own }: ChatValue, text: string): boolean =>
+  [...wordsBefore(text, from).slice(0, 1), ...wordsOf(own)].some((word) => ROUGH.has(word)) ||
+  wordsAfter(text, to).slice(0, 2).includes('ish')
+
 /** In the order of the text. */
 export function claimsOf(values: readonly RoledValue[], { message, parts, review }: Tagged, known: Facts): Claim[] {
   const { clock } = review
   const now = clock.now.epochMilliseconds
   const counted = values
     .filter((each) => !isDenied(each, message.text))
+    // "A half-finished script" has no share.
+    .filter(({ value }) => value.kind !== 'share' || !/^-\p{L}/u.test(message.text.slice(value.to)))
     .filter(
       ({ chance, sense, part, role }) =>
         chance >= (isMissing(role, known) ? OFFERED_IF_MISSING : OFFERED) &&
@@ -188,7 +199,8 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
     const text = optionFor(each, anchors, clock) ?? UNPLACED
     const moment = TIME_ROLES.includes(role) && text && unlessRefused(() => parseMoment(text, undefined, clock))
     if (moment) anchors = { ...anchors, previous: placeMoment(moment, dated || known), isInMessage: true }
-    return { role, text, from: value.from, part, standing: standingOf(each, counted[nth - 1], message.text, known) }
+    const standing = standingOf(each, counted[nth - 1], message.text, known)
+    return { role, text, from: value.from, part, standing, isRough: isRough(value, message.text) }
   })
   const implied = parts.flatMap((part): Claim[] => {
     // "Actually it was fully down" can only correct the share, whichever fact the tagger takes it for.

@@ -14,7 +14,9 @@ import { findTimeline } from '../../values/timeline/find.ts'
 import { partsOf } from '../tagger/parts.ts'
 import { ANOTHER } from '../topic/subject.ts'
 import { hasBeenQuiet, isAnotherIncident } from './begin.ts'
-import { inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { isRough } from './claims.ts'
+import { lineCorrection } from './line-corrections.ts'
 import { asNewReview, readOpening } from './outside.ts'
 import { namingCall, readForReview, reviewGoingOn } from './read.ts'
 import { tagMessage } from './tag.ts'
@@ -55,6 +57,8 @@ const isToldInWords = (review: Review): boolean =>
 
 /** A plain correction goes to the slots, unless the tagger makes less of it. */
 async function rereadCorrection(call: Call, tagged: Tagged, readAlone: ReadAlone): Promise<Candidate | undefined> {
+  const ofLine = lineCorrection(tagged)
+  if (ofLine) return inOrder(await asWrites([ofLine], tagged))
   if (call.raw.phase || !isToldInWords(tagged.review)) return undefined
   const read = inOrder(await readParts(tagged, readAlone, true))
   return read?.call.form === 'facts' && !read.call.raw.doubts ? read : undefined
@@ -88,7 +92,15 @@ export async function exactInReview(
     words(message.text).length > 2 &&
     partsOf(message.text).some(({ kind }) => kind === 'postmortem')
   if (wantsDocument && (await reviewGoingOn(readerContext))?.incidents[0]) return { call: sloCall('postmortem') }
-  if (!setsSlot(call) || message.mood === 'hypothetical' || !(await reviewGoingOn(readerContext))) return undefined
+  if (!setsSlot(call) || message.mood === 'hypothetical') return undefined
+  if (!(await reviewGoingOn(readerContext))) {
+    // Only the slots remember that a time was rough.
+    const isRoughReport =
+      call.form === 'would' &&
+      !message.asks &&
+      chatValuesIn(message.text).some((value) => value.kind === 'time' && isRough(value, message.text))
+    return isRoughReport ? readForReview(message, readerContext, undefined, readAlone) : undefined
+  }
   const reread = call.form === 'edit' ? rereadCorrection : rereadReport
   return reread(call, await tagMessage(message, readerContext), readAlone)
 }

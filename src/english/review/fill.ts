@@ -100,13 +100,14 @@ function asDoubt(texts: Raw, before: Facts, after: Facts, now: Ms): Raw {
   return texts.start && ended && from && from > ended ? defined({ relapse: texts.start, end: texts.end }) : texts
 }
 
-function write(texts: Raw, standing: Claim['standing'], after: Facts, filling: Filling): void {
+function write(texts: Raw, standing: Claim['standing'], rough: string, after: Facts, filling: Filling): void {
   const { slots, phases } = filling
   filling.facts = after
-  const given = { ...texts, ...(standing && { [standing]: Object.keys(texts).join() }) }
-  const isApart = texts.relapse ?? texts.since ?? phases[0] ?? Object.keys(given).some((name) => name in slots)
+  const given = { ...texts, ...(standing && { [standing]: Object.keys(texts).join() }), ...(rough && { rough }) }
+  const isApart =
+    texts.relapse ?? texts.since ?? phases[0] ?? Object.keys(given).some((name) => name in slots && name !== 'rough')
   if (isApart) phases.push(given)
-  else Object.assign(slots, given)
+  else Object.assign(slots, given, slots.rough && rough && { rough: `${slots.rough},${rough}` })
 }
 
 /** A length that only repeats the known times says nothing new: "about 40 minutes", "down for an hour now". */
@@ -120,6 +121,8 @@ const repeatsLength = ({ role, part, text }: Claim, before: Facts, after: Facts)
 interface Cues {
   readonly corrects: boolean
   readonly adds: boolean
+  /** It calls its values exact, so the known ones were rough. */
+  readonly isExact?: boolean
 }
 
 /** A further range is a relapse if it lies after the end. One that overlaps is another account of the same outage. */
@@ -157,7 +160,22 @@ function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, clock: C
   doubts.push(day ? { ...day, ...texts } : asDoubt(texts, facts, after, clock.now.epochMilliseconds))
 }
 
-function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): void {
+/** How far an exact value may lie from the rough one that it replaces. */
+const NEAR = { ms: 30 * 60_000, percent: 15 }
+
+/** Whether the values only sharpen rough ones, as 09:51 does "around ten". */
+function sharpens(texts: Raw, { isExact }: Cues, before: Facts, after: Facts): boolean {
+  const isNear = (slot: string): boolean => {
+    if (slot === 'share')
+      return Math.abs((after.share?.percent ?? 100) - (before.share?.percent ?? 100)) <= NEAR.percent
+    const size = (facts: Facts): number =>
+      slot === 'length' ? spellLength(facts) : (slotTime(slot, facts) ?? Number.NaN)
+    return Math.abs(size(after) - size(before)) <= NEAR.ms
+  }
+  return Object.keys(texts).every((slot) => (isExact || before.rough?.some((each) => each === slot)) && isNear(slot))
+}
+
+function placeGroup(group: Group, rough: string, cues: Cues, filling: Filling, clock: Clock): void {
   const { facts, slots } = filling
   const { standing, role, part } = group.claim
   const texts = withOwnShare(asRangeOrRelapse(group.texts, cues, filling, clock), group, facts)
@@ -166,20 +184,33 @@ function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): v
     Object.values(texts).every(Boolean) &&
     unlessRefused(() => withSlots(facts, { ...texts, ...(origin && { [origin]: role }) }, clock))
   if (!after) filling.doubts.push(...unplacedDoubts(group))
-  if (!after || (!cues.corrects && repeatsLength(group.claim, facts, after))) return
+  if (!after) return
+  const isSharper = !rough && !standing && sharpens(texts, cues, facts, after)
+  if (!cues.corrects && !isSharper && repeatsLength(group.claim, facts, after)) return
   // A paste without a date is put on today, until somebody says "it was yesterday".
   const givesDay = part?.kind === 'day' && role === 'day' && !isStated('day', facts)
   const wasAsked = facts.doubts?.some(({ unplaced }) => unplaced === role)
-  const mayReplace = givesDay || wasAsked || (cues.corrects && !(role === 'length' && slots.start && slots.end))
+  const mayReplace =
+    givesDay || wasAsked || isSharper || (cues.corrects && !(role === 'length' && slots.start && slots.end))
   if (standing === 'unsure' || (!mayReplace && replaces(texts, facts, after, clock)))
     addDoubt(texts, after, filling, clock)
-  else if (!origin || isPossible(after, clock)) write(texts, origin, after, filling)
+  else if (!origin || isPossible(after, clock)) write(texts, origin, rough, after, filling)
 }
 
 export function fillSlots(claims: readonly Claim[], known: Facts, cues: Cues, clock: Clock): Filling {
   const filling: Filling = { facts: known, slots: {}, phases: [], doubts: [] }
-  for (const group of groupedClaims(withDaysSettled(claims, known), known, clock))
-    placeGroup(group, { ...cues, corrects: cues.corrects || group.claim.part?.detail === 'corr' }, filling, clock)
+  for (const group of groupedClaims(withDaysSettled(claims, known), known, clock)) {
+    const rough = claims
+      .flatMap(({ role, text, isRough }) => (isRough && group.texts[role] === text ? role : []))
+      .join()
+    placeGroup(
+      group,
+      rough,
+      { ...cues, corrects: cues.corrects || group.claim.part?.detail === 'corr' },
+      filling,
+      clock,
+    )
+  }
   return filling
 }
 

@@ -32,6 +32,7 @@ import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { existingReview, isAnotherIncident } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { lineCorrection } from './line-corrections.ts'
 import { endOfLogged, readOpening, readOutsideReview } from './outside.ts'
 import { correction, isAfterWhatIf, STATES_FACT } from './revise.ts'
 import { tagMessage } from './tag.ts'
@@ -67,7 +68,7 @@ export async function readForReview(
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
   if (other) return { call: other }
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
-  const answer = answerToDoubt(tagged)
+  const answer = answerToDoubt(tagged) ?? lineCorrection(tagged)
   if (answer) return inOrder(await asWrites([answer], tagged))
   const named = namingCall(message, review, slos)
   if (named) return named

@@ -10,6 +10,7 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { localOf } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
 import { blankOut } from '../../values/values.ts'
 import { isOf } from '../tagger/kinds.ts'
@@ -164,6 +165,12 @@ function withRelapseDay(values: readonly RoledValue[]): readonly RoledValue[] {
   return values.map((each) => (each === day && !other ? { ...day, role: 'day', chance: 1, sense: 'plain' } : each))
 }
 
+/** Whether the noticing comes after "before", unlike in "the alert fired 5 minutes before the outage". */
+const isUntilNoticed = (value: ChatValue, part: MessagePart | undefined, text: string): boolean =>
+  part?.detail !== 'corr' &&
+  words(text.slice(value.from, part?.to)).slice(0, -2).includes('before') &&
+  !cuesOf(text.slice(part?.from, value.from)).noticed
+
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
   const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, nth, others) => {
@@ -171,6 +178,16 @@ export function roledValues({ message: { text }, parts }: Tagged, facts: Facts):
     // "It began at 4:15 and went on for an hour" has no second start.
     if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
       return { ...each, role: 'length' as const }
+    if (role === 'relapse' && each.part?.kind === 'event' && !each.part.ranked[1])
+      return { ...each, role: 'step' as const }
+    // "Twenty minutes before anybody spotted it" counts from the start.
+    if (
+      role === 'detected' &&
+      value.kind === 'length' &&
+      value.relation === 'earlier' &&
+      isUntilNoticed(value, each.part, text)
+    )
+      return { ...each, value: { ...value, relation: 'in' as const } }
     // Nothing can fail again that hasn't failed yet.
     const isFirst =
       !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')

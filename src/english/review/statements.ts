@@ -186,6 +186,7 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
         (known.isRunning && claims.some(({ role }) => role === 'end' || role === 'length')))) ||
     gistOf(message.text).corrects >= LIKELY ||
     values.some(({ sense, chance }) => sense === 'old' && chance >= LIKELY)
+  const isExact = words(message.text).some((word) => word === 'exact' || word === 'precise')
   const opening = parts.filter(({ kind, chance }) => ['open', 'second'].includes(kind) && chance >= LIKELY)
   const names = [
     ...new Set(
@@ -199,7 +200,7 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
     const own = claims.filter((claim) => serviceOf(claim, tagged).some(isMeant))
     const weak = own[0] || !others[0] ? weakClaims(own, tagged, facts) : []
     const kept = own.filter((claim) => !(claim.standing && weak.some(({ role }) => role === claim.role)))
-    return fillSlots([...kept, ...weak], facts, { corrects, adds: ADDS.test(message.masked) }, review.clock)
+    return fillSlots([...kept, ...weak], facts, { corrects, adds: ADDS.test(message.masked), isExact }, review.clock)
   }
 
   const first = fill(isOfMain, known)

@@ -8,13 +8,16 @@ import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { toNumber } from '../../math/rational.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { words } from '../../values/scan/words.ts'
 import { daysLaterIn } from '../../values/timeline/stamps.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
 import { assignOwnersAndDueDates } from './actions.ts'
+import { strangeIn } from './asked.ts'
 import { withAttempts } from './attempts.ts'
 import { looksLikeTarget } from './roled-values.ts'
 import { withCodeAsWord } from './sentences.ts'
@@ -28,6 +31,7 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const told = withAttempts(partsOutsideCode(message.text), message.text, toldOutageOf(review).facts)
     .map((part, at, all) => withLeadingDay(part, all[at - 1]?.to ?? 0, message.text))
     .map((part) => (review.facts && !review.slo ? asSameService(part) : part))
+    .map((part) => asOtherEvent(part, message))
     .flatMap((part) => (isRunning(review) ? withNewShareApart(part) : part))
     .map(
       (part, at): MessagePart =>
@@ -58,6 +62,16 @@ const asSameService = (part: MessagePart): MessagePart =>
   part.kind === 'second' && part.text.toLowerCase().startsWith('it was ')
     ? { ...part, kind: 'relapse', chance: 1 }
     : part
+
+/** In "the cron ran again at 10:20", what happened again isn't the outage. */
+function asOtherEvent(part: MessagePart, { names }: Message): MessagePart {
+  const { kind, text, chance } = part
+  const isOfOutage =
+    chance >= SURE || names[0] || TROUBLE.test(text) || strangeIn(text).length < 2 || words(text)[0] === 'it'
+  return kind !== 'relapse' || isOfOutage
+    ? part
+    : { ...part, kind: 'event', detail: '', ranked: [{ kind: 'event', chance }] }
+}
 
 /** A remark may end with how bad it is now, which changes the cost. So its last clause is tagged by itself too. */
 function withNewShareApart(part: MessagePart): MessagePart[] {

@@ -26,6 +26,7 @@ export const SLOT_OPTIONS = {
   since: optional(freeText, 'When the share changed to this one'),
   derived: optional(freeText, 'The slots whose values only follow from what was said'),
   assumed: optional(freeText, 'The slots whose values are guesses, and only fill a gap'),
+  rough: optional(freeText, 'The slots whose values are only rough'),
 }
 
 export type SlotTexts = Partial<Record<keyof typeof SLOT_OPTIONS, string | undefined>>
@@ -216,8 +217,10 @@ function withOrigins(facts: Facts, texts: SlotTexts): Facts {
   const given = SLOTS.filter((slot) => slot !== 'name' && texts[slot] !== undefined && !isOfPhase(slot))
   const originOf = (slot: Slot) => (['assumed', 'derived'] as const).find((each) => texts[each]?.includes(slot))
   const stated = given.filter((slot) => !originOf(slot))
+  const rough = SLOTS.filter((slot) => (given.includes(slot) ? texts.rough : facts.rough)?.includes(slot))
   return {
     ...facts,
+    rough: rough[0] && rough,
     origins: { ...facts.origins, ...Object.fromEntries(given.map((slot) => [slot, originOf(slot)])) },
     doubts: facts.doubts?.filter((doubt) => !stated.some((slot) => settles(slot, doubt))),
     last:

@@ -58,6 +58,8 @@ export interface Facts extends Spell {
   readonly shifts?: readonly { readonly since?: Moment | undefined; readonly share: Share }[] | undefined
   /** The slots whose value nobody has stated. A `derived` one follows from words such as "it's back", and an `assumed` one is a guess. */
   readonly origins?: Partial<Record<Slot, 'derived' | 'assumed' | undefined>> | undefined
+  /** The slots whose value came with a word such as "about". An exact one replaces it without a question. */
+  readonly rough?: readonly Slot[] | undefined
   /** Values that don't count but may belong here, each as the arguments of `slo facts` that would make it count. */
   readonly doubts?: readonly Raw[] | undefined
   /** These wait here until there's an incident to hold them. */
