@@ -251,3 +251,25 @@ describe('a correction arrives', () => {
     })
   })
 })
+
+test.each([
+  ['did this meet the RTO?', /^It lasted 40 minutes, but nobody has told me your RTO/],
+  ['our RTO is 30 minutes || did the outage stay within our RTO', /^It lasted 40 minutes, which is over an RTO of 30/],
+  ['was it within the RTO of 1 hour?', /^It lasted 40 minutes, which is within an RTO of/],
+  ['were we within our RPO?', /^I can't tell/],
+  ['did this breach the latency SLO?', /^I can't tell/],
+  ['did this meet the SLO?', /within 99\.9%/],
+  ["cause: a full disk || what's MTTR? || what was ours?", /40 minutes to recover/],
+  ['cause: a full disk || what is RPO || what was ours?', /^I can't tell/],
+  ['we ruled out the geocoder || so did the geocoder play a part or not?', /^Ruled out: .*geocoder/],
+  ['irl how many more 1 min outages can checkout take', /3 more outages/],
+])('a question gets no other one’s answer: %s', async (asked, expected) => {
+  expect((await openChat().say(`${TOLD} || ${asked}`)).text).toMatch(expected)
+})
+
+test('another value for a what-if that got a question back changes nothing', async () => {
+  const chat = openChat()
+  await chat.say(`${TOLD} || what if it had hit evryone || or just half`)
+
+  expect((await chat.say('what did it cost?')).text).toMatch(/40 of 43 minutes/)
+})

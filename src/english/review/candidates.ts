@@ -18,6 +18,7 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { OPENS } from './begin.ts'
 import { lineCalls } from './lines.ts'
+import { namedInsteadCall } from './named-instead.ts'
 import { answerOrAsk, isUnsure } from './readings.ts'
 import { OF_THE_BUDGET, requestCall } from './requests.ts'
 import { factCalls } from './statements.ts'
@@ -55,13 +56,16 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
       part.chance >= ASKED &&
       !(isImagined && part.kind !== 'whatif' && OF_THE_BUDGET.includes(part.kind)),
   )
-  const calls = asked.map((part) => (isForLedger(part, tagged) ? undefined : requestCall(part, tagged)))
+  const named = asked.map((part) => (review.incidents[0] ? namedInsteadCall(part, tagged) : undefined))
+  const calls = asked.map(
+    (part, at) => named[at] ?? (isForLedger(part, tagged) ? undefined : requestCall(part, tagged)),
+  )
   if (!hasStatements && calls.every((call) => !call) && !asked.some(({ kind }) => kind === 'log')) return []
   const candidates = asked.map(async (part, at): Promise<Candidate | undefined> => {
     const call = calls[at]
     // The cost says what's left too.
     if (call?.raw.what === 'left' && calls.some((each) => each?.raw.what === 'cost')) return undefined
-    if (call) return answerOrAsk(call, part, tagged)
+    if (call) return named[at] ? { call } : answerOrAsk(call, part, tagged)
     if (part.kind !== 'log') return part.chance >= LIKELY ? readAlone(part.text) : undefined
     return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
       ? undefined

@@ -74,7 +74,12 @@ export async function readForReview(
   if (named) return named
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
   if (planned) return offerWrite({ call: planned }, message, readerContext)
-  const continuesWhatIf = isAfterWhatIf(thread) || (thread.scenario?.change && words(message.text)[0] === 'and')
+  const [opener] = words(message.text)
+  // "Or just half" also goes on from a what-if that only got a question back.
+  const continuesWhatIf =
+    isAfterWhatIf(thread) ||
+    (thread.scenario?.change && opener === 'and') ||
+    (thread.answered === 'review-offer' && opener === 'or')
   const read = inOrder(await readParts(triesValue(tagged) && continuesWhatIf ? asWhatIf(tagged) : tagged, readAlone))
   return read ?? askWhatIsRight(tagged)
 }
@@ -155,7 +160,7 @@ const triesValue = ({ message: { masked, values, targets, period }, parts }: Tag
   !targets[0] &&
   !period &&
   !STATES_FACT.test(masked) &&
-  foreignWords(masked).every(isCommonWord) &&
+  foreignWords(masked).every((word) => isCommonWord(word) || word.toLowerCase() === 'or') &&
   words(masked).length < 8 &&
   parts.every(
     ({ kind, detail, chance }) => kind !== 'whatif' && (detail === 'corr' || chance < SURE || kind === 'share'),

@@ -21,7 +21,7 @@ import { blankOut, targetsIn, withoutDenied } from '../../values/values.ts'
 import { LEAVES_OUT } from '../rules/deciding-words.ts'
 import { deployOf } from '../slo/what-if.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { SURE } from '../tagger/parts.ts'
+import { LIKELY, SURE } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { SUPPOSES_ANEW } from '../topic/question.ts'
 import { ANOTHER } from '../topic/subject.ts'
@@ -185,6 +185,8 @@ function whatIfOptions({ text, detail }: MessagePart, tagged: Tagged): Raw | und
 
 export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { message, review, thread, parts } = tagged
+  // "How many more 5 minute outages fit?" imagines nothing.
+  if (part.chance < LIKELY && message.mood !== 'hypothetical' && !isAfterWhatIf(thread)) return undefined
   // Several targets are those of a system's parts.
   if (scan(withoutDenied(message.text)).filter(({ text }) => targetsIn(text)[0]).length > 1) return undefined
   const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)

@@ -11,7 +11,10 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, SUSPECTS } from '../../../values/review/kinds.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { WHICH } from '../../slo/edit.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { detailTexts } from '../record/fields.ts'
@@ -19,8 +22,9 @@ import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { linesOfKind, openActions } from '../record/review.ts'
+import { isRunning, linesOfKind, openActions } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
+import { minutesText } from '../record/time-text.ts'
 import { sharedWords, timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { storyText } from '../wording/what-happened.ts'
@@ -161,6 +165,36 @@ const recallCause = (_: string, review: Review): Recalled => ({
   lines: linesOfKind(review, ...CAUSES).slice(0, MOST_QUOTES),
 })
 
+const namesRto = (words: string): boolean =>
+  sharedWords(words, 'RTO') > 0 || sharedWords(words, 'recovery time objective') > 2
+
+/** Whether the outage met another objective than the SLO. Only an RTO can be checked, and only if somebody has told it. */
+function recallObjective(question: string, review: Review): Recalled {
+  const { incidents, clock } = review
+  if (!namesRto(question))
+    return {
+      lead: "I can't tell. I only know this outage's times and share, and what they do to its availability.",
+      lines: matchingLines(question, review).slice(0, MOST_QUOTES),
+    }
+  const lengthsIn = (words: string): number[] =>
+    chatValuesIn(words).flatMap((each) => (each.kind === 'length' ? 1000 * each.seconds : []))
+  const line = lengthsIn(question)[0]
+    ? undefined
+    : review.lines.findLast((each) => namesRto(each.text) && lengthsIn(each.text)[0])
+  const [goal, other] = lengthsIn(line?.text ?? question)
+  const lengths = incidents.flatMap(splitIntoPhases).map((each) => incidentLength(each, clock.now.epochMilliseconds))
+  const total = lengths.reduce((sum, each) => sum + each, 0)
+  const lasted = `${isRunning(review) ? 'It has lasted' : 'It lasted'} ${minutesText(total)}${lengths[1] ? ' in all' : ''}`
+  if (!goal) return { lead: `${lasted}, but nobody has told me your RTO. Say “our RTO is …” and ask again.`, lines: [] }
+  // Whether an RTO counts each of several outages, or their sum, is the team's to say.
+  const verdict = total > goal ? 'over' : isRunning(review) ? 'so far within' : 'within'
+  const isClear = !other && (!lengths[1] || total <= goal)
+  return {
+    lead: isClear ? `${lasted}, which is ${verdict} an RTO of ${minutesText(goal)}.` : `${lasted}.`,
+    lines: compact([line]),
+  }
+}
+
 /** The fields that a question names, such as the severity or the target. */
 function fieldsNamed(question: string, { incidents, slo, subject }: Review): string[] {
   const target = slo?.target ?? subject.target
@@ -171,6 +205,7 @@ function fieldsNamed(question: string, { incidents, slo, subject }: Review): str
 const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => Recalled>> = {
   cause: recallCause,
   fix: recallFix,
+  objective: recallObjective,
   ruledout: recallRuledOut,
   owner: recallOwner,
   tried: recallTried,
