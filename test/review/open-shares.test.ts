@@ -45,8 +45,8 @@ describe('without a share', () => {
     ['do we owe SLA credits?', /^If all requests failed, the credit is 10%/],
     ['would an alert have paged?', /^If all requests failed, /],
     ['show the card', /share unknown.*at most 139%/s],
-    ['write a status update for customers', /shop was disrupted/],
-    ['write the postmortem', /shop was disrupted.*at most 139%.*nobody has said how many requests failed/s],
+    ['write a status update for customers', /shop had an incident/],
+    ['write the postmortem', /shop had an incident.*at most 139%.*nobody has said how many requests failed/s],
   ])('%s', async (question, expected) => {
     const { reply } = await played(`${ERRORS} || ${question}`)
     expect(reply.text).toMatch(expected)
@@ -143,7 +143,7 @@ test.each(['what did that cost us?', 'can we deploy?', 'write the postmortem'])(
   'a plain outage gets no hedge: %s',
   async (question) => {
     const { reply } = await played(`${timeline('site is down')} || ${question}`)
-    expect(reply.text).not.toMatch(/at most|up to|at least|depends|disrupted|how many/i)
+    expect(reply.text).not.toMatch(/at most|up to|at least|depends|had an incident|how many/i)
   },
 )
 

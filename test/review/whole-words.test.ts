@@ -273,3 +273,46 @@ test('another value for a what-if that got a question back changes nothing', asy
 
   expect((await chat.say('what did it cost?')).text).toMatch(/40 of 43 minutes/)
 })
+
+describe('a postmortem reads like a document', () => {
+  test('its doubts stand beside it', async () => {
+    const { text, answer, labels } = await openChat().say(
+      `${TOLD} || it was over at 10:35 for the EU || /slo postmortem`,
+    )
+
+    expect(answer.markdown).not.toContain('?')
+    expect(answer.markdown).toContain("aren't confirmed")
+    expect(text).toContain('Was it over at 10:35?')
+    expect(labels).toContain('Over at 10:35')
+  })
+
+  test('it has no emoji codes, but keeps what only looks like one', async () => {
+    const document = await documentAfter('lesson: :fire: test `a :b: c` on host:db:5432 at 10:20:30 :sweat_smile::+1:')
+
+    expect(document).toContain('- test `a :b: c` on host:db:5432 at 10:20:30\n')
+  })
+
+  test.each([
+    ['https://git.example.com/pull/412?x=1', '<https://git.example.com/pull/412?x=1>'],
+    ['```DROP INDEX a;\n  VACUUM;```', '```\nDROP INDEX a;\n  VACUUM;\n```'],
+  ])('%s stays whole, and out of the title', async (pasted, shown) => {
+    const documents = [
+      await documentAfter(`root cause was a bad merge ${pasted}`),
+      await documentAfter(`cause: this ${pasted}`),
+    ]
+
+    for (const document of documents) {
+      expect(document).toContain(shown)
+      expect(document).toMatch(/^# Postmortem: checkout was down for 40 minutes\n/)
+    }
+  })
+
+  test('it says what happened', async () => {
+    const { answer } = await openChat().say(
+      '/slo set shop 99 30d || shop had errors today 10:00 to 10:40 || impact: carts came up empty || /slo postmortem',
+    )
+
+    expect(answer.markdown).toMatch(/shop had an incident from 10:00 .*\(40 minutes\)\. Impact: carts came up empty\./)
+    expect(await documentAfter('impact: carts came up empty')).toContain('checkout was down from 10:00')
+  })
+})

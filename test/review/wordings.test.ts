@@ -9,7 +9,9 @@ const REVIEW = `${SLO} || 14:02 errors start\n14:10 on-call paged\n14:30 rollbac
 
 test('a postmortem doesn\'t say "down" where the team has its own words for the impact', async () => {
   const { reply } = await played(`${REVIEW} || impact: people could read, but not post || write the postmortem`)
-  expect(reply.answer.markdown).toMatch(/checkout was disrupted from 14:02.*Impact: people could read, but not post\./)
+  expect(reply.answer.markdown).toMatch(
+    /checkout had an incident from 14:02.*Impact: people could read, but not post\./,
+  )
   expect(reply.answer.markdown).not.toMatch(/was down|unavailable|a full outage/)
 })
 

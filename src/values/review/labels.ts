@@ -128,7 +128,10 @@ function labelledIn(line: string): LineToKeep | undefined {
 
 const FENCED = /```(?:\w*\n)?([\s\S]*?)```/g
 
-/** A kept line has no code blocks, so code becomes a quote. Under a bare label it's a list, and only loses its fence. */
+/** Holds a block of code in its line while the message is split. */
+const BREAK_IN_CODE = '\u{e000}'
+
+/** One line of code becomes a quote, and a block stays whole. Under a bare label it's a list, and only loses its fence. */
 const withoutFences = (message: string): string =>
   message.replace(FENCED, (block, code: string, at: number) => {
     if (at === 0) return block
@@ -136,7 +139,8 @@ const withoutFences = (message: string): string =>
       message.slice(0, at).trimEnd().endsWith(':') &&
       code.trim().includes('\n') &&
       !message.slice(0, at).trim().includes(': ')
-    return isList ? `\n${code}\n` : `"${oneLine(code)}"`
+    if (isList) return `\n${code}\n`
+    return code.trim().includes('\n') ? block.replaceAll('\n', BREAK_IN_CODE) : `"${oneLine(code)}"`
   })
 
 /** Empty unless the first line has a label. Under a label, each item of a list is a line of its own. */
@@ -155,5 +159,7 @@ export function linesToKeep(message: string): readonly LineToKeep[] {
     else if (isList || BULLET.test(line)) found.push({ kind: last.kind, text: line.replace(BULLET, '').trim() })
     else found.splice(-1, 1, { ...last, text: `${last.text} ${line.trim()}` })
   }
-  return found.filter(({ text }) => !saysNothing(text))
+  return found
+    .filter(({ text }) => !saysNothing(text))
+    .map((line) => ({ ...line, text: line.text.replaceAll(BREAK_IN_CODE, '\n') }))
 }

@@ -1,6 +1,5 @@
 // What a review's figures rest on, and what may still change them: a value that wasn't used, a guessed time, or an open question.
 
-import { likeliestLine, namedLines } from '../record/findings.ts'
 import { z } from 'zod'
 import type { Choice, Raw } from '../../../declarations/call.ts'
 import { sloCall } from '../../../declarations/call.ts'
@@ -25,6 +24,7 @@ import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import type { Facts } from '../record/facts.ts'
 import { missingSlots, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { noOutage, pointerTo } from '../record/find.ts'
+import { likeliestLine, namedLines } from '../record/findings.ts'
 import type { Review } from '../record/review.ts'
 import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'

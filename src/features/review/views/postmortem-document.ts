@@ -6,6 +6,7 @@ import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../.
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { conditionText } from '../../slo/condition.ts'
 import { tookText } from '../../slo/incident.ts'
+import { clockText } from '../../slo/incident-time.ts'
 import { knownCosts } from '../cost/cost.ts'
 import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { firstPage } from '../cost/impact.ts'
@@ -27,6 +28,7 @@ import type { Similar } from '../search/similar.ts'
 import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
 import { hiddenText, waitingText } from '../wording/caveats.ts'
 import { customerText, storyText } from '../wording/what-happened.ts'
+import { withLogsApart, withoutEmojiCodes } from './document-words.ts'
 import {
   actionTable,
   bullets,
@@ -95,7 +97,10 @@ function withoutRepeats(review: Review): Review {
 /** Renders a line for a section other than the timeline, followed by its time if it has one. */
 function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Span[] {
   const { happenedAt: at } = line
-  const time = at === null ? [] : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
+  const time =
+    at === null || line.text.includes(clockText(at, clock.zone))
+      ? []
+      : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
   return [...byAuthor(line), ...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
 }
 
@@ -183,10 +188,11 @@ function summaryBlock({ review, costs, repeats }: Postmortem): Block {
   const [impact] = linesOfKind(review, 'impact')
   const sentence = (words: string | undefined): Span[] => (words ? toFormattedSpans(` ${words}`) : [])
   return text(
-    `${storyText(review)}${detectionText(review)}`,
+    storyText(review),
+    ...sentence(impact && `Impact: ${withStop(impact.author ? lineWords(impact) : impact.text)}`),
+    detectionText(review),
     cost &&
       ` ${review.slo || hasSeveralServices(review) ? 'It' : `Measured against a target of ${objectiveText(cost)}, it`} took ${sharesText(costs)}.`,
-    ...sentence(impact && `Impact: ${withStop(impact.author ? lineWords(impact) : impact.text)}`),
     ...sentence(quotedFinding(review, 'cause') ?? causeText(review, 600)),
     ...sentence(fixText(review)),
     actions > 0
@@ -220,6 +226,9 @@ function looseEnds(review: Review): (string | false)[] {
 
 const WORDED_NOTE = `Lines with a ${WORDED_MARK} were worded by a language model, from the team's messages.`
 
+/** The doubts are questions, so they stand beside the document, with their buttons. */
+const UNSETTLED_NOTE = "Some of these figures aren't confirmed yet."
+
 /** The file travels without the reply that it came with, so it says itself what it assumes. */
 function conditionBlocks({ incidents, clock, subject }: Review): Block[] {
   if (subject.isHeard) return [text("This was sorted from the team's chat, and nobody has checked it yet.")]
@@ -228,14 +237,15 @@ function conditionBlocks({ incidents, clock, subject }: Review): Block[] {
 }
 
 export function buildDocument(postmortem: Postmortem): string {
-  const review = withoutRepeats(postmortem.review)
+  const worded = withoutRepeats(withoutEmojiCodes(postmortem.review))
+  const { review, logs } = withLogsApart(worded)
   return documentText([
-    heading(`Postmortem: ${headline(review)}`),
+    heading(`Postmortem: ${headline(worded)}`),
     factsLine(review),
     ...(review.lines.some(({ isWorded }) => isWorded) ? [text(WORDED_NOTE)] : []),
     ...conditionBlocks(review),
-    ...doubtsOf(toldOutageOf(review)).map((doubt) => text(doubt.text)),
-    ...section('Summary', [summaryBlock(postmortem)]),
+    ...(doubtsOf(toldOutageOf(review))[0] ? [text(UNSETTLED_NOTE)] : []),
+    ...section('Summary', [summaryBlock({ ...postmortem, review })]),
     ...section('Impact', impactBlocks(review, [...listItems(review, 'impact'), ...budgetItems(postmortem)])),
     ...section('Detection', bullets([...detectionItems(postmortem.review), ...pagingItems(postmortem)])),
     ...section('Causes', causeBlocks(review)),
@@ -250,6 +260,7 @@ export function buildDocument(postmortem: Postmortem): string {
       ),
     ),
     ...section('Actions', actionTable(review, lineText)),
+    ...section('Logs and code', logs),
     ...earlierSection(postmortem),
     ...section('For customers', [text(customerText(review))]),
     ...section('Loose ends', bullets(looseEnds(review))),

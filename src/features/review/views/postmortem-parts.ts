@@ -92,9 +92,9 @@ export const fileName = ({ incidents: [first], clock }: Review, kind: string): s
 /** The postmortem's title. By default it says what failed, for how long, and why if the cause is short. */
 export function headline(review: Review): string {
   const line = namedLines(review, 'cause')[0] ?? linesOfKind(review, ...CAUSES)[0]
-  // Somebody's whole message is no title.
+  // Somebody's whole message is no title, and neither is a link or code.
   const cause = line?.author ? '' : (line?.text ?? incidentNotes(review))
-  const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''
+  const why = cause && cause.length <= 60 && !/`|:\/\/|\?/.test(cause) ? ` (${cause.replace(/\.$/, '')})` : ''
   return `${reviewTitle(review)}${review.title ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
 }
 

@@ -34,10 +34,13 @@ export function numbersText(review: Review): string {
 /** Writes a service's name for the start of a sentence. Only a leading "the" gets a capital, since a name stays as it's written. */
 const openingName = (name: string): string => name.replace(/^the /, 'The ')
 
+/** Stands for a state that nobody has called "down". The impact lines say what happened. */
+const UNTOLD = 'affected'
+
 const VERBS = {
-  began: { down: 'went', failed: 'began to fail' },
-  running: { down: 'has been', failed: 'have been failing' },
-  over: { down: 'was', failed: 'failed' },
+  began: { down: 'went', had: 'began to have', failed: 'began to fail' },
+  running: { down: 'has been', had: 'has had', failed: 'have been failing' },
+  over: { down: 'was', had: 'had', failed: 'failed' },
 }
 
 /**
@@ -55,7 +58,8 @@ export function effectText(
   const verbs = VERBS[tense]
   const share = shareText(shareAsRatio(incident))
   if (incident.failed && incident.share === '1/1' && tense === 'began') return `events of ${name} ${verbs.failed}`
-  if (incident.share === '1/1') return `${subject} ${verbs.down} ${down}`
+  if (incident.share === '1/1')
+    return down === UNTOLD ? `${subject} ${verbs.had} an incident` : `${subject} ${verbs.down} ${down}`
   if (incident.shareOf === 'requests') return `${share} of requests to ${name} ${verbs.failed}`
   return incident.shareOf === 'users'
     ? `${subject} ${verbs.down} ${down} for ${share} of users`
@@ -66,12 +70,18 @@ export function effectText(
 export const isUndated = ({ subject }: Review): boolean =>
   subject.told.some(({ from, day }) => from === undefined && day === undefined)
 
+/** Whether somebody has said that it was down, or that everything failed. */
+const wasCalledDown = ({ facts, incidents }: Review): boolean =>
+  // A command counts a full outage without anybody saying so.
+  facts?.every(({ share }) => share?.percent === 100) ?? incidents.every(({ number }) => number === 0)
+
 /**
  * Whether the review has an impact line, a count of failed events or an open share. Each may mean that the service wasn't down at
  * all, but slow, read-only or only failing for some.
  */
 export const hasOwnImpact = (review: Review): boolean =>
-  linesOfKind(review, 'impact').length > 0 || review.incidents.some((each) => each.failed || isShareOpen(each))
+  (linesOfKind(review, 'impact').length > 0 && !wasCalledDown(review)) ||
+  review.incidents.some((each) => each.failed || isShareOpen(each))
 
 /**
  * Tells what happened to each service, such as "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and
@@ -94,7 +104,7 @@ export function storyText(review: Review, usual = 'down'): string {
  * @param knownDay the day that the previous sentence named, which isn't repeated
  */
 function serviceStory(review: Review, usual: string, knownDay?: string): string {
-  const down = hasOwnImpact(review) ? 'disrupted' : usual
+  const down = hasOwnImpact(review) ? UNTOLD : usual
   const { zone, now } = review.clock
   const phases = sortedPhases(review.incidents)
   const describeEffect = (incident: Incident, opensSentence = false): string =>
@@ -145,12 +155,12 @@ export function reviewTitle(review: Review): string {
   const [first] = review.incidents
   const tense = first?.endsAt === null ? 'running' : 'over'
   const shares = new Set(sortedPhases(review.incidents).map(({ share }) => share))
-  const down = hasOwnImpact(review) ? 'disrupted' : 'down'
+  const down = hasOwnImpact(review) ? UNTOLD : 'down'
   if (hasSeveralServices(review)) {
     const isMixed = [...shares].some((share) => share !== '1/1')
     return (
       review.title ??
-      `${serviceNamesText(review)} ${tense === 'over' ? 'were' : 'have been'} ${isMixed ? 'disrupted' : down}`
+      `${serviceNamesText(review)} ${tense === 'over' ? 'were' : 'have been'} ${isMixed ? UNTOLD : down}`
     )
   }
   // No share holds for all phases, so the title names none.
