@@ -59,7 +59,8 @@ function usualBasis(
     const isUsed = (each: (typeof unlogged)[number]): boolean =>
       each.reported.some(({ seconds }) => lengths.includes(seconds))
     const incidents = unlogged.filter(isUsed)
-    return incidents[0] && { incidents }
+    // What's left of a saved SLO leaves out the outages that wait for a yes.
+    return incidents[0] || (call.raw.used && next?.question?.isSaved) ? { incidents } : undefined
   }
   const { what = '', part = '', incident } = call.raw
   const isQuote = call.form === 'ask' && !/\d/.test(answer.words ?? '')
