@@ -198,7 +198,8 @@ function actionOf(whole: string, speaker: string, clock: Clock): Action {
     .find(Boolean)
   const who = last?.groups?.who ?? first?.who ?? later ?? beforeVagueDue(text)
   const isOwner = who !== undefined && (hasMention(who) ? !!personOf(who) : / team$/i.test(who) || !NO_NAME.test(who))
-  if (!isOwner) return { ...dated, owner: null }
+  // "No owner yet" names nobody.
+  if (!isOwner || (last && wordsOf(text.slice(0, last.index)).at(-1) === 'no')) return { ...dated, owner: null }
   return { text: first?.rest ?? text.slice(0, last?.index), owner: ownerOf(who, speaker), due }
 }
 
@@ -214,13 +215,19 @@ function itemsOf(text: string, clock: Clock): readonly string[] {
   if (text.includes('`')) return [text]
   if (/^\(?1[.)] .* \(?2[.)] /.test(text)) return text.split(NUMBERED).filter(Boolean)
   const [first = '', ...rest] = text.split(BETWEEN)
-  const [items, isHandedOut] = [[first], hasOwner(first)]
+  const [items, isHandedOut] = [[first], hasOwner(first) || first === 'me']
   for (let at = 0; at < rest.length; at += 2) {
     const [gap = '', part = ''] = rest.slice(at, at + 2)
     const isTask = gap === '; ' && beginsWithVerb(part)
     const standsAlone = /;|and/i.test(gap) ? part.split(' ', 4)[3] : hasOwner(part) || endsWithDue(part, clock)
     const isAfterDue = standsAlone && part.includes(' ') && endsWithDue(items.at(-1) ?? '', clock)
-    items.push(isTask || isAfterDue || (isHandedOut && hasOwner(part)) ? part : `${items.pop()}${gap}${part}`)
+    // In a list that names owners, a sentence that opens with "Sam:" or "Sam," isn't the last one's task.
+    const [name = '', next] = part.split(' ', 2)
+    const isAddressed =
+      gap === '. ' && (next ? name.endsWith(':') : rest[at + 2] === ', ') && !isCommonWord(wordsOf(name).join())
+    items.push(
+      isTask || isAfterDue || (isHandedOut && (hasOwner(part) || isAddressed)) ? part : `${items.pop()}${gap}${part}`,
+    )
   }
   return items
 }

@@ -17,6 +17,25 @@ async function linesAfter(messages: string): Promise<string[]> {
 const documentAfter = async (messages: string): Promise<string> =>
   `${(await openChat().say(`${TOLD} || ${messages} || /slo postmortem`)).answer.markdown}`
 
+test('a correction that names both times moves the step', async () => {
+  const document = await documentAfter(
+    'at 10:15 we drained the node || correction, the node was drained 10:22. 10:15 is when we agreed on it',
+  )
+
+  expect(document).toMatch(/10:22.*we drained the node/)
+})
+
+test.each([
+  ['actions: me: pin the image. Priya: add a restore drill', [/^action: pin the image$/, /add a restore drill$/]],
+  [
+    'actions: me, pin the image. Priya, a restore drill each month',
+    [/^action: pin the image$/, /a restore drill each month$/],
+  ],
+  ['action: test the pager weekly, no owner for that yet', [/^action: test the pager weekly, no owner for that yet$/]],
+])("nobody gets another's action from %j", async (said, expected) => {
+  expect(await linesAfter(said)).toEqual(expected.map((each) => expect.stringMatching(each)))
+})
+
 describe('a line is whole', () => {
   test('wherever its parts begin and end, each word is in a line, and a line ends with its clause', () => {
     const clause = fc.record({

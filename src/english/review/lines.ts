@@ -4,6 +4,7 @@ import type { Call } from '../../declarations/call.ts'
 import { sloCall, withArguments } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
+import type { TextRange } from '../../declarations/values.ts'
 import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
@@ -21,6 +22,7 @@ import type { LineKind } from '../../values/review/kinds.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { AWAITS_TIME } from '../../values/timeline/layout.ts'
+import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -94,12 +96,15 @@ function timeOfPart(
   return at && at <= clock.now.epochMilliseconds ? utcText(at) : undefined
 }
 
-/** The line that "the merge was at 10:11, not 10:16" moves. */
-function lineAtOldTime(text: string, facts: Facts, review: Review): ReviewLine | undefined {
-  const old = chatValuesIn(text).find(({ from }) => text.slice(0, from).endsWith('not '))
-  const at = old?.kind === 'time' && placeMoment(old, facts)
+/** The line that "the merge was at 10:11, not 10:16" moves. So does "correction, the merge was 10:11, 10:16 was the deploy". */
+function lineAtOldTime({ text, from }: MessagePart, facts: Facts, { message, review }: Tagged): ReviewLine | undefined {
+  const times = chatValuesIn(message.text).filter((value) => value.kind === 'time')
+  const [, ...later] = times.filter((time) => time.from >= from)
+  const isDenied = (time: TextRange): boolean => message.text.slice(0, time.from).endsWith('not ')
+  const old = later[0] && gistOf(message.text).corrects >= LIKELY ? later : times.filter(isDenied)
+  const instants = old.map((time) => placeMoment(time, facts))
   return linesOfKind(review, 'timeline', 'tried', 'fix').find(
-    (line) => line.happenedAt === at && sharedWords(line.text, text) > 0,
+    (line) => instants.includes(line.happenedAt ?? 0) && sharedWords(line.text, text) > 0,
   )
 }
 
@@ -205,7 +210,7 @@ function sortedPart(
       slotTime('detected', told.facts) !== undefined &&
       detail !== 'corr')
   const moved =
-    kind === 'event' ? lineAtOldTime(text, told.facts, review) : lineOfOldDetection(part, told.facts, review)
+    kind === 'event' ? lineAtOldTime(part, told.facts, tagged) : lineOfOldDetection(part, told.facts, review)
   if (time && moved) return sorted(undefined, [sloCall('line', { line: `id${moved.id}`, time })])
   if (time && isStep) return sorted('timeline')
   const isUsed = told.claims.some(
