@@ -9,6 +9,7 @@ import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { threadReview } from '../features/review/record/load.ts'
 import type { Review } from '../features/review/record/review.ts'
 import { hasOutage, isRunning, loggedIncidents } from '../features/review/record/review.ts'
+import { hasQuestionMark } from '../format/text.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { ADDS } from '../values/outage/roles.ts'
 import { analyse } from './analyse.ts'
@@ -62,7 +63,9 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
     askedAbout: {
       ...askedAbout,
       zone: message.report.outages[0]?.zone,
-      ...(message.report.outages[0] && !message.text.includes('?') && isLookAlike(message.text) && { leavesOut: true }),
+      ...(message.report.outages[0] &&
+        !hasQuestionMark(message.text) &&
+        isLookAlike(message.text) && { leavesOut: true }),
     },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext))
