@@ -70,6 +70,8 @@ const isParticular = ({ from }: NameInText, text: string): boolean => PARTICULAR
 /** Whether the learned models take a message for a question on a term, rather than for talk or something that Nines can't know. */
 function asksAboutTerm({ text, unquotedText, speech }: Message, name: NameInText): boolean {
   if (speech.talk > (isParticular(name, unquotedText) ? LIKELY : TALK.overNumbers)) return false
+  // "Who broke the load balancer?" asks for a colleague.
+  if (words(unquotedText)[0] === 'who' && isParticular(name, unquotedText)) return false
   const [part] = partsOf(text)
   if (part && ['term', 'summary'].includes(part.kind) && part.chance >= LIKELY) return true
   const kind = likeliestOf(speech)

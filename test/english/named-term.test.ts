@@ -30,9 +30,13 @@ describe('a question on one term is never refused', () => {
     expect(text).toMatch(/^Load balancing: Spreading.*I have nothing on your exact question/s)
   })
 
-  test.each(["what's a kinesis partition", 'what is a saga in norse literature', 'who owns the load balancer?'])(
-    'unless the name means something else: %s',
-    async (message) => expect((await replyTo(message)).answer.type).not.toBe('concept'),
+  test.each([
+    "what's a kinesis partition",
+    'what is a saga in norse literature',
+    'who owns the load balancer?',
+    'who broke the load balancer',
+  ])('unless the name means something else: %s', async (message) =>
+    expect((await replyTo(message)).answer.type).not.toBe('concept'),
   )
 })
 
@@ -58,4 +62,9 @@ test.each([
 test.each(['tldr of the outage', 'tldr on our failover', 'write the postmortem'])(
   'a summary of an incident is none of a term: %s',
   async (message) => expect((await replyTo(message)).answer.type).not.toBe('concept'),
+)
+
+test.each(['summarize the incident', 'can you recap the outage?'])(
+  'an empty thread has no incident to sum up: %s',
+  async (message) => expect((await replyTo(message)).text).toContain("I don't know of an incident"),
 )

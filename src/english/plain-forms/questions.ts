@@ -84,6 +84,16 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     }),
   ),
   {
+    does: 'Sums up the last incident, in a thread without a review',
+    templates: [
+      '[can you|could you] (summarize|summarise|recap|sum up) (the|this|that) (incident|outage) [for me|for us] [?]',
+    ],
+    examples: ['summarize the incident'],
+    after: `${LOGGED} || new conversation`,
+    read: (_, __, { thread }) =>
+      isReview(thread) || thread.shown ? undefined : sloCall('review', { part: 'summary' }),
+  },
+  {
     does: 'Says what it lacks, unless an alert or a document is the topic',
     templates: ["(what now|now what|what ['s|is] next) [?]"],
     examples: ['what now?'],
