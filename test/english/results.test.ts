@@ -22,6 +22,7 @@ describe('"that" is the last availability', () => {
     ['/availability repair mtbf 999h mttr 1h || how much downtime is that per year?', 0.999, 365],
     ['/availability 99.999 from 99 || how much downtime is that per year?', 0.999999, 365],
     ['/availability 72m in 10d || how much downtime is that per year?', 0.995, 365],
+    ["we were down 72 minutes in 10 days, what's our availability || how much is that per year", 0.995, 365],
   ])('%s', async (messages, availability, days) => {
     expect((await replyTo(messages)).answer).toMatchObject({
       type: 'conversion',
@@ -44,6 +45,7 @@ describe('"that" is the last availability', () => {
     `${SYSTEM} || how much downtime does 99.5 allow per month?`,
     `${SYSTEM} || what is an error budget?`,
     `${SYSTEM} || how long will this take?`,
+    `${SYSTEM} || how much downtime is that per working day?`,
     `${SYSTEM} || /calc quorum 5 || how much downtime is that a month?`,
     `${SYSTEM} || down 20 minutes, SLO 99.9 || and per week?`,
     `/slo set shop 99.9 || ${SYSTEM} || how much budget is left?`,
@@ -52,6 +54,17 @@ describe('"that" is the last availability', () => {
     expect((await replyTo(messages)).answer.type).not.toBe('conversion')
   })
 })
+
+test.each(['how much downtime is that per month for the db', 'how many hours a year is that without the db'])(
+  "the whole system's figure doesn't pass for another: %s",
+  async (message) => {
+    expect((await replyTo(`${SYSTEM} || ${message}`)).text).toContain('Do you mean the whole system?')
+    expect((await replyTo(`${SYSTEM} || ${message}`, 'The whole system')).answer).toMatchObject({
+      type: 'conversion',
+      availability: about(ALL),
+    })
+  },
+)
 
 describe('a system can be edited', () => {
   test.each([
@@ -123,6 +136,9 @@ describe('a system can be edited', () => {
     'our SLO for api is 99.9',
     'the db is at 80% CPU',
     "don't drop the db",
+    'the db is not 99.99',
+    "the db isn't really 99.99",
+    'is the db 99.99?',
     'why is the db the weakest?',
   ])('and is left alone by: %s', async (remark) => {
     expect((await replyTo(`${SYSTEM} || ${remark}`)).answer.type).not.toBe('composition')
@@ -209,6 +225,9 @@ describe('a cluster', () => {
     ['/calc quorum n=5 r=1 w=4 || what if two die?', 'Reads still work, but writes stop'],
     ['/calc quorum 5 || what if 3 go down?', 'You lose quorum with 2 of 5'],
     ['/calc quorum 5 || what if 3 go down? || and with 7?', 'You still have quorum with 4 of 7'],
+    ['we have 5 etcd nodes, 2 are down, how many more can we lose', "so you can't lose another"],
+    ['/calc quorum 7 || what if one dies?', 'so you can lose 2 more'],
+    ['3 zookeeper nodes in one dc and 2 in another, can we lose a dc?', 'that leaves 2 of 5'],
     ['/calc quorum 5 || and across three zones?', 'You can lose any one site'],
     ['/calc quorum 5 || what is a quorum?', 'Quorum: '],
     ['we run five etcd nodes in two data centres, can we lose one?', 'Losing the site with 3 nodes loses quorum'],

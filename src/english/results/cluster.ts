@@ -72,7 +72,7 @@ function roleOf(
 ): keyof Counts | 'failed sites' | undefined {
   const noun = after.find((word) => [...MEMBERS, ...VOTING, ...SITES, 'in', 'per'].includes(word)) ?? ''
   const isFailed = hasAnyOf([...before, ...after], FAILS) && !hasAnyOf(after, ['cluster', 'ensemble'])
-  if (value === 1 && (SITES.includes(noun) || before.at(-1) === 'in')) return undefined
+  if (value === 1 && SITES.includes(noun)) return undefined
   if (SITES.includes(noun)) return isFailed ? 'failed sites' : 'sites'
   if (isFailed) return 'failed'
   // "3 nodes in Paris" and "2 nodes per zone" are a part of the cluster, but "5 nodes in 2 sites" is all of it.
@@ -82,7 +82,8 @@ function roleOf(
 
 /** Undefined if the text has a value that has no place among them. */
 function countsIn(text: string): Counts | undefined {
-  const values = numbersIn(text)
+  // In "3 nodes in one DC and 2 in another", "one" only says where the three are.
+  const values = numbersIn(text).filter(({ value, from }) => value !== 1 || words(text.slice(0, from)).at(-1) !== 'in')
   const counts: Counts = { others: [] }
   for (const [at, { kind, value, from, to }] of values.entries()) {
     if (kind !== 'number' || !Number.isInteger(value) || value < 1) return undefined

@@ -1,16 +1,19 @@
 // Takes a thread's last availability on: "how much downtime is that a month?", "in nines?", "does that meet 99.9?".
 
-import { availabilityCall, type Raw } from '../../declarations/call.ts'
+import { availabilityCall, type Call, type Raw } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { ITS_LINE, Refusal } from '../../declarations/refusal.ts'
+import { ITS_LINE, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { LastResult } from '../../declarations/thread.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
+import { leavesOf } from '../../math/system-edits.ts'
 import { stem, terms, words } from '../../values/scan/words.ts'
+import { readExpression } from '../../values/system.ts'
 import { blankOut } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { asksToExplain, hasAnyOf, LONGEST_FOLLOW_UP, lastResult, numbersIn, percentIn } from './last.ts'
+import { partsNamed } from './part-names.ts'
 
 const POINTERS = words('that thats it this those')
 /** The words for what is wanted of an availability. */
@@ -35,6 +38,8 @@ const OF_PARTS = words('each every copies replicas nodes dependencies mttr mtbf 
 /** Unless they point at the result, these ask what really happened. */
 const OF_THE_PAST = words('did had was were been left remaining far')
 const MOST_UNKNOWN = 2
+/** "How much does that leave?" asks for a budget without naming it. */
+const LEAVES = words('leave leaves left remaining allow allows allowed spend eat burn')
 
 const DAY = 86_400
 
@@ -68,6 +73,8 @@ function askedIn(text: string): Asked | undefined {
   const isOfOther = hasAnyOf(said, OF_PARTS) || (!points && hasAnyOf(said, OF_THE_PAST))
   if (isOfOther || unknown.length > (points || target ? MOST_UNKNOWN : 0)) return undefined
   const [show] = Object.entries(WANTS).find(([, list]) => hasAnyOf(said, list)) ?? []
+  // "Per working day" is a period that wasn't read.
+  if (!window && said.includes('per')) return undefined
   const period = window ? { window: windowOption(window) } : {}
   return { said, points, show, period, target, hasUnknownWords: unknown.length > 0 }
 }
@@ -91,7 +98,8 @@ export function conversionAsked(text: string, { of, target: lastTarget }: Partia
       : undefined
   if (show === 'nines') return points || !hasAnyOf(said, ['need', 'should']) ? { show, ...period } : undefined
   // After an outage, "over the quarter?" spreads the same minutes over another window.
-  if (of === 'measurement') return show === 'downtime' && points && period.window ? period : undefined
+  const asksLength = show ? show === 'downtime' : hasAnyOf(said, ['much', 'long']) && !hasAnyOf(said, LEAVES)
+  if (of === 'measurement') return asksLength && points && period.window ? period : undefined
   if (of === 'target' || !(show ?? period.window)) return undefined
   if (lastTarget && show !== 'downtime') return { ...period, target: lastTarget }
   return show === 'budget' ? { ...period, show } : period
@@ -117,6 +125,18 @@ function againstOwnTarget(result: LastResult, { thread, slos }: ReaderContext): 
   }
 }
 
+/** "How much is that for the db?" and "without the db?" aren't about the whole system's figure. */
+function namesPart(text: string, { system }: LastResult): boolean {
+  const whole = system && unlessRefused(() => readExpression(system))
+  return !!whole && leavesOf(whole).length > 1 && partsNamed(whole, words(text)).parts.length > 0
+}
+
+function askIfWhole(call: Call): Candidate {
+  const question = 'Do you mean the whole system? For one part, give me its figure. To leave a part out, drop it first.'
+  const refusal = new Refusal('which', question, '/availability 99.9')
+  return { call, ask: refusal.offering([{ label: 'The whole system', call }], { call }) }
+}
+
 export const CONVERT_RESULT: Intent = {
   name: 'what the last availability comes to',
   stage: 'result',
@@ -135,11 +155,8 @@ export const CONVERT_RESULT: Intent = {
     const raw = conversionAsked(text, result)
     if (!raw) return undefined
     const { availability, of } = result
-    return {
-      call:
-        of === 'target'
-          ? availabilityCall('table', { target: availability, ...raw })
-          : availabilityCall('convert', { availability, ...raw }),
-    }
+    if (of === 'target') return { call: availabilityCall('table', { target: availability, ...raw }) }
+    const call = availabilityCall('convert', { availability, ...raw })
+    return namesPart(text, result) ? askIfWhole(call) : { call }
   },
 }

@@ -8,9 +8,9 @@ import { leavesOf } from '../../math/system-edits.ts'
 import { words } from '../../values/scan/words.ts'
 import { joinsIn } from '../numbers/joins.ts'
 import { verdictCall } from '../numbers/question.ts'
-import { conversionAsked, TARGET_NAMES } from './convert.ts'
+import { conversionAsked, REACHES, TARGET_NAMES } from './convert.ts'
 import { type EditRequest, parseEditRequest } from './edit-request.ts'
-import { hasAnyOf } from './last.ts'
+import { hasAnyOf, numbersIn } from './last.ts'
 
 /** So many words of a clause may be neither a cue nor a part. A figure says more than any word, so beside one there may be more. */
 const MOST_OTHER_WORDS = { withFigure: 4, without: 2 }
@@ -28,6 +28,13 @@ export const isChange = (request: EditRequest): boolean =>
 /** "And 99.95?" doesn't say what the figure is of. */
 export const isBareFigure = (request: EditRequest): boolean =>
   request.figures.length === 1 && !hasSubject(request) && !changesShape(request) && !request.has('every')
+
+/** "The db isn't 99.99" and "is the db 99.99?" have a figure, but don't say that it's the new one. */
+export function onlyDoubtsFigure({ text, said, figures, goal, has }: EditRequest): boolean {
+  if (!figures[0] || goal || numbersIn(text).length > 1 || has('add', 'standby')) return false
+  const isAsked = ['is', 'are'].includes(said[0] ?? '') && !said.includes('if') && !hasAnyOf(said, REACHES)
+  return isAsked || /(?:\bnot|n['’]?t) (?:\w+ )?\d/i.test(text)
+}
 
 const hasSubject = ({ parts, others, has }: EditRequest): boolean =>
   parts.length > 0 || others.length > 0 || has('region')

@@ -15,7 +15,7 @@ import { readExpression } from '../../values/system.ts'
 import type { Intent } from '../intent.ts'
 import { systemText } from '../numbers/system.ts'
 import { matchWhole } from '../templates/template.ts'
-import { clausesOf, isBareFigure, isChange, isMeant, tellsOwnSystem } from './edit-clauses.ts'
+import { clausesOf, isBareFigure, isChange, isMeant, onlyDoubtsFigure, tellsOwnSystem } from './edit-clauses.ts'
 import { type EditRequest, parseEditRequest } from './edit-request.ts'
 import { addedName, addPart, type Edit, editsFor, newPart } from './edits.ts'
 import { asksToExplain, LONGEST_FOLLOW_UP, lastResult } from './last.ts'
@@ -114,6 +114,7 @@ function editOrQuestion(
   const { text, parts, others, figures, counts } = request
   if (last.isUnsettled)
     return others[0] ? ask('First tell me how those parts are joined, and then I can change one.', last) : undefined
+  if (parts[0] && onlyDoubtsFigure(request)) return unclear(text, last)
   const name = addedName(request)
   if (name && !figures[0] && !counts[0]) return askForFigure(name, request, system, last, thread)
   const edits = editsFor(system, request)

@@ -39,7 +39,11 @@ function withNodesDown(sizes: Sizes, down: number): Text {
   const up = n - down
   const state = ` with ${up} of ${plural(n, 'node')} up.`
   if (areMajorities(sizes))
-    return spans(bold(up >= w ? 'You still have quorum' : 'You lose quorum'), `${state} A majority is ${w}.`)
+    return spans(
+      bold(up >= w ? 'You still have quorum' : 'You lose quorum'),
+      `${state} A majority is ${w}`,
+      up < w ? '.' : up === w ? ", so you can't lose another." : `, so you can lose ${up - w} more.`,
+    )
   const [reads, writes] = [r, w].map((needed) => (up >= needed ? 'still work' : 'stop'))
   const verdict = reads === writes ? `Reads and writes ${reads}` : `Reads ${reads}, but writes ${writes}`
   return spans(bold(verdict), `${state} A read needs ${r}, and a write ${w}.`)
