@@ -105,10 +105,14 @@ const GAP = /[,;.]?(?: [-–—])? \(?$/
 /** A date without a year that's further ahead has more likely just passed: "restore the data until 19 Nov". */
 const FURTHEST = { hours: 24 * 270 }
 
+/** A clause on the past, which a month at its end belongs to: "review the spike we saw in March". */
+const LOOKS_BACK =
+  /\b(?:was|were|had|did|saw|went|broke|(?:we|they|it|that|which) (?:got|found|hit|lost|made|\w{2,}ed))\b/i
+
 /** "Get it approved by Jan" says by whom, and in December "look at the spike in December" says when that was. */
 function isOtherMonth(before: string, label: string | undefined, day: string, clock: Clock): boolean {
   if (label === 'by') return TOPIC.test(before) && ALSO_NAMES.has(wordsOf(day).join(''))
-  return label === 'in' && monthOf(day) === todayOf(clock).month && !/\d/.test(day)
+  return label === 'in' && !/\d/.test(day) && (monthOf(day) === todayOf(clock).month || LOOKS_BACK.test(before))
 }
 
 function withoutDue(text: string, clock: Clock): Pick<Action, 'text' | 'due'> {
@@ -164,7 +168,7 @@ export function withoutOwner(text: string, name: string): string {
 const MENTIONED_LAST = new RegExp(String.raw`(?<=\S \S+) (?<who>${MENTION.source}|@[\p{L}\d._-]+)$`, 'u')
 /** After these, a mention is a part of the task: "go through it with @Mia", "then tell @Mia". */
 const TAKES_PERSON = wordSet(
-  'to with for from by of on at about and or & , cc via without like as than tell ask ping page inform notify invite remind brief',
+  'to with for from by of on in into at about and or & , cc via without like as than tell ask ping page inform notify invite remind brief',
   'call email contact add remove include give show train onboard thank update unblock help meet',
 )
 

@@ -65,6 +65,7 @@ test.each([
   [`add tracing ${mention('U2')} by Jan 8`, 'add tracing', mention('U2'), '2027-01-08'],
   ['add tracing by Jan 8 @Mia', 'add tracing', '@Mia', '2027-01-08'],
   ['go through it with @Mia by Jan 8', 'go through it with @Mia', null, '2027-01-08'],
+  ['ask legal and loop in @Mia by Jan 8', 'ask legal and loop in @Mia', null, '2027-01-08'],
   ['add tracing, Mia, by the next release', 'add tracing, Mia, by the next release', 'Mia', null],
 ])('on 30 December in Berlin, the action "%s" is "%s"', (said, text, owner, due) =>
   expect(actionsIn(said, 'U1', clockOn('2026-12-30', 'Europe/Berlin'))).toEqual([{ text, owner, due }]),
@@ -73,6 +74,8 @@ test.each([
 test.each([
   'get the design approved by Jan',
   'look at the spike in December',
+  'review the spike we saw in March',
+  'find out why the queue was slow in February',
   'plan capacity for Q1',
   'replace H2',
   'add tracing, May',
