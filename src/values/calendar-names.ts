@@ -37,6 +37,14 @@ export function partOfYear({ month, quarter, half, week, nth }: Parts): string |
   return quarter ? `Q${quarter}` : half && `H${half}`
 }
 
+const LEADS_PERIOD = /(?:\b(?:in|for|during|over|of|by|since|last|this|through|and|to|vs|with|than)|\d|['’]s) $/i
+const FOLLOWS_PERIOD =
+  /^(?! [a-z])|^ (?:budget|error|slo|sla|report|downtime|uptime|availability|incidents|outages|so|and|vs|to|in|of|for|with|at|last|this|we|go|look|compare)\b/i
+
+/** "Our H2 database" and "node h1 was down" name a thing, and no half of a year. */
+export const namesThing = ({ text, from, to }: ScannedValue, whole: string): boolean =>
+  /^h[12]$/i.test(text) && !LEADS_PERIOD.test(whole.slice(0, from).slice(-10)) && !FOLLOWS_PERIOD.test(whole.slice(to))
+
 /** A week 53 comes at least this often. */
 const YEARS_BETWEEN_LONG_ONES = 7
 

@@ -10,6 +10,8 @@ const JANUARY = on('2027-01-04')
 test.each([
   ['api was down on 9 Nov last year from 11:00 to 11:25', 'Sun 9 Nov 2025, 11:00 to 11:25'],
   ['last year on 9 Nov api was down from 11:00 to 11:25', 'Sun 9 Nov 2025, 11:00 to 11:25'],
+  ['last year was fine and then api went down on 28 Dec from 10:00 to 10:30', 'Mon 28 Dec, 10:00'],
+  ['Last year we moved to AWS and on 28 Dec api was down from 10:00 to 10:30', 'Mon 28 Dec, 10:00'],
   ['api was down on 9 Nov two years ago from 11:00 to 11:25', 'Sat 9 Nov 2024'],
   ['api was down on 9 Nov from 11:00 to 11:25, like last year', 'Mon 9 Nov, 11:00'],
   ['api was down from 31 Dec 2024 23:45 to 1 Jan 00:25', '31 Dec 2024, 23:45 to 1 Jan 00:25 (40 minutes)'],
@@ -19,6 +21,10 @@ test.each([
   ['/slo set api 99.9 || /slo log api 31 Dec 23:45 to 1 Jan 2025 00:25', '40 minutes, 31 Dec 2024'],
   ['/budget 99.9 Q4 last year 47m', 'in Q4 2025'],
   ['/budget 99.9 H2 47m', 'in H2 2026'],
+  ['99.9 H2 budget, 20 minutes down', 'in H2 2026'],
+  ['our H2 database was down 20 minutes, SLO 99.9, how much budget is left', '43 allowed'],
+  ["node h1 was down for 10 minutes with slo 99.9, what's left?", '43 allowed'],
+  ['/slo set api 99.9 || the H2 database was down 20 minutes, how much is left?', 'how “H2” fits in'],
   ['/budget 99.9 week 53 7m', 'in week 53 of 2026'],
 ])('on 30 December, %j gets %j', async (said, text) =>
   expect((await openChat(DECEMBER).say(said)).text).toContain(text),

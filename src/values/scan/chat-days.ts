@@ -101,6 +101,8 @@ const LONGEST_GAP = 60
 const MOST_YEARS = 10
 const YEARS = new RegExp(String.raw`\b${YEAR_IN_WORDS}`, 'gi')
 const BESIDE_TIMES = wordSet('on the from to until till at between and around am pm utc , : - –')
+/** After these, a sentence has left the year that it began with. */
+const MOVES_ON = /\b(?:but|now|and (?:then|on))\b/i
 const COMPARES = wordSet('like as than since')
 
 /** The year that goes with a date although it stands apart: "last year, on 2 Jan", "on 2 Jan at 11:00 last year". */
@@ -112,7 +114,7 @@ function yearApart(text: string, years: readonly RegExpExecArray[], from: number
     const words = wordsOf(between)
     // "Last year the api went down on 2 Jan" is one clause.
     const opensClause =
-      index < from && before === '.' && words.slice(1).every((word) => isLetter(word[0]) && word !== 'but')
+      index < from && before === '.' && words.slice(1).every((word) => isLetter(word[0])) && !MOVES_ON.test(between)
     return opensClause || (!COMPARES.has(before) && words.every((word) => BESIDE_TIMES.has(word) || Number(word) >= 0))
   })?.[0]
 }
