@@ -9,6 +9,7 @@ import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isReview } from '../declarations/thread.ts'
 import { findAnswer, isForeignWord, isSpecific, toldIn } from '../features/concepts/answer.ts'
+import { isFraming } from '../features/concepts/asked-name.ts'
 import type { Library } from '../features/concepts/library.ts'
 import type { NameInText } from '../features/concepts/mentions.ts'
 import { parseQuestion } from '../features/concepts/question.ts'
@@ -22,7 +23,7 @@ import type { Intent } from './intent.ts'
 import { asksWhatToDo } from './readers/guesses.ts'
 import { CLEARLY_TERM, isOwnState, isWithTime, likeliestOf, TALK } from './rules/weak-guess.ts'
 import { isLookUp } from './sources/library.ts'
-import type { PartKind } from './tagger/kinds.ts'
+import { isOf, type PartKind } from './tagger/kinds.ts'
 import { LIKELY, partsOf } from './tagger/parts.ts'
 
 /** The score from which a passage goes before the definition. */
@@ -49,19 +50,39 @@ function endsLongerName({ from, isEveryday }: NameInText, text: string, library:
   )
 }
 
-/** "The bulkhead on a ship" is another thing, but "a bulkhead, for my grandma" only says who wants to know. */
-function hasForeignSetting({ isEveryday, to }: NameInText, text: string, library: Library): boolean {
+/** Whether the name only begins the thing that is asked for, as in "what is a quorum queue?". */
+function beginsLongerName({ from, to }: NameInText, text: string, { search }: Library): boolean {
+  const said = words(text)
+  const [last = '', more] = said.slice(to)
+  const isAskedFor = ARTICLES.includes(said[from - 1] ?? '') && parseQuestion(text).aspect === 'definition'
+  return isAskedFor && !more && last !== '' && !isStop(last) && !isFraming(last) && search.knows(last)
+}
+
+/** "A bulkhead for my van" is another thing, but "explain a bulkhead for my grandma" only says who wants to know. */
+function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, library: Library): boolean {
   const [preposition = '', ...setting] = words(text).slice(to, to + 4)
-  return (
-    isEveryday && ['in', 'on', 'of', 'at'].includes(preposition) && setting.some((word) => isForeignWord(word, library))
-  )
+  const isPlaced = isEveryday && ['in', 'on', 'of', 'at'].includes(preposition)
+  const { aspect = '' } = parseQuestion(text)
+  const wantsMeaning =
+    ['definition', 'simpler'].includes(aspect) || partsOf(text).some(({ kind }) => kind === 'term' || WRITE_UPS.includes(kind))
+  if (wantsMeaning && words(text)[from - 1] !== 'my')
+    return isPlaced && setting.some((word) => isForeignWord(word, library))
+  return words(text).some((word) => word === 'my' || isForeignWord(word, library))
 }
 
 /** The terms that a text names. An everyday word only counts if there's no other name. */
 function termsIn(text: string, library: Library): NameInText[] {
   const all = library.namesIn(text)
   const names = all.some(({ isEveryday }) => !isEveryday) ? all.filter(({ isEveryday }) => !isEveryday) : all
-  if (names.some((name) => endsLongerName(name, text, library) || hasForeignSetting(name, text, library))) return []
+  if (
+    names.some(
+      (name) =>
+        endsLongerName(name, text, library) ||
+        beginsLongerName(name, text, library) ||
+        hasForeignSetting(name, text, library),
+    )
+  )
+    return []
   return [...new Map(names.map((name) => [name.entry, name])).values()]
 }
 
@@ -146,6 +167,9 @@ export function termInstead(read: Candidate, message: Message, readerContext: Re
   const { library, thread } = readerContext.context
   // In a review, "did the failover help?" is about the incident.
   if (text.length > LONGEST || names[0] || isReview(thread) || !isRefused(read, message, readerContext))
+    return undefined
+  // "It's back, but it keeps flapping" tells of an outage, and asks nothing.
+  if (!message.asks && partsOf(message.text).some((part) => isOf('fact', part) && part.chance >= LIKELY))
     return undefined
   // A message with several figures wants them worked out.
   if (message.values.filter((value) => /\d/.test(value.text)).length > 1) return undefined

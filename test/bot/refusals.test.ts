@@ -155,7 +155,7 @@ const LINES: readonly Bad[] = [
   ['/budget 99.9 last 3 mnths', 'no-unit', '“3 mnths”'],
   ['/budget 99.9 past 6 monts 12m', 'no-unit', '“6 monts”'],
   ['/budget 99.9 30d 1h30mni', 'unread-number', 'Did you mean 30 min?'],
-  ['/budget 99.9 2026-W54 47m', 'unread-number', '“2026-W54”'],
+  ['/budget 99.9 2026-W54 47m', 'bad-window', 'no week 54 of 2026'],
   ['/budget 99.9 2026-13 47m', 'unread-number', '“2026-13”'],
   ['/calc retries 3,5 attempts 3 layers', 'unread-number', '“3,5”'],
   ['/budget 99.9.9 30d 47m', 'missing', 'your SLO?'],

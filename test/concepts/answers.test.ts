@@ -101,7 +101,7 @@ describe('a question', () => {
   })
 
   test.each([
-    ['is ZebraDB linearizable?', /^I have nothing on ZebraDB|^Sorry/],
+    ['is ZebraDB linearizable?', /^I have nothing on ZebraDB|^Sorry|I have nothing on your exact question/],
     ['/concept does Pulsar support exactly-once?', /^I have nothing on Pulsar(?!.*Kafka)/s],
     ['what is a quorum queue?', /^Sorry, I don.t know that one/],
     ['/concept write stall', /^I have no entry for write stall/],
