@@ -6,6 +6,7 @@ import { basename, join } from 'node:path'
 import type { Bot } from '../../src/bot/bot.ts'
 import { readStream, type SentFile, whyUnreadable } from '../../src/bot/turn/download.ts'
 import { type Block, type Reply, text } from '../../src/declarations/reply.ts'
+import { isUndo } from '../../src/replies/layout.ts'
 import { ConfigError, UsageError } from '../../src/runtime/config.ts'
 import { terminalOf } from './app.ts'
 import { operator } from './receive.ts'
@@ -88,7 +89,7 @@ export async function answerOnce(
     out.write(`${shown.text}\n`)
     const button = shown.buttons.find(({ label }) => left.delete(label.toLowerCase()))
     if (!button) {
-      const [offered] = shown.buttons.filter(({ label }) => label !== 'Undo')
+      const [offered] = shown.buttons.filter((button) => !isUndo(button))
       if (hasSteps && offered)
         out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
       const { type } = reply.answer

@@ -10,7 +10,7 @@ import type { Event } from '../declarations/adapter.ts'
 import { findSubcommand } from '../declarations/command.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { countText } from '../format/numbers.ts'
-import { buttonsOf } from '../replies/layout.ts'
+import { buttonsOf, isUndo } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
 import { ConfigError, UsageError } from '../runtime/config.ts'
 import { ROOT } from '../runtime/paths.ts'
@@ -102,7 +102,7 @@ async function tryCase(each: Case, nth: number, bot: Bot, events: Event[]): Prom
     events.some(({ tokens }) => tokens) && buttonsOf(first).find(({ label }) => label.startsWith('Ignore “'))
   const reply = ignore ? (await bot.answer({ press: ignore.token, on: 'public' }, askerAt(NOW))).reply : first
   const { command = '', form = '', code } = events.at(-1) as Event
-  const hasUndo = buttonsOf(reply).some(({ label }) => label === 'Undo')
+  const hasUndo = buttonsOf(reply).some(isUndo)
   return {
     grade: grade(each, reply, hasUndo || (!code && findSubcommand(bot.commands, { command, form })?.changes === true)),
     reply: plainReply(reply).replace(/\s+/g, ' '),

@@ -9,7 +9,7 @@ import type { Options } from './option.ts'
 import type { Part } from './parts.ts'
 import type { Proposal, QuestionBack } from './question-back.ts'
 import type { Refusal } from './refusal.ts'
-import type { Receipt, Reply } from './reply.ts'
+import type { Button, Receipt, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
 import type { Clock } from './values.ts'
 
@@ -191,6 +191,8 @@ export interface BesideReceipts {
   readonly hasAnswer: boolean
   /** That answer is in the words of a model, which has seen the changes. */
   readonly hasWords?: boolean
+  /** The message's Undo, if it takes back nothing but what the receipts have. */
+  readonly undo?: Button | undefined
 }
 
 export interface SavedTurn {

@@ -8,6 +8,9 @@ import { type Block, type BlockOf, type Button, buttons, menu, type Reply, spans
 
 export const MOST_BUTTONS = 3
 
+/** Its label may say what it takes back, as in "Undo the note". */
+export const isUndo = ({ label }: Pick<Button, 'label'>): boolean => label === 'Undo' || label.startsWith('Undo the ')
+
 const FROM_THE_LEFT: readonly Rank[] = ['retry', 'answer', 'first', 'usual', 'spare', 'last', 'extra']
 const NEVER_CUT: readonly Rank[] = ['retry', 'answer']
 const BY_CLAIM_TO_ROOM: readonly Rank[] = [...NEVER_CUT, 'extra', 'first', 'last', 'usual', 'spare']
@@ -92,7 +95,7 @@ function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
     rivals = [],
   } = Object.groupBy(claims, ({ button, part: { rank, isKept } }) => {
     if (rank === 'extra') return 'extra'
-    return NEVER_CUT.includes(rank) || isKept || button.label === 'Undo' ? 'fixed' : 'rivals'
+    return NEVER_CUT.includes(rank) || isKept || isUndo(button) ? 'fixed' : 'rivals'
   })
   const shown = [...extra, ...fixed, ...rivals.slice(0, Math.max(0, room - fixed.length))]
   const inRow = claims.filter((each) => shown.includes(each))

@@ -65,11 +65,9 @@ describe('a question', () => {
     model.says(calls(translated), wrote('Yes, it would have saved 16 minutes.'))
     const { text, answer, labels } = await chat.say('we must rehearse rollbacks. would ending at 14:20 have mattered?')
 
-    expect(text).toMatch(
-      /^Yes, it would have saved 16 minutes\.\n\nLesson: rehearse rollbacks\. A language model wrote this answer\.$/,
-    )
+    expect(text).toMatch(/^Yes, it would have saved 16 minutes\.\n\nA language model wrote this answer\.$/)
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
-    expect(labels).toEqual(['Undo'])
+    expect(labels).toEqual(['Undo the lesson'])
   })
 
   test.each(['slo cannot what=know', 'slo prevent', 'slo similar', 'slo actions; slo incidents', ''])(

@@ -23,7 +23,9 @@ describe('a day, and then', () => {
     const { text } = await chat.tell(paste, 'slo facts start=14:05 end=14:41')
 
     expect(first.text).toBe('Thu 19 Nov. When did it start and end? Mention me in your answer.')
-    expect(text).toBe('14:05 to 14:41 (36 minutes). What share of requests failed?')
+    expect(text).toBe(
+      '14:05 to 14:41 (36 minutes). Detected at 14:11, 6 minutes after the start. What share of requests failed?',
+    )
     expect(JSON.stringify((await chat.say('/slo review')).answer.lines)).toContain('2026-11-19T13:11')
   })
 

@@ -127,13 +127,41 @@ describe('an answer', () => {
     expect((await chat.say('it ran to 10:25, and 30 min were gone before. are we ok?')).text).not.toMatch(/^Yes\./m)
   })
 
-  test('names a kept observation in its small print', async () => {
+  test.each(['undo', 'undo the note'])('names a kept observation only on its button: %s', async (typed) => {
     const chat = await afterOutage()
     model.says(calls('slo note kind=note text="the queue is long"; slo ask'), wrote('Wait.'))
+    const { text, labels } = await chat.say('the queue is long. what now?')
 
-    expect((await chat.say('the queue is long. what now?')).text).toMatch(
-      /^Wait\.\s+Note: the queue is long\. A language model/,
-    )
+    expect([text, labels]).toEqual(['Wait.\n\nA language model wrote this answer.', ['Undo the note']])
+    expect((await chat.say('/slo review')).answer.lines).toHaveLength(1)
+    model.says(calls('slo note kind=note text="the disk is slow"; slo ask'), wrote('Wait.'))
+    await chat.say('the disk is slow. what now?')
+    await chat.say(typed)
+    expect((await chat.say('/slo review')).answer.lines).toHaveLength(1)
+  })
+
+  test.each([
+    'slo edit when=10:02-10:25<10:02-10:25> share=40%<40%>',
+    'slo facts start=10:02<10:02> end=10:25<10:25> share=40%<40%>',
+  ])('has a correction under it as one sentence, with a plain Undo: %s', async (call) => {
+    const chat = await afterOutage()
+    model.says(calls(`${call}; slo note kind=impact text="mail was slow"; slo ask`), wrote('No.'))
+    const { text, labels } = await chat.say('it was really 10:02-10:25 for 40%, and mail was slow. seen this before?')
+
+    expect(text).toMatch(/^No\.\s+Corrected: 23 minutes, today 10:02 to 10:25, 40%[^.]*\.\s+A language model[^.]*\.$/)
+    expect(labels).toEqual(['Undo', 'Show lines'])
+  })
+
+  test.each([
+    ['', 'slo facts share=40%<40%>; '],
+    ['; slo ask', 'slo facts share=40%<40%>; '],
+    ['; slo ask', ''],
+  ])('says that a line on an alarm has set the time of detection: %s, %s', async (ask, facts) => {
+    const chat = await afterOutage()
+    model.says(calls(`${facts}slo note kind=timeline text="the alarm fired" time=10:04<10:04>${ask}`), wrote('No.'))
+    const { text } = await chat.say(`the alarm fired 10:04${facts && ', it hit 40%'}${ask && '. seen this before?'}`)
+
+    expect(text).toContain('Detected at 10:04')
   })
 
   test.each([

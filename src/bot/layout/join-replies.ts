@@ -81,13 +81,15 @@ const buttonPartsOf = (answered: TurnResult): Part[] =>
   })
 
 /** Draws all receipts as one. It leaves out a budget that a later reply gives, so that no older figure follows a newer one. */
-function joinedReceipts(all: readonly TurnResult[], context: Context): Part[] {
+function joinedReceipts(all: readonly TurnResult[], context: Context, undo?: Button): Part[] {
   const receipts = all.flatMap(receiptsOf)
   const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
   const services = receipts.flatMap(({ balances }) => [...balances.keys()])
   const stated = all.slice(lastBudget + 1).flatMap((each) => budgetReplacedBy(each, services))
   const hasWords = all.some(({ outcome }) => 'words' in outcome.reply.answer)
-  return drawReceipts(receipts, { stated, hasWords, hasAnswer: all.some((each) => roleOf(each) === 'answer') }, context)
+  const hasAnswer = all.some((each) => roleOf(each) === 'answer')
+  const undoesMore = all.some((each) => each.changes?.undo && receiptsOf(each).length === 0)
+  return drawReceipts(receipts, { stated, hasWords, hasAnswer, undo: undoesMore ? undefined : undo }, context)
 }
 
 /** The buttons are those of the question back and of the last answer, with one Undo for all changes. A draft keeps its own. */
@@ -103,14 +105,16 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
   const lead = others.findLast((each) => roleOf(each) === 'answer') ?? (isForDraft(last) ? undefined : last)
   const hasWords = replies.some(({ answer }) => 'words' in answer)
   const firstChange = all.findIndex((each) => receiptsOf(each).length > 0)
-  const receipts = joinedReceipts(all, context)
+  const undoButton = undo && maker.button('Undo', { act: 'call', call: undo })
+  // A receipt may give that button a label of its own. The layout then shows it once, with that label.
+  const receipts = joinedReceipts(all, context, undoButton)
   const parts = [
     ...all.flatMap((each, at): Part[] => [
       ...(at === firstChange ? receipts : []),
       ...(hasWords ? wordsUnderAnswer : wordsOf)(each),
       { role: 'answer', blocks: buttons(draftButtons(each, isPublic, maker)) },
     ]),
-    ranked('first', undo && maker.button('Undo', { act: 'call', call: undo })),
+    ranked('first', undoButton),
     ...compact([...new Set([others.findLast(asksBack), lead])])
       .flatMap(buttonPartsOf)
       .map(withoutUndo),

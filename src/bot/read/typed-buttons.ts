@@ -10,7 +10,7 @@ import type { Button } from '../../declarations/reply.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { hasQuestionMark } from '../../format/text.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
-import { buttonsOf } from '../../replies/layout.ts'
+import { buttonsOf, isUndo } from '../../replies/layout.ts'
 import { unreadableOptions } from '../thread/ask-back.ts'
 import { WAIT_MS } from '../thread/waiting.ts'
 import type { Input } from '../turn/input.ts'
@@ -50,12 +50,15 @@ function labelKey(label: string): string {
 }
 
 /**
- * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more". A label that two buttons
+ * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more", and any Undo as "undo". A label that two buttons
  * share is left out, since it could mean either.
  */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
-    [label, label.split(': ')[0] ?? label].map((each) => ({ key: labelKey(each), token })),
+    [label, isUndo({ label }) ? 'Undo' : (label.split(': ')[0] ?? label)].map((each) => ({
+      key: labelKey(each),
+      token,
+    })),
   )
   const byKey = Map.groupBy(named, ({ key }) => key)
   const isClear = ({ key, token }: (typeof named)[number]) => byKey.get(key)?.every((each) => each.token === token)

@@ -29,12 +29,12 @@ export function tagText(incidents: readonly ReviewedIncident[], review: Snapshot
 }
 
 /** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
-function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
+function outageText(incident: ReviewedIncident, { clock }: Snapshot, until = ''): string {
   const { length, start, details } = incidentWords(incident, clock, (ms) =>
     (hasTenths(ms) ? minutesText : tookText)(ms),
   )
   const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
-  return compact([length, !hasNoDay && start, ...details]).join(', ')
+  return compact([length, !hasNoDay && start + until, ...details]).join(', ')
 }
 
 const outagesText = (incidents: readonly ReviewedIncident[], review: Snapshot): string =>
@@ -87,11 +87,20 @@ function correctedText(old: ReviewedIncident, next: ReviewedIncident, { after, i
   return tag || isReopened ? `${verbFor(old, next)}${tag}. ${difference}` : difference
 }
 
-function detectionChange({ old, next }: IncidentPair, { before, after }: Receipt): string {
+/** "Corrected #1 on api: 53 minutes, today 14:02 to 14:55." It leaves out what the figures were before. */
+function newFiguresText(old: ReviewedIncident, next: ReviewedIncident, { after }: Receipt): string {
+  if (!differenceText(old, next, after.clock)) return ''
+  const { startsAt, endsAt, clocked } = next
+  const until = clocked && endsAt ? ` to ${timeBeside(endsAt, startsAt, after.clock.zone)}` : ''
+  const lead = `${verbFor(old, next)}${tagText([next], after)}`
+  return sentences(`${lead}: ${outageText(next, after, until)}.`, phasesText(next, after))
+}
+
+export function detectionChange({ old, next }: IncidentPair, { before, after, isBrief }: Receipt): string {
   if (!next) return ''
   const [was, is] = [old && detectedAt(before, old), detectedAt(after, next)]
   const hasMovedAlong = old && was && is && was - old.startsAt === is - next.startsAt
-  return was === is || hasMovedAlong ? '' : detectionText(was, is, next, after.clock)
+  return was === is || hasMovedAlong ? '' : detectionText(isBrief && is ? undefined : was, is, next, after.clock)
 }
 
 /** What became of the incidents of one service. Empty if nothing did. */
@@ -105,7 +114,10 @@ function newsText(pairs: readonly IncidentPair[], receipt: Receipt): string {
     if (!next) return old && labelledText('Removed', [old], before)
     if (isNewlyLogged(pair)) return sentences(!old && phasesText(next, after), detectionChange(pair, receipt))
     if (!old) return addedText(next, at > 0, after)
-    return sentences(correctedText(old, next, receipt), detectionChange(pair, receipt))
+    return sentences(
+      (receipt.isBrief ? newFiguresText : correctedText)(old, next, receipt),
+      detectionChange(pair, receipt),
+    )
   })
   return sentences(logged.length > 0 && labelledText('Logged', logged, after), ...each)
 }

@@ -8,9 +8,10 @@ import { note, type Part, ranked } from '../../../declarations/parts.ts'
 import { compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { dayText } from '../../slo/incident-time.ts'
-import { changesBetween, type ReviewChange } from '../record/changes.ts'
+import { changesBetween, pairedIncidents, type ReviewChange } from '../record/changes.ts'
 import { affectedService, byService, incidentKeys, loggedIncidents, type Snapshot } from '../record/review.ts'
-import { figureLines, sentences, tagText } from './figure-lines.ts'
+import { asCorrection, namedUndo } from '../wording/under-answer.ts'
+import { detectionChange, figureLines, sentences, tagText } from './figure-lines.ts'
 import { isWeighty, linesText, showLinesButton, wordedLines } from './kept-lines.ts'
 
 declare module '../../../declarations/reply.ts' {
@@ -21,6 +22,8 @@ declare module '../../../declarations/reply.ts' {
     readonly isDetour: boolean
     /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
     readonly lead?: string | undefined
+    /** It stands under a model's answer, so a correction only gives the new figures. */
+    readonly isBrief?: boolean
     /** What a call has set of the review's facts. These sentences take the place of the incidents' figures. */
     readonly slots?:
       | { readonly news: string; readonly cost: string; readonly question: string; readonly buttons?: Part | undefined }
@@ -115,10 +118,19 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
 }
 
 /** @param stated the services whose balance isn't wanted */
-function figuresOf(receipt: Receipt, stated: readonly string[], hasAnswer: boolean): (string | Span)[][] {
-  const { slots } = receipt
-  if (slots)
-    return compact([hasAnswer ? slots.news : sentences(slots.news, slots.cost, slots.question)]).map((line) => [line])
+function figuresOf(
+  receipt: Receipt,
+  stated: readonly string[],
+  hasAnswer: boolean,
+  { model }: Context,
+): (string | Span)[][] {
+  const { slots, before, after } = receipt
+  if (slots) {
+    // The slots don't have a time of detection that comes from a line, which a model adds without being asked.
+    const fromLines = pairedIncidents(before, after).filter(({ next }) => model && next?.detected === undefined)
+    const news = sentences(slots.news, ...fromLines.map((pair) => detectionChange(pair, receipt)))
+    return compact([hasAnswer ? news : sentences(news, slots.cost, slots.question)]).map((line) => [line])
+  }
   const figures = figureLines(receipt, new Set([...stated, ...(hasAnswer ? withOpenShare(receipt) : [])]), hasAnswer)
   // Nobody wants to be asked for that in place of their answer, and the card asks too.
   if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
@@ -127,7 +139,12 @@ function figuresOf(receipt: Receipt, stated: readonly string[], hasAnswer: boole
 
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {
   const { stated, hasAnswer, hasWords } = beside
-  const reviews = byReview(receipts).map((each) => ({ ...each, changes: changesBetween(each.before, each.after) }))
+  const reviews = byReview(receipts)
+    .map((each) => (hasWords ? asCorrection(each) : each))
+    .map((each) => ({ ...each, changes: changesBetween(each.before, each.after) }))
+  const all = reviews.flatMap(({ changes }) => changes)
+  const logs = reviews.some(({ before, after }) => loggedIncidents(after).length !== loggedIncidents(before).length)
+  const undo = hasWords && !logs && all.every(isRoutine) ? namedUndo(beside.undo, all) : undefined
   const covered = receipts.flatMap(({ slots, before, after }) =>
     slots ? changesBetween(before, after).map(({ sentence }) => sentence) : [],
   )
@@ -137,7 +154,12 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
     const { slots } = receipt
     // The model's answer has just told of a new outage, but it may not mention a correction or a saved SLO's balance.
     const isEcho = hasWords && !receipt.before.incidents[0] && (slots !== undefined || !receipt.after.slo)
-    const figures = figuresOf(receipt, [...stated, ...later, ...(isEcho ? receipt.balances.keys() : [])], hasAnswer)
+    const figures = figuresOf(
+      receipt,
+      [...stated, ...later, ...(isEcho ? receipt.balances.keys() : [])],
+      hasAnswer,
+      context,
+    )
     // Under an answer, Show lines and the card are enough for what was observed along with the figures.
     const named =
       (hasAnswer || slots) && figures[0]
@@ -145,10 +167,15 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
         : receipt.changes
     const details = detailsText(receipt, named, figures.length > 0)
     const isSmall = hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after)
+    const isOnButton = hasWords && (undo ?? showLinesButton(named, receipt.after, context)) !== undefined
     const mark = wordedLines(named)[0] && 'Worded by a language model.'
     return {
       lines: [...(isEcho ? [] : figures), ...(details && !isSmall ? [[details]] : [])],
-      smallPrint: sentences(isEcho && figures[0] && `Noted: ${figures.flat().join(' ')}`, isSmall && details, mark),
+      smallPrint: sentences(
+        isEcho && figures[0] && `Noted: ${figures.flat().join(' ')}`,
+        isSmall && !isOnButton && details,
+        mark,
+      ),
     }
   })
   const lines = drawn.flatMap((each) => each.lines)
@@ -162,6 +189,7 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
       blocks: [text(...lines.flatMap((line, at) => [at > 0 && (hasAnswer ? ' ' : '\n'), ...line]))],
     },
     note(smallPrint),
+    ranked('first', undo),
     // An answer has the buttons of its own doubts.
     ...(hasAnswer ? [] : reviews.map(({ slots }) => slots?.buttons)),
     {
