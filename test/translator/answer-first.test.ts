@@ -193,3 +193,13 @@ test('the card, the material and the postmortem round a cost alike', async () =>
   expect(sent()).toMatch(/spent 22\.5 minutes, spentRatio 52%/)
   expect(sent()).not.toMatch(/52\.\d+%/)
 })
+
+test("today's budget in the material counts the outage that isn't logged, so there's no difference to explain", async () => {
+  const chat = openChat({}, bot)
+  await chat.say('/slo set api 99.9 30d || /slo log api 3 Nov 10:00-10:05')
+  model.says(calls('slo tell when=14:00-14:30<14:00-14:30> name=api'), calls('slo ask'), wrote('No.'))
+  await chat.say('api was toast 14:00-14:30')
+  await chat.say('have we seen this before?')
+
+  expect(/BUDGETS TODAY.*?\n\n/s.exec(sent())?.[0]).toMatch(/spent 35 minutes.*remaining 8\.2 minutes/)
+})

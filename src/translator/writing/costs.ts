@@ -1,21 +1,23 @@
 // Prints a review's figures for the model: how long its outages were, what they cost, and today's budgets.
 
-import { sloCall } from '../../declarations/call.ts'
+import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
-import { costAnswers, costsOfReview } from '../../features/review/cost/cost.ts'
+import { budgetToday, costAnswers, costsOfReview } from '../../features/review/cost/cost.ts'
 import { untimedCostText } from '../../features/review/cost/events.ts'
 import { detectedAt } from '../../features/review/record/detection.ts'
-import type { Review } from '../../features/review/record/review.ts'
+import { byService, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
+import { onlyService } from '../../features/review/record/services.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import { incidentLength } from '../../features/slo/ledger.ts'
 import { shareAsRatio, splitIntoPhases } from '../../features/slo/phases.ts'
+import { statusLine, statusReply } from '../../features/slo/status.ts'
 import { toNumber } from '../../math/rational.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { withTitle } from '../state.ts'
-import { fieldsText, lookUp, minutesText } from './results.ts'
+import { fieldsText, lookUp, minutesText, type PrintedResult, printResult } from './results.ts'
 
 /** The model gets this many SLOs with their incidents. */
 const MOST_BUDGETS = 4
@@ -55,6 +57,15 @@ export async function costLines(review: Review, context: Context): Promise<strin
   ])
 }
 
+/** Counts the review's outages that aren't logged. A model that sees a budget without them explains the difference to people. */
+async function budgetWithReview(call: Call, review: Review, context: Context): Promise<PrintedResult> {
+  const { zone } = review.clock
+  const service = byService(review).find(({ slo }) => slo && slo.name === call.raw.name)
+  const status = service && unloggedIncidents(service)[0] && (await budgetToday(onlyService(review, service), context))
+  if (!status || 'problem' in status) return lookUp(call, context, zone)
+  return printResult({ call, reply: statusReply(status, context, statusLine(status)) }, zone)
+}
+
 /** Prints today's budgets of the channel's SLOs, with the review's own SLO first. */
 export async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
   const usual = usualSlos(slos, placeOf(context.asker)).map(({ name }) => name)
@@ -64,7 +75,7 @@ export async function budgetLines(review: Review, slos: readonly SloRow[], conte
   // The material says that all of its times are in the review's zone.
   const { zone } = review.clock
   const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
-  const found = await Promise.all(all.map((call) => lookUp(call, inZone, zone)))
+  const found = await Promise.all(all.map((call) => budgetWithReview(call, review, inZone)))
   // These calls are our own, so a name such as "api2" needn't be blanked.
   return found.flatMap(({ facts, text }) => (facts ? text : []))
 }

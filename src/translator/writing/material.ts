@@ -231,7 +231,7 @@ export async function loadMaterial(
     )
     const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
     const today = take(
-      '\nBUDGETS TODAY, by the logged incidents alone. One stops counting when it "leaves".',
+      '\nBUDGETS TODAY, with this thread\'s outage. An incident stops counting when it "leaves".',
       all(budgets),
       SHARE.budgets,
     )
