@@ -47,20 +47,45 @@ describe('a command', () => {
   })
 
   test.each([
-    ['queuectl pool delete --all', '“queuectl pool delete --all”'],
-    [
-      'queuectl pool create pool-2026-11-17 --cluster tern --size 30',
-      '“queuectl pool create pool-2026-11-17 --cluster tern --size 30”',
-    ],
-    [`wget ${FILLED}`, '“wget …”'],
-  ])('from no document gets one warning, and no retry: %s', (command, name) => {
+    ['queuectl pool resize --size 3', '“queuectl pool resize”'],
+    ['queuectl stuck', '“queuectl stuck”'],
+    ['queuectl pool create pool-2026-11-17 --cluster tern --size 30', '“--size 30”'],
+    ['queuectl pool create pool-2026-11-17 --cluster heron', '“--cluster heron”'],
+    ['queuectl pool create pool-2026-11-17 --cluster tern -X', '“-X”'],
+    ['queuectl pool create --skip-checks=all\nqueuectl pool create --skip-checks', '“--skip-checks”'],
+    ['queuectl pool create --cluster tern | jq length', '“jq length”'],
+    [`wget ${FILLED}`, '“wget”'],
+  ])('gets one warning that names only what is new, and no retry: %s', (command, name) => {
     const result = checked(fenced(command), material)
 
     expect(markdownReply(result)).toBe(fenced(command))
     expect(result).toMatchObject({
       faults: [],
-      warnings: [expect.stringContaining(`${name} isn't from your documents`)],
+      warnings: [`${name} isn't from your documents, so check it first.`],
     })
+  })
+
+  const more = {
+    ...material,
+    documents: `${documents}\n\nAdd --dry-run to try it. Use \`queuectl pool delete <pool>\` later.`,
+  }
+
+  test.each([
+    'queuectl pool create pool-2026-11-17 --cluster tern --dry-run',
+    'queuectl pool create tern-orders_eu-7 --cluster hunter2',
+    'queuectl pool create <new name> --cluster $CLUSTER',
+    'queuectl pool delete tern',
+  ])('gets no warning for a name or a documented flag: %s', (command) => {
+    expect(checked(fenced(command), more)).toMatchObject({ isAdapted: true, warnings: [] })
+  })
+
+  test.each([
+    ['queuectl pool delete --all', 'queuectl pool delete'],
+    ['queuectl pool delete --cluster tern', 'queuectl pool delete'],
+    ['queuectl pool create --cluster tern && rm -r /srv', 'rm'],
+    ['./wipe.sh all', 'wipe all'],
+  ])('that deletes something is marked, even if all its parts are known: %s', (command, name) => {
+    expect(checked(fenced(command), more).warnings).toEqual([expect.stringContaining(`“${name}” deletes something`)])
   })
 
   test("isn't cut when the text is too long", () => {
@@ -120,8 +145,8 @@ test.each(['I used `--cluster tern`.', 'Go to `Queues -> Drain`.', fenced('pool:
   },
 )
 
-test.each(['Set `size: 30`.', 'Run `./wipe.sh all`.'])('other code gets a warning that makes sense: %s', (text) => {
-  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|“wipe all”) isn't/)])
+test.each(['Set `size: 30`.', 'Run `./sync.sh all`.'])('other code gets a warning that makes sense: %s', (text) => {
+  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|“sync all”) isn't/)])
 })
 
 describe('a figure', () => {

@@ -9,12 +9,14 @@ import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
 import { knownFigures } from './figures.ts'
-import { commandsIn, type Evidence, findOrigins } from './origins.ts'
+import { commandName, commandsIn, deletingStep, type Evidence, findOrigins } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
 const LONGEST_NOTE = 700
 const MOST_NAMED = 5
+/** No real flag or subcommand is as long. */
+const LONGEST_NAME = 200
 /** A weak model may put its whole reply into the text once more. */
 const JSON_TEXT = /^\s*(?:```(?:json)?\s*)?\[?\s*\{\s*"(?:text|note|entries)"|"calls?"\s*:/
 /** Code that is left open at the end of a text. */
@@ -50,26 +52,32 @@ function atMost(text: string, most: number): string {
   return `${isOpen ? start.slice(0, last.index) : start}${last?.[1] ? '\n\n' : ''}…`
 }
 
-/** A command without the addresses in it, which a platform would link. A script keeps its name. */
-function commandName(command: string): string {
-  const [program = '', ...rest] = command.split(/\s+/)
-  const name = program.split('/').findLast(Boolean)?.split(/[.@]/).find(Boolean)
-  return quoted([name, ...rest.map((word) => (/[.@]|:\//.test(word) ? '…' : word))].join(' '), 80)
+/** Lists what a warning is about, each once and whole. */
+function namesText(all: readonly string[]): { readonly named: string; readonly isOne: boolean } {
+  const names = [...new Set(all)].map((name) => quoted(name, LONGEST_NAME))
+  const more = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
+  return { named: listText(compact([...names.slice(0, MOST_NAMED), more])), isOne: names.length === 1 }
 }
 
 /** @param expectsSource the team has documents, so people would take any code for a runbook's */
-function checkCommands(blocks: readonly Block[], originOf: (command: string) => Origin, expectsSource: boolean) {
+function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof findOrigins>, expectsSource: boolean) {
   const checked = expectsSource ? blocks : blocks.filter(({ kind }) => kind === 'code')
   const { adapted = [], new: own = [] } = Object.groupBy(
     new Set(commandsIn(markdownReply({ blocks: checked }))),
-    originOf,
+    origins.ofCommand,
   )
-  const names = [...new Set(own.map(commandName))]
-  const more = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
-  const [verb, them] = names[1] ? ["aren't", 'them'] : ["isn't", 'it']
-  const named = listText(compact([...names.slice(0, MOST_NAMED), more]))
-  const warning = named && `${named} ${verb} from your documents, so check ${them} before you run ${them}.`
-  return { isAdapted: adapted.length > 0, warning }
+  // Known parts may add up to a command that deletes something else, so that one is marked as a whole.
+  const deleting = namesText(own.flatMap((command) => deletingStep(command) ?? []).map(commandName))
+  const news = own.filter((command) => !deletingStep(command)).map(origins.newIn)
+  const { named, isOne } = namesText(news.flat())
+  return {
+    isAdapted: adapted.length > 0 || news.some((parts) => parts.length === 0),
+    warnings: compact([
+      deleting.named &&
+        `${deleting.named} ${deleting.isOne ? "deletes something and isn't" : "delete something and aren't"} from your documents in this form, so take care.`,
+      named && `${named} ${isOne ? "isn't" : "aren't"} from your documents, so check ${isOne ? 'it' : 'them'} first.`,
+    ]),
+  }
 }
 
 /**
@@ -105,7 +113,7 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
 
   const lostCommand = words.includes(LEFT_OUT)
   const madeUp = [...addresses].flatMap(([address, origin]) => (origin === 'new' ? address : []))
-  const { isAdapted, warning } = checkCommands(blocks, origins.ofCommand, evidence.documents !== undefined)
+  const { isAdapted, warnings } = checkCommands(blocks, origins, evidence.documents !== undefined)
   const known = knownFigures(facts)
   const results = sums.flatMap(({ result }) => result ?? [])
   // A sum may use the result of an earlier sum, as long as all of that sum's operands are backed.
@@ -124,7 +132,7 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
     unchecked: [...new Set([...missing, ...results.filter((result) => !sound.includes(result))])],
     warnings: compact([
       lostCommand && "I left out a command, because its address isn't from your documents or this thread.",
-      warning,
+      ...warnings,
       isCut && 'That was too long, so its end is missing.',
     ]),
     isAdapted,

@@ -26,6 +26,17 @@ const RUN = /(?:<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|[^\s"'`]){1,900}/g
 /** Code that can't be run by itself: one option, one setting of a YAML file, or a way through menus. */
 const FRAGMENT = /^(?:--?[\w-]+ \S+|(?:- )?[\w.-]+:(?: \S+)?|[\w ]+(?:(?:->|→)[\w ]+)+)$/
 
+/** The words of a command that deletes something. */
+const DELETING = new Set(
+  'delete del rm rmi rmdir remove unlink shred drop truncate destroy purge prune wipe flush flushall flushdb'.split(
+    ' ',
+  ),
+)
+/** What people still have to fill in. */
+const BLANK = /<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|\$\{?[A-Z_]+\}?/g
+/** A platform would link it. */
+const LINKABLE = /[.@]|:\//
+
 /** Labels of Kubernetes look like addresses. No stranger can have a host under these domains, so they carry nothing out. */
 const LABEL_DOMAINS = [
   'kubernetes.io',
@@ -70,6 +81,28 @@ function hasWhole(text: string, piece: string): boolean {
   return false
 }
 
+/** The commands of a pipe or a chain. */
+const stepsOf = (command: string): string[] => command.split(/ (?:\|\|?|&&) |; /)
+
+/** A script keeps its name, without its folder and its ending. */
+function programOf(command: string): string {
+  const [path = ''] = command.split(' ')
+  return path.split('/').findLast(Boolean)?.split(/[.@]/).find(Boolean) ?? path
+}
+
+const isBareWord = (token: string): boolean => /^\p{L}+$/u.test(token)
+
+/** The program with the subcommands before its first option or name, such as "kubectl delete pod". */
+export function commandName(command: string): string {
+  const rest = command.split(' ').slice(1)
+  const end = rest.findIndex((token) => !isBareWord(token))
+  return [programOf(command), ...(end < 0 ? rest : rest.slice(0, end))].join(' ')
+}
+
+/** The step of a command that deletes something, if it has one. */
+export const deletingStep = (command: string): string | undefined =>
+  stepsOf(command).find((step) => wordsIn(step).some((word) => DELETING.has(word)))
+
 /** The templates with their words, which are only worked out if something has to be compared with them. */
 function lazyTemplates(find: () => readonly string[]) {
   let all: { readonly text: string; readonly words: ReadonlySet<string> }[] | undefined
@@ -98,7 +131,45 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
   const [linkable, known] = [clean(firstHand), oneLine(joinContinuedLines(facts))]
   const knownWords = new Set(wordsIn(`${documents}\n${fillers}`))
 
+  const steps = lazyTemplates(() => commandsIn(documents).flatMap(stepsOf))
+  const givenWords = new Set(wordsIn(`${firstHand}\n${fillers}`))
+
+  function newInStep(step: string): string[] {
+    const [, ...tokens] = step.replace(BLANK, '<>').split(/[ =]+/)
+    const related = steps().filter(({ text }) => programOf(text) === programOf(step))
+    if (related.length === 0) return [commandName(step)]
+    const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
+    // A letter means something else to each program.
+    const isDocumented = (flag: string): boolean =>
+      related.some(({ text }) => hasWhole(text, flag)) ||
+      hasWhole(documents, flag.startsWith('--') ? flag : `\`${flag}\``)
+    const name = commandName(step).split(' ')
+    // The first word is a subcommand, even if somebody typed it. A later one may be a name.
+    const unknown = name.findIndex(
+      (word, at) => at > 0 && !isRelated(word.toLowerCase()) && !(at > 1 && isTyped(word.toLowerCase())),
+    )
+    if (unknown > 0) return [name.slice(0, unknown + 1).join(' ')]
+    function newInValue(value: string, flag: string | undefined): string[] {
+      // A name may come from anywhere in the material, but a number or a verb that stands there is chance.
+      const mayBeName = /\p{L}/u.test(value) && (flag !== undefined || !isBareWord(value))
+      const fresh = wordsIn(value).filter(
+        (word) => !isRelated(word) && !isTyped(word) && !(mayBeName && givenWords.has(word)),
+      )
+      if (fresh.length === 0 || LINKABLE.test(value)) return fresh
+      return [flag && !LINKABLE.test(flag) ? `${flag} ${value}` : value]
+    }
+    return tokens.flatMap((token, at) => {
+      if (/^--?\p{L}/u.test(token)) return isDocumented(token) ? [] : token.split(LINKABLE).slice(0, 1)
+      const flag = tokens[at - 1]?.startsWith('-') ? tokens[at - 1] : undefined
+      return flag && !isDocumented(flag) ? [] : newInValue(token, flag)
+    })
+  }
+
   return {
+    /** The subcommands, flags and values of a command that neither the documents nor the thread have. */
+    newIn: (command: string): string[] =>
+      FRAGMENT.test(command) && !LINKABLE.test(command) ? [command] : stepsOf(command).flatMap(newInStep),
+
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'
       if (hasWhole(known, address) || isSelector(address)) return 'adapted'
@@ -113,7 +184,7 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
       return addresses().some(fits) ? 'adapted' : 'new'
     },
 
-    /** An adapted command keeps its template's program, and has no flag of its own. */
+    /** An adapted command keeps its template's program, and has no flag and no word for deleting of its own. */
     ofCommand(command: string): Origin {
       if (hasWhole(known, command)) return 'given'
       if (FRAGMENT.test(command) && wordsIn(command).every((word) => knownWords.has(word))) return 'adapted'
@@ -123,6 +194,7 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
       const fits = ({ text, words }: { text: string; words: ReadonlySet<string> }): boolean =>
         wordsIn(text)[0] === program &&
         (rest.length < 2 || words.has(rest[0] as string)) &&
+        rest.every((word) => !DELETING.has(word) || words.has(word)) &&
         flags.every((flag) => hasWhole(text, flag)) &&
         pieces.every((piece) => isFilledIn(piece, words))
       return commands().some(fits) ? 'adapted' : 'new'
