@@ -19,7 +19,7 @@ import type { PrintedResult } from './results.ts'
 
 export const DOCUMENTS_TITLE = `
 THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. Put the keys of all that your text rests on or counts, such as D1, into entries. In the text, name a document by its date or title.
-Give commands ready to run, as code, with this thread's names filled in, and with the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.
+Give commands ready to run, as code, with this thread's names filled in, after the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.
 For more, call "documents grep" (words: whole words or literal strings with ";" between them, also in front matter), "documents search" (words), "documents read" (key, part) or "documents list" (words in a title or path, from).`
 
 /** Shares of the documents' room. */

@@ -25,7 +25,7 @@ import {
 } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
 
-const INSTRUCTIONS = `Answer the new message, for this very incident or team. Put the verdict first. A figure takes a line or two with its exact sum, anything else about 90 words. If the outage is running or a decision is pending, end with the next step. A procedure may be longer, with no guessed value, and each warning names its command. If asked to choose, choose. If the answer hangs on something that you weren't told, or the material contradicts the message, say so.
+const INSTRUCTIONS = `Answer the new message, for this very incident or team. Put the verdict first, and stop once you've answered. A figure takes a line or two with its exact sum, anything else about 90 words. Give a next step only if asked or a decision is pending, and never one that somebody is taking. A procedure may be longer, with no guessed value, and each safety check before its command. If asked to choose, choose. Say so if you lack a fact that decides it, or the material contradicts the message.
 If it asks for a change that hasn't been made, propose all calls for it, with every time, cause and action of the thread that the record lacks, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
