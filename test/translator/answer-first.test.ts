@@ -203,3 +203,31 @@ test("today's budget in the material counts the outage that isn't logged, so the
 
   expect(/BUDGETS TODAY.*?\n\n/s.exec(sent())?.[0]).toMatch(/spent 35 minutes.*remaining 8\.2 minutes/)
 })
+
+test.each([
+  ['99.95 30d', '31m', '65%', '1.4'],
+  ['99.9 30d', '47m', '100%', '3.8'],
+  ['99.9 7d', '17m', '50%', '1.6'],
+])('a what-if on %s gives the model one balance', async (slo, length, share, left) => {
+  const chat = openChat({}, bot)
+  await chat.say(`/slo set api ${slo} || /slo log api 14:00-14:35`)
+  model.says(calls(`slo what-if length=${length}<${length}> share=${share}<${share}>; slo ask`), wrote('Yes.'))
+  await chat.say(`would ${length} at ${share} have blown it?`)
+  const result = sent().split('WHAT NINES REPLIED')[1] ?? ''
+  const balances = [/([\d.]+) minutes left|by ([\d.]+) minutes/, /remaining -?([\d.]+) minutes/].map((pattern) =>
+    pattern.exec(result)?.slice(1).find(Boolean),
+  )
+
+  expect(balances).toEqual([left, left])
+})
+
+test('the model is told the length at which its answer is cut', async () => {
+  const chat = await openReview()
+  model.says(calls('slo ask'), wrote('word '.repeat(620)))
+  const { text } = await chat.say('why did that happen?')
+
+  expect([sent(), text]).toEqual([
+    expect.stringContaining('At most: 3000 characters'),
+    expect.stringContaining('too long'),
+  ])
+})

@@ -176,3 +176,13 @@ describe('a figure', () => {
     expect(checked(text, { facts }).unchecked).toEqual([figure])
   })
 })
+
+test.each([
+  ['our target is 99.5%', 'That allows 0.5% of requests to fail.', 'That allows 0.7% to fail.'],
+  ['we are on 99.95 for this', 'That allows 0.05%.', 'That allows 0.5%.'],
+  ['the record has a TTL of 300', 'It takes five minutes.', 'It takes six minutes.'],
+  ['ttl=3600, and 600 users saw it', 'It takes 1 hour.', 'It takes 10 minutes.'],
+  ['terminationGracePeriodSeconds: 120', 'It waits 2 minutes.', 'It waits 2 hours.'],
+])('a figure that "%s" implies passes, and no other', (facts, implied, invented) => {
+  expect([implied, invented].map((text) => checked(text, { facts }).unchecked.length)).toEqual([0, 1])
+})

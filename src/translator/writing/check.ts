@@ -13,7 +13,7 @@ import { commandName, commandsIn, deletingStep, type Evidence, findOrigins } fro
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
-const LONGEST_NOTE = 700
+export const LONGEST_NOTE = 700
 const MOST_NAMED = 5
 /** No real flag or subcommand is as long. */
 const LONGEST_NAME = 200

@@ -140,6 +140,22 @@ function withIsoDays(text: string): string {
 
 const withoutNames = (text: string): string => withIsoDays(text).replace(NAME, (name) => '_'.repeat(name.length))
 
+/** A setting that counts in seconds without saying so, and its number. */
+const IN_SECONDS =
+  /(?:ttl|max-age|seconds|_secs?)\b["'`:= ]{1,4}(?:[a-z]+ ){0,3}(\d{1,7})(?![\w%]|[.,:]\d)|\b(\d{1,7}) ttl\b/gi
+
+/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, and five minutes in a TTL of 300. */
+function impliedFigures(figures: readonly Figure[], material: string): Figure[] {
+  const targets = figures.flatMap(({ unit, value }) => {
+    if (unit === 'percent') return value >= 0.9 && value < 1 ? value : []
+    return unit === 'number' && value > 99 && value < 100 ? value / 100 : []
+  })
+  return [
+    ...targets.map((target) => figure('percent', 1 - target)),
+    ...[...material.matchAll(IN_SECONDS)].map(([, after, before]) => figure('length', Number(after ?? before))),
+  ]
+}
+
 export interface KnownFigures {
   /**
    * Lists the figures of a text that the material doesn't back, as the text writes them. `results` are the results of
@@ -155,9 +171,10 @@ export interface KnownFigures {
  */
 export function knownFigures(material: string): KnownFigures {
   const spelled = withoutNames(material).replace(/[*`]/g, '').replace(/\s+/g, ' ')
-  // `amounts` are the material's values as scanned, and `all` their single figures.
+  // `amounts` are the material's values as scanned, and `stated` their single figures.
   const amounts = material.split('\n').flatMap((line) => (line.trim() === '' ? [] : scan(withoutNames(line))))
-  const all = amounts.flatMap(splitIntoFigures)
+  const stated = amounts.flatMap(splitIntoFigures)
+  const all = [...stated, ...impliedFigures(stated, material)]
   /** The words around a figure decide how it's scanned, so a copied one may come out differently. */
   const isCopied = ({ kind, text }: ScannedValue): boolean =>
     kind !== 'number' &&

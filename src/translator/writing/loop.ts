@@ -12,10 +12,10 @@ import { type Conversation, forAllReaders } from '../conversation.ts'
 import { callName, parseProposals } from '../proposals.ts'
 import { estimateLinesTokens } from '../size.ts'
 import { callText } from '../state.ts'
-import { checkRound } from './check.ts'
+import { checkRound, LONGEST_NOTE } from './check.ts'
 import { type FittedMaterial, loadMaterial, type Material } from './material.ts'
 import { mayBeProposed, ROUND, type Round, systemPrompt } from './prompt.ts'
-import { checkProposals } from './propose.ts'
+import { checkProposals, MOST_PROPOSED } from './propose.ts'
 import { lookUp, type PrintedResult, printedText } from './results.ts'
 import { textWithin } from './thread-text.ts'
 
@@ -35,6 +35,8 @@ const LIMITS: Readonly<Record<Task['kind'], { ms: number; tokens: number; charac
 const MOST = { rounds: 3, calls: 6, entries: 3 }
 /** Shares of the context: what a reply may take, and the results of one round, which get more if they're documents. */
 const SHARE = { reply: 0.22, results: 0.08, documents: 0.25 }
+/** Fewer than English has, which leaves room for the JSON around a text. */
+const CHARACTERS_A_TOKEN = 3
 /** The call is repeated above its result. */
 const CALL_TOKENS = 60
 /** With fewer tokens than this left for the material, another request would make things worse. */
@@ -73,6 +75,13 @@ interface Dialogue {
   ask(after?: { readonly reply: Round; readonly message: string }): Promise<Round | undefined>
 }
 
+/** Tells the model beforehand what would be cut or refused. In a small context, the reply's tokens run out first. */
+function limitsText(kind: Task['kind'], outputTokens: number): string {
+  const characters = Math.min(LIMITS[kind].characters, outputTokens * CHARACTERS_A_TOKEN)
+  const more = kind === 'answer' ? `${MOST_PROPOSED} changes` : `${LONGEST_NOTE} in the note`
+  return `At most: ${characters} characters, ${more}, ${MOST.calls} lookups at once.`
+}
+
 /** A request can take minutes, in which somebody may remove a document. */
 async function checkUnchanged(versions: readonly string[], context: Context): Promise<void> {
   if (!(await areReadable(versions, context)))
@@ -91,7 +100,7 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
   const signal = AbortSignal.timeout(limits.timeoutMs)
   const forReaders = await forAllReaders(asked)
   const context = { ...forReaders, hidesOtherReviews: task.isPublic }
-  const { instructions } = task
+  const instructions = `${task.instructions}\n${limitsText(task.kind, limits.outputTokens)}`
   const system = systemPrompt(context.commands)
   const room = model.contextTokens - limits.outputTokens - estimateLinesTokens([system, instructions])
   const material = await loadMaterial(task, context, forReaders !== asked, room)

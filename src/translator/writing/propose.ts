@@ -19,7 +19,7 @@ import { knownFigures } from './figures.ts'
 import type { FittedMaterial, Material } from './material.ts'
 
 /** One button can make this many calls. */
-const MOST_PROPOSED = 24
+export const MOST_PROPOSED = 24
 /** A proposed text is looked for in this many of the latest messages. */
 const MOST_MESSAGES = 200
 

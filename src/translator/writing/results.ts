@@ -4,8 +4,10 @@ import type { Call } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import type { Reply } from '../../declarations/reply.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
+import { aboutBalance } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { partOfBudget } from '../../replies/balance-lead.ts'
@@ -89,10 +91,35 @@ export function fieldsText(fields: object, zone: string, isInEvents = false): st
 }
 
 /**
+ * A reply rounds a balance for people, and its fields round it again. This puts one figure into both, which is the
+ * difference of the rounded budget and what was spent.
+ */
+function withOneBalance(reply: Reply): Reply {
+  const { budgetSeconds: budget, spentSeconds: spent } = reply.answer as {
+    budgetSeconds?: number
+    spentSeconds?: number
+  }
+  const [first, ...rest] = reply.blocks
+  if (!('hypothetical' in reply.answer) || !budget || spent === undefined || first?.kind !== 'text') return reply
+  const inTenths = 6 * (Math.round(budget / 6) - Math.round(spent / 6))
+  const remainingSeconds = Math.min(Math.abs(inTenths), budget, spent) < 60 ? budget - spent : inTenths
+  const { gap } = aboutBalance(fromNumber(spent), fromNumber(budget))
+  const text = first.text.map((span) =>
+    span.kind === 'bold' ? { ...span, text: span.text.replace(gap, minutesText(Math.abs(remainingSeconds))) } : span,
+  )
+  return {
+    ...reply,
+    blocks: [{ ...first, text }, ...rest],
+    answer: { ...reply.answer, remainingSeconds } as Reply['answer'],
+  }
+}
+
+/**
  * Prints a call's reply for the model, followed by the exact figures from its JSON. The reply rounds for people, but a
  * sum needs exact figures.
  */
-export function printResult({ call, reply }: Result, zone: string): PrintedResult {
+export function printResult({ call, reply: given }: Result, zone: string): PrintedResult {
+  const reply = withOneBalance(given)
   // The reply's working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
