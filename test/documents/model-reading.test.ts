@@ -48,6 +48,16 @@ describe('the model', () => {
     expect(sent()).toMatch(whole)
   })
 
+  test('gets the runbook that matches whole, before a long guide that only shares words with the first search', async () => {
+    const topics = ['laptop', 'printer', 'badge', 'wiki', 'parking', 'desk', 'mail', 'phone', 'chair', 'lunch']
+    const steps = topics.map((topic, at) => `## Day ${at}\n\nSet up your ${topic}. ${FILLER}`)
+    const chat = await open({ 'setup.md': `# First days\n\n${steps.join('\n\n')}`, 'drain.md': DRAIN })
+    await chat.ask('slo ask search="laptop printer badge wiki; drain broker"', [wrote('Drain it.')])
+
+    expect(sent()).toMatch(/Stop the producers first.*Never do two at once.*Set up your/s)
+    expect(sent().match(/Set up your/g)?.length).toBeLessThanOrEqual(2)
+  })
+
   test('gets the list of dated documents, and may cite all that it counts', async () => {
     const chat = await open(OUTAGES)
     const reply = await chat.ask('slo ask search=zebra', [wrote('Five.', { entries: ['D1', 'D2', 'D3', 'D4', 'D5'] })])

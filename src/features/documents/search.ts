@@ -68,13 +68,15 @@ function toRanked(hit: Hit<Document>, query: Query): Ranked {
     retirement && BOOST.retired,
   ]
   const least = query.terms.some(({ frequency }) => frequency === 0) ? COVERAGE.closeDespiteUnknown : COVERAGE.close
+  const passageCoverage = coverageOf(termLine(namesOf(item)) + best.terms, query)
   // A long query has lost the words that no document has, so its coverage says too much.
-  const isCovered = !query.isLong && coverageOf(termLine(namesOf(item)) + best.terms, query) >= least
+  const isCovered = !query.isLong && passageCoverage >= least
   const score = compact(boosts).reduce((product, boost) => product * boost, hit.score)
   return {
     ...hit,
     score,
     literal,
+    passageCoverage,
     isLinked,
     isIdentified,
     retirement,

@@ -29,6 +29,8 @@ export interface Candidate extends Hit<Document> {
   readonly literal: string | undefined
   /** It covers the query well enough to be quoted without being asked for. */
   readonly isClose: boolean
+  /** The share of the query that its names and its best passage have. A long text covers much of any query, but not in one place. */
+  readonly passageCoverage: number
   /** The query has its address. */
   readonly isLinked: boolean
   /** The query has identifiers, and it has them all. */

@@ -23,7 +23,7 @@ Give commands ready to run, as code, with this thread's names filled in, after t
 For more, call "documents grep" (words: whole words or literal strings with ";" between them, also in front matter), "documents search" (words), "documents read" (key, part) or "documents list" (words in a title or path, from).`
 
 /** Shares of the documents' room. */
-const SHARE = { dated: 0.3, titles: 0.25, whole: 0.7 }
+const SHARE = { dated: 0.3, titles: 0.25, whole: 0.7, wholeIfLoose: 0.15 }
 const MOST = { excerpted: 4, passagesOfBest: 5, citations: 100 }
 /** No line with a title takes fewer tokens. */
 const LEAST_TITLE = 10
@@ -66,6 +66,19 @@ const oneForEach = (hits: readonly DocumentHit[]): DocumentHit[] =>
 
 const isStrong = ({ isClose, coverage }: DocumentHit): boolean => isClose || coverage >= COVERAGE.offered
 
+/** Whether one passage has the query's subject, and not only some of its words. */
+const hasMatchingPart = ({ isClose, passageCoverage }: DocumentHit): boolean =>
+  isClose || passageCoverage >= COVERAGE.close
+
+/** The hits to quote: the close ones, then those with a matching part, then the rest. A document counts by its best hit. */
+function strongestFirst(hits: readonly DocumentHit[]): DocumentHit[] {
+  return oneForEach([
+    ...hits.filter(({ isClose }) => isClose),
+    ...hits.filter(hasMatchingPart),
+    ...hits.filter(isStrong),
+  ])
+}
+
 /** Indented, so that no line of a document looks like a part of the request. */
 const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ')
 const passageText = ({ number, text }: Passage): string => ` Part ${number}:\n${indented(text)}`
@@ -74,7 +87,8 @@ const latestFirst = (a: Document, b: Document): number => (b.date ?? '').localeC
 
 /**
  * Chooses the passages to show of each document. Excerpts lose a runbook's safety steps, so the best runbook, the best
- * postmortem and what the thread has cited come whole if they fit.
+ * postmortem and what the thread has cited come whole if they fit. But the parts that match come first, and a long
+ * document that only shares some words never comes whole.
  */
 function choosePassages(strong: readonly DocumentHit[], cited: readonly DocumentHit[], room: number): Set<Passage> {
   const chosen = new Set<Passage>()
@@ -93,10 +107,15 @@ function choosePassages(strong: readonly DocumentHit[], cited: readonly Document
   }
   const bestOfKind = Map.groupBy(strong, ({ item }) => item.date === undefined).values()
   const main = oneForEach([...bestOfKind.flatMap((hits) => hits.slice(0, 1)), ...cited])
-  for (const hit of main) takeBest(hit, 1)
-  for (const hit of main)
-    if (!take(hit.passages, Math.min(left, room * SHARE.whole))) takeBest(hit, MOST.passagesOfBest)
-  for (const hit of strong.filter((each) => !main.includes(each)).slice(0, MOST.excerpted)) takeBest(hit, 2)
+  const others = strong.filter((each) => !main.includes(each)).slice(0, MOST.excerpted)
+  const { matching = [], loose = [] } = Object.groupBy(main, (hit) =>
+    hasMatchingPart(hit) || cited.some(({ item }) => item.id === hit.item.id) ? 'matching' : 'loose',
+  )
+  const takeWhole = (hit: DocumentHit, share: number): boolean => take(hit.passages, Math.min(left, room * share))
+  for (const hit of [...matching, ...others.filter(hasMatchingPart)]) takeBest(hit, 1)
+  for (const hit of matching) if (!takeWhole(hit, SHARE.whole)) takeBest(hit, MOST.passagesOfBest)
+  for (const hit of loose) if (!takeWhole(hit, SHARE.wholeIfLoose)) takeBest(hit, 2)
+  for (const hit of others) takeBest(hit, 2)
   return chosen
 }
 
@@ -145,7 +164,7 @@ export function openArchive(
 
   function printHits({ searches, cited = [], titlesOnly }: Found, room: number): string[] {
     const hits = interleaveHits(searches)
-    const strong = titlesOnly ? [] : oneForEach(hits.filter(isStrong))
+    const strong = titlesOnly ? [] : strongestFirst(hits)
     const listed = oneForEach([...strong.slice(0, 2), ...cited, ...strong, ...hits]).slice(0, MOST_HITS + cited.length)
     const isQuotable = (hit: DocumentHit): boolean => strong.includes(hit) || cited.includes(hit)
     const heads = listed.map((hit) => (isQuotable(hit) ? headLine : titleLine)(hit.item))
