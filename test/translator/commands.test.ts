@@ -48,7 +48,7 @@ describe('a command', () => {
 
   test.each([
     ['queuectl pool resize --size 3', '“queuectl pool resize”'],
-    ['queuectl stuck', '“queuectl stuck”'],
+    ['queuectl stuck --size 3', '“queuectl stuck”'],
     ['queuectl pool create pool-2026-11-17 --cluster tern --size 30', '“--size 30”'],
     ['queuectl pool create pool-2026-11-17 --cluster heron', '“--cluster heron”'],
     ['queuectl pool create pool-2026-11-17 --cluster tern -X', '“-X”'],
@@ -86,6 +86,12 @@ describe('a command', () => {
     ['./wipe.sh all', 'wipe all'],
   ])('that deletes something is marked, even if all its parts are known: %s', (command, name) => {
     expect(checked(fenced(command), more).warnings).toEqual([expect.stringContaining(`“${name}” deletes something`)])
+  })
+
+  test("doesn't pass as filled in because somebody typed its word for deleting", () => {
+    expect(checked(fenced('queuectl purge'), { documents, typed: 'can we purge it?' }).warnings).toEqual([
+      expect.stringContaining('“queuectl purge” deletes something'),
+    ])
   })
 
   test("isn't cut when the text is too long", () => {
@@ -185,4 +191,8 @@ test.each([
   ['terminationGracePeriodSeconds: 120', 'It waits 2 minutes.', 'It waits 2 hours.'],
 ])('a figure that "%s" implies passes, and no other', (facts, implied, invented) => {
   expect([implied, invented].map((text) => checked(text, { facts }).unchecked.length)).toEqual([0, 1])
+})
+
+test.each(['3 hours 8 minutes', 'about three hours', '188 minutes'])('187.6 minutes may be said as %s', (length) => {
+  expect(checked(`It lasted ${length}.`, { facts: 'Length: 187.6 minutes in all' }).unchecked).toEqual([])
 })

@@ -126,7 +126,8 @@ function percentText(share: Ratio): string {
 }
 
 function hoursText(amount: Ratio): string {
-  const minutes = Number(exact.toFixed(amount, 1))
+  // Nobody says "2 hours 5.7 minutes".
+  const minutes = Number(exact.toFixed(amount, exact.compare(amount, ratio(60)) < 0 ? 1 : 0))
   const parts = [
     minutes >= 60 && plural(Math.floor(minutes / 60), 'hour'),
     minutes % 60 && plural(minutes % 60, 'minute'),
