@@ -229,6 +229,21 @@ describe('a short text', () => {
     },
   )
 
+  test.each(['blog', 'our engineering blog', 'a public postmortem'])(
+    'for %s is a public postmortem, written without the budgets',
+    async (reader) => {
+      const chat = await openReview()
+      model.says(wrote(`# Checkout was down\n\n${'We are sorry. '.repeat(200)}\n\n## What will change\n\nAn audit.`))
+      const draft = await chat.say(`/slo write for="${reader}"`)
+
+      expect(lastRequest()).toMatch(/public postmortem.*timeline.*what will change/)
+      expect(lastRequest()).not.toMatch(/43\.2|BUDGETS|OTHER INCIDENTS/)
+      expect([draft.to, draft.answer.draft]).toEqual(['asker', expect.stringMatching(/^# Checkout.*An audit/s)])
+      expect(draft.labels).not.toContain('Publish')
+      expect((await chat.press(draft.tokenOf('Share'))).answer.text).toBe(draft.answer.draft)
+    },
+  )
+
   test.each([
     ['the customers who were affected', 'asker'],
     ['our users in Germany', 'asker'],

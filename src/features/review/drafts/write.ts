@@ -77,7 +77,14 @@ const TASKS = {
   postmortem: `Write the team's blameless postmortem, ready to publish, as "we", in about 500 words, under a "# " title. Open with a summary of the impact, its length, the cause, the fix, the cost, and any earlier incident of this kind. Give the cost once, exactly, as in "That used 35 minutes of our 21.6-minute error budget", with a sum only for a partial outage, and what is really left. Round other lengths as people say them. Capitalise names, and give links their titles. Give one timeline. Explain why it broke, why it lasted and what we learned. List every agreed action with its owner and day, and what became of that earlier incident's. End with what is still unexplained or has no owner, if anything. The reader knows nothing of the chat or you. Name people only as owners. Your own ideas, and what differs from the record, go only into the note, in 60 words. ${WISHES}`,
   inside: `Write a text of 3 to 5 sentences on this incident for the reader that is named, in words that they know. Managers want the impact, the cause, what it cost of the error budget, and who does what by when. If it's still running, say so. ${WISHES}`,
   outside: `Write a text of 3 to 5 sentences on this incident for people outside the company, as "we": what they saw, when and in which zone, whether it's fixed, what they should do if anything, and a short apology. Leave out internals, people, and systems or vendors that they don't know. ${WISHES}`,
+  blog: `Write a public postmortem for people outside the company, as "we", in about 400 words, under a "# " title: what they saw and for how long, a short timeline with its zone, the cause in plain words, the fix, what will change as the team agreed, and a short apology. Leave out people, tickets, internal links and names, vendors and the error budget. ${WISHES}`,
 }
+
+const BLOG = 'blog'
+
+/** A reader outside the company who expects the whole story, and no status notice. */
+const wantsStory = (name: string): boolean =>
+  isForCustomers(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
 
 /** The file also says that a model drafted it, because people pass the file on without the chat message. */
 const FILE_MARK = "Drafted by a language model from the team's review."
@@ -160,6 +167,10 @@ async function asPostmortem(written: Written, review: Review, context: Context):
 
 async function asText(written: Written, name: string, answer: Answer, context: Context): Promise<Shown> {
   const blocks = await withBareNames(written.blocks, context)
+  if (wantsStory(name)) {
+    const draft = postmortemText(blocks, written)
+    return { title: `Draft for ${name}.`, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
+  }
   const draft = blocks.map(plainBlock).join('\n\n')
   return { title: `Draft for ${name}.`, text: markdownReply({ blocks }), answer: { ...answer, draft } }
 }
@@ -172,6 +183,7 @@ function taskFor(name: string, wishes: readonly string[], last: LastDraft | unde
   ].join('\n')
   if (name === POSTMORTEM) return { kind: 'document', instructions: TASKS.postmortem, request, which }
   const isPublic = isForCustomers(name)
+  if (wantsStory(name)) return { kind: 'document', instructions: TASKS.blog, request, which, isPublic }
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
@@ -182,7 +194,7 @@ export const writeSubcommand = subcommand({
   options: {
     for: optional(
       reader,
-      '"postmortem", "managers", "customers" or a reader in the asker\'s words. By default the last one',
+      '"postmortem", "managers", "customers", "blog" or the asker\'s words. By default the last one',
     ),
     wish: optional(wishKind, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
