@@ -21,6 +21,7 @@ import { LABELLED, PASTE } from './review/keep.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
+import { KEPT_ROLES } from './rules/kept-roles.ts'
 import { DURING_MAINTENANCE } from './rules/maintenance.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { STATED_PERIOD } from './rules/periods.ts'
@@ -92,6 +93,7 @@ export const RULES: readonly Rule[] = [
   NAMED_PARTS,
   STATED_PERIOD,
   ...SILENCE_RULES,
+  ...KEPT_ROLES,
   MISSED_CHANGE,
   IN_THREAD,
   DURING_MAINTENANCE,

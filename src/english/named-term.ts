@@ -7,7 +7,7 @@ import { conceptCall } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { isReview } from '../declarations/thread.ts'
+import { isReview, type Thread } from '../declarations/thread.ts'
 import { findAnswer, isForeignWord, isSpecific, toldIn } from '../features/concepts/answer.ts'
 import { isFraming } from '../features/concepts/asked-name.ts'
 import type { Library } from '../features/concepts/library.ts'
@@ -21,7 +21,7 @@ import { isStop, words } from '../values/scan/words.ts'
 import { LONGEST } from './concepts.ts'
 import type { Intent } from './intent.ts'
 import { asksWhatToDo } from './readers/guesses.ts'
-import { CLEARLY_TERM, isOwnState, isWithTime, likeliestOf, TALK } from './rules/weak-guess.ts'
+import { CLEARLY_TERM, isOnTerm, isOwnState, isWithTime, likeliestOf, TALK, wantsFigure } from './rules/weak-guess.ts'
 import { isLookUp } from './sources/library.ts'
 import { isOf, type PartKind } from './tagger/kinds.ts'
 import { LIKELY, partsOf } from './tagger/parts.ts'
@@ -89,7 +89,8 @@ function termsIn(text: string, library: Library): NameInText[] {
 const isParticular = ({ from }: NameInText, text: string): boolean => PARTICULAR.includes(words(text)[from - 1] ?? '')
 
 /** Whether the learned models take a message for a question on a term, rather than for talk or something that Nines can't know. */
-function asksAboutTerm({ text, unquotedText, speech }: Message, name: NameInText): boolean {
+function asksAboutTerm(message: Message, name: NameInText, thread: Thread): boolean {
+  const { text, unquotedText, speech } = message
   if (speech.talk > (isParticular(name, unquotedText) ? LIKELY : TALK.overNumbers)) return false
   // "Who broke the load balancer?" asks for a colleague.
   if (words(unquotedText)[0] === 'who' && isParticular(name, unquotedText)) return false
@@ -97,13 +98,21 @@ function asksAboutTerm({ text, unquotedText, speech }: Message, name: NameInText
   if (part && ['term', 'summary'].includes(part.kind) && part.chance >= LIKELY) return true
   const kind = likeliestOf(speech)
   if (kind === 'term') return true
+  // "And what if ...?" sounds like a follow-up on a sum, which it can't be in a thread that has none.
+  const hasNoSum = isOnTerm(thread) || (message.asks && !thread.answered)
+  if (kind === 'numbers' && hasNoSum && !wantsFigure(message)) return true
   return !(isLimit(kind) && speech[kind] > LIKELY) && (!part || part.kind === 'term')
 }
+
+/** Whoever doesn't know what "our RPO" means wants the term, and not the team's figure. */
+const LACKS_MEANING =
+  /(?:n['’]?t know|\bno (?:idea|clue)|\bnot sure) what (?:(?:that|those|they|these|either)(?: \w+){0,2} (?:is|are)|(?:\w+ ){1,3}means?)\b/i
 
 /** "What are we giving up with sharding?" and "what was a saga again?" have the words of the team's own state, and ask in general. */
 function asksInGeneral(message: Message, name: NameInText): boolean {
   const { unquotedText: text, speech } = message
   const said = words(text)
+  if (LACKS_MEANING.test(text)) return true
   if (isWithTime(text) || !said.some((word) => ['what', 'whats', 'how'].includes(word))) return false
   if (asksWhatToDo(message)) return true
   // "How is our async replication set up?", "what load balancer do we use?"
@@ -127,13 +136,14 @@ const isAnswered = (text: string, { context }: ReaderContext): boolean => {
 
 const AUXILIARIES = words('is are does do should will would did')
 
-function answerOn(entry: Concept, { unquotedText: text }: Message, readerContext: ReaderContext): Candidate {
+function answerOn(entry: Concept, { unquotedText: text, mood }: Message, readerContext: ReaderContext): Candidate {
   const question = parseQuestion(text)
   const { best } = findAnswer({ question }, readerContext.context.library)
   const isGood = best?.passage.entries.includes(entry) && best.score >= GOOD_PASSAGE && isSpecific(best, question)
   if (isGood && isAnswered(text, readerContext)) return { call: answerCall({ query: text }) }
   const asksMore =
     ![undefined, 'definition', 'simpler', 'more'].includes(question.aspect) ||
+    mood === 'hypothetical' ||
     AUXILIARIES.includes(words(text)[0] ?? '')
   const isToExplain =
     partsOf(text).some(({ kind }) => kind === 'term' || kind === 'summary') &&
@@ -175,7 +185,8 @@ export function termInstead(read: Candidate, message: Message, readerContext: Re
   if (message.values.filter((value) => /\d/.test(value.text)).length > 1) return undefined
   const [name, other, third] = termsIn(text, library)
   if (!name) return followUpOn(message, readerContext)
-  if (third || !asksAboutTerm(message, name) || (isOwnState(text) && !asksInGeneral(message, name))) return undefined
+  if (third || !asksAboutTerm(message, name, thread) || (isOwnState(text) && !asksInGeneral(message, name)))
+    return undefined
   if (!other) return answerOn(name.entry, message, readerContext)
   const isCompared = library.comparison(name.entry.id, other.entry.id) !== undefined
   return isCompared ? { call: conceptCall('answer', { term: name.entry.id, other: other.entry.id }) } : undefined

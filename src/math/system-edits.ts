@@ -62,6 +62,19 @@ export function withCopies(whole: SystemPart, part: SystemPart, times: number, n
   return withReplaced(whole, copies ?? part, repeat(part, times, need ?? usual))
 }
 
+export const majorityOf = (copies: number): number => Math.floor(copies / 2) + 1
+
+/** `edited` with a majority needed again, if a group that needed one has another size now and kept its old count. */
+export function withMajorityKept(whole: SystemPart, edited: SystemPart): SystemPart | undefined {
+  for (const { part, times, need } of nodesOf(whole).filter((each) => each.kind === 'repeat')) {
+    const now = copiesOf(edited, part)
+    const wasMajority = need === majorityOf(times) && need < times
+    if (wasMajority && now?.need === need && need !== majorityOf(now.times))
+      return withCopies(edited, part, now.times, majorityOf(now.times))
+  }
+  return undefined
+}
+
 /** With `other` in the place of one of a part's copies. */
 export function withOneCopyAs(whole: SystemPart, copies: Copies, other: SystemPart): SystemPart {
   const { part, times, need } = copies

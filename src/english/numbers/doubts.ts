@@ -18,7 +18,7 @@ const DIFFERENCE =
   /# (?:longer|shorter|sooner|faster|quicker|slower|less|fewer|higher|lower|off|too (?:many|much|long|high|low)|as (?:long|many|much|bad))\b|\b(?:(?<!followed |caused |hit )by|minus|subtract|deduct|except(?: for)?|all but) (?:about |the )?#/i
 const SEPARATE = /\b(?:also|another|plus|too|separate\w*|on top|as well|there was|we had)\b/i
 /** Takes something out of what was counted. */
-const EXCEPTS =
+export const EXCEPTS =
   /\b(?:without|except|exclud\w+|ignor\w+|apart from|(?:n['’]?t|not) count|leave out|(?<!minute |min |second |a )drop(?! of)|remove)\b/i
 
 /** From here on the labels are trusted without a word that says "instead". */

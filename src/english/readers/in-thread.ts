@@ -134,7 +134,7 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
 }
 
 /** The same question with other facts, if a subcommand answers it. */
-function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answerable[] {
+export function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answerable[] {
   const matched = matchCall({ wanted, facts }, factsIn(aside))
   if (!matched) return []
   const used = without(facts, matched.unneeded)

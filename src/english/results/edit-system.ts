@@ -11,6 +11,7 @@ import { availabilityText } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
 import { commonCause, type SystemPart, unavailability } from '../../math/availability.ts'
 import { complement, decimal, type Ratio } from '../../math/rational.ts'
+import { withMajorityKept } from '../../math/system-edits.ts'
 import { readExpression } from '../../values/system.ts'
 import type { Intent } from '../intent.ts'
 import { systemText } from '../numbers/system.ts'
@@ -119,6 +120,11 @@ function editOrQuestion(
   if (name && !figures[0] && !counts[0]) return askForFigure(name, request, system, last, thread)
   const edits = editsFor(system, request)
   if (edits[1]) return ask('Which change do you mean?', last, edits)
+  const majority = edits[0] && !edits[0].did.endsWith('needed') && withMajorityKept(system, edits[0].system)
+  if (majority && edits[0]) {
+    const kept = { ...edits[0], label: 'As many as before' }
+    return ask('How many of them must be up?', last, [{ ...kept, system: majority, label: 'A majority' }, kept])
+  }
   return edits[0] ?? (parts[0] && isChange(request) ? unclear(text, last) : undefined)
 }
 

@@ -22,7 +22,7 @@ import { matchWhole } from '../templates/template.ts'
 import { asksForService } from '../topic/about.ts'
 import { questionBefore } from '../topic/question.ts'
 import { CHANCE_OF_CHANGE } from './thread.ts'
-import { ASKS, likeliestOf, QUIET, TALK, wantsCard, withoutCard } from './weak-guess.ts'
+import { ASKS, isOnTerm, likeliestOf, QUIET, TALK, wantsCard, wantsFigure, withoutCard } from './weak-guess.ts'
 
 /** From here on a message without a number is taken to ask for one. */
 const LEAST_NUMBERS = 0.7
@@ -112,6 +112,15 @@ export const SILENCE_RULES = inConversation([
       return message.speech.numbers >= LEAST_NUMBERS && !readerContext.context.library.isName(unquotedText)
         ? readWithoutNumbers(unquotedText, readerContext)
         : undefined
+    },
+  },
+  {
+    name: 'a conversation on a term stays with the library',
+    catches: 'what is durability? || so after an outage the files are still there?',
+    leaves: 'what is an error budget? || how many more minutes can we be down',
+    apply({ call, ask }, message, { thread, slos }) {
+      const lacksTarget = !ask && call.command === 'budget' && !call.raw.target && !message.targets[0] && !slos[0]
+      return lacksTarget && isOnTerm(thread) && !wantsFigure(message) ? lookUp(message.unquotedText) : undefined
     },
   },
   {

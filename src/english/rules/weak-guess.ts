@@ -5,7 +5,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { type Message, SPEECH, type Speech } from '../../declarations/message.ts'
 import type { Question } from '../../declarations/question.ts'
-import { isReview } from '../../declarations/thread.ts'
+import { isReview, type Thread } from '../../declarations/thread.ts'
 import { findAnswer, isSpecific, toldIn } from '../../features/concepts/answer.ts'
 import type { Library } from '../../features/concepts/library.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
@@ -63,6 +63,22 @@ export const isOwnState = (unquotedText: string): boolean =>
   !ADVICE.test(unquotedText) &&
   !EXPLAIN.test(unquotedText) &&
   !parseQuestion(unquotedText).isSymptom
+
+/** The thread has been told about a term, and has neither a sum nor an incident. */
+export const isOnTerm = ({ term, question, calculation, subject }: Thread): boolean =>
+  term !== undefined && !question && !calculation && !subject
+
+const HOW_MUCH = /\b(?:how (?:much|many|long|fast|soon|often|bad\w*)|when (?:do|does|will|would)|calculate|work out)\b/i
+const OF_TARGET =
+  /\b(?:budget|sl[ao]s?|target|breach\w*|burn\w*|pag(?:e[ds]?|ing)|alert\w*|credit|refund|owe|afford)\b/i
+
+/** Whether it asks for an amount, tells a measurement, or asks how the team stands against a target. */
+export function wantsFigure({ unquotedText: text, values, asks }: Message): boolean {
+  // "One in a hundred" is as often a way of saying "rarely".
+  const figures = values.filter((value) => /\d/.test(value.text) || value.kind === 'length')
+  if (HOW_MUCH.test(text) || figures.some(({ kind }) => kind !== 'part')) return true
+  return OF_TARGET.test(text) && (figures.length > 0 || (asks && /\b(?:we|us|our|my|i)\b/i.test(text)))
+}
 
 /** A passage that answers the question outweighs a word such as "we" or "was", unless the question is about a moment. */
 function outweighsOwnWords(text: string, speech: Likely, library: Library): boolean {
