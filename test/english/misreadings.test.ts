@@ -47,7 +47,7 @@ test.each([
   ['99.2% success right now on a 99.9 SLO, burn rate? | does two hours of that page anyone?', { pages: false }],
   ['down twice, 8 min each, slo 99.95 | the second one was 12 min', { spentSeconds: 1200 }],
   [
-    '2,000 of our 8,000 students were locked out for an hour, slo 99.9 | no, 4,000 of the 8,000',
+    '2,000 of our 8,000 students were locked out for an hour, slo 99.9 | no, it was 4,000 of the 8,000',
     { spentSeconds: 1800 },
   ],
   ['312 of 480,000 requests failed, slo 99.9 | 40 of those were my tests, so 272', { badEvents: 272 }],

@@ -27,10 +27,10 @@ test.each([
   ),
 )
 
-test('a code block under a cause is a quote in it, even if it has a label', async () =>
+test('a code block under a cause is a part of it, even if it has a label', async () =>
   expect(
     (await openChat().say(`${OUTAGE} || cause: the pool was full\n\`\`\`\nFATAL: full\nfix: none\n\`\`\``)).text,
-  ).toContain('Cause: the pool was full "FATAL: full fix: none"'))
+  ).toContain('Cause: the pool was full ```\nFATAL: full\nfix: none\n```'))
 
 test('a code block under a bare label is its list', async () =>
   expect((await openChat().say(`${OUTAGE} || actions:\n\`\`\`\nadd an alert\nraise the limit\n\`\`\``)).text).toMatch(

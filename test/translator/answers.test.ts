@@ -243,6 +243,7 @@ describe('the thread', () => {
     const chat = openChat(overhearing([...story, said('checkout is on 99.9')]), bot)
     model.says(
       ASK,
+      JSON.stringify({ lines: [], phases: [], fields: [] }),
       wrote('Here.', { also: proposal }),
       wrote('Here.', { also: `slo set name=checkout target=99.9; ${proposal}` }),
     )

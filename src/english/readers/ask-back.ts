@@ -42,10 +42,11 @@ export async function orQuestionBack(read: () => ReturnType<Intent['propose']>):
   }
 }
 
+export const WHICH_ONE = 'Which one do you mean?'
 export const UNSURE = "I'm not sure I read that right. Which numbers should I use?"
 
 export function offer(choices: readonly Choice[], example = ITS_LINE, question?: Question): Refusal {
-  const message = choices[1] ? 'Which one do you mean?' : UNSURE
+  const message = choices[1] ? WHICH_ONE : UNSURE
   const understood = choices[0] && { call: choices[0].call, ...(question && { question }) }
   return new Refusal('which', message, example).offering(choices, understood)
 }
@@ -66,7 +67,7 @@ export function askWhichReading(readings: readonly Answerable[], more: Partial<Q
   const asked = offer(choices, ITS_LINE, { wanted, facts, aside, ...(differ && { unsure: true }), ...more })
   const unclear = readings.find((each) => each.unclear)?.unclear
   if (!unclear) return asked
-  const message = `${doubtText([unclear])} ${choices[1] ? 'Which one do you mean?' : 'Which numbers should I use?'}`
+  const message = `${doubtText([unclear])} ${choices[1] ? WHICH_ONE : 'Which numbers should I use?'}`
   return new Refusal('which', message, ITS_LINE).offering(choices, asked.understood)
 }
 

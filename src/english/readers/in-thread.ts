@@ -6,6 +6,7 @@ import { type Facts, factsIn, omitUndefined, type Question, without } from '../.
 import type { Clock } from '../../declarations/values.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { ADDS } from '../../values/outage/roles.ts'
+import { periodIn } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { MORE } from '../models/labels.ts'
 import { rivalsOf } from '../numbers/doubts.ts'
@@ -96,13 +97,20 @@ function readAnnouncedOutage(text: string, before: Question): Candidate | undefi
   return { call: matched.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
 }
 
-/** After an outage, "75% of users were fine" says whom it spared. The weights may also take that for a target or an uptime. */
+/** The readings without those that the words rule out, which the weights can't always tell. */
 function possibleReadings(text: string, clock: Clock, before: Question): readonly WeighedReading[] {
   const readings = readQuestion(text, { ...clock, before })
-  const { outages, target, attained } = knownIn(before)
-  if (!outages || !tellsSparedUsers(text, clock)) return readings
+  const { outages, target, attained, window } = knownIn(before)
+  // After an outage, "75% of users were fine" says whom it spared, and is no target or uptime.
+  const isOfSpared = outages && tellsSparedUsers(text, clock)
+  // "How much was left last month?" isn't asked about the window that the thread had.
+  const namesWindow =
+    readings[0]?.call && knownIn(readings[0]).window !== window && scan(text).length === 1 && periodIn(text)
   const isRuledOut = (reading: WeighedReading): boolean =>
-    reading.call !== undefined && (knownIn(reading).target !== target || knownIn(reading).attained !== attained)
+    reading.call !== undefined &&
+    (isOfSpared
+      ? knownIn(reading).target !== target || knownIn(reading).attained !== attained
+      : Boolean(namesWindow) && hasSameFacts(reading, before))
   const rest = 1 - sumOf(readings.filter(isRuledOut))
   return readings.flatMap((each) => (isRuledOut(each) ? [] : { ...each, probability: each.probability / rest }))
 }

@@ -8,6 +8,7 @@ import { windowSeconds } from '../../values/calendar-names.ts'
 import type { Rule } from '../intent.ts'
 import { hitEverybody } from '../numbers/left-out.ts'
 import { inWords } from '../numbers/paraphrase.ts'
+import { WHICH_ONE } from '../readers/ask-back.ts'
 
 interface DecidingWords extends Pick<Rule, 'name' | 'catches' | 'leaves'> {
   readonly said: RegExp
@@ -104,7 +105,9 @@ export const DECIDING_WORD_RULES: readonly Rule[] = DECIDING_WORDS.map(({ said, 
   after: ['guess'],
   apply(candidate, { unquotedText }, readerContext) {
     const { call, ask, next: { question } = {} } = candidate
-    const [words] = (!ask && !readerContext.thread.question && said.exec(unquotedText)) || []
+    // A choice between two readings says nothing of words that both leave out.
+    const isSilent = !ask || ask.message === WHICH_ONE
+    const [words] = (isSilent && !readerContext.thread.question && said.exec(unquotedText)) || []
     if (words === undefined || !areUnused(question?.facts ?? {}, candidate)) return undefined
     const message = `I can't tell what ${quoted(words)} changes. Which numbers should I use?`
     const label = question ? inWords(question) : 'All of them'
