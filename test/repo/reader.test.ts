@@ -9,7 +9,7 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments and the templates of plain forms cost nothing. */
-const WHOLE_SOURCE = 154_022
+const WHOLE_SOURCE = 154_056
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {

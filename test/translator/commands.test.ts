@@ -196,3 +196,18 @@ test.each([
 test.each(['3 hours 8 minutes', 'about three hours', '188 minutes'])('187.6 minutes may be said as %s', (length) => {
   expect(checked(`It lasted ${length}.`, { facts: 'Length: 187.6 minutes in all' }).unchecked).toEqual([])
 })
+
+test.each([
+  ['rm /tmp/app.lock && mkfs.ext4 /dev/sdb', 'mkfs'],
+  ['./prod/reset-db.sh --yes', './prod/reset-db.sh'],
+  ['git push --force origin main', '--force'],
+])('a known part hides nothing that is new in %s', (command, name) => {
+  const runbook = 'Run `./staging/reset-db.sh --yes`, and then `git push origin main`. Never use --force.'
+
+  expect(checked(fenced(command), { documents: runbook }).warnings.join()).toContain(name)
+})
+
+test.each([
+  ['a TTL of 30 minutes', 'It takes 30 seconds.'],
+  ['the disk was at 95%', 'About 5% of requests failed.'],
+])('"%s" implies no other figure', (facts, invented) => expect(checked(invented, { facts }).unchecked).toHaveLength(1))

@@ -9,7 +9,7 @@ import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
 import { knownFigures } from './figures.ts'
-import { commandName, commandsIn, deletingStep, type Evidence, findOrigins } from './origins.ts'
+import { byDeleting, commandName, commandsIn, type Evidence, findOrigins } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
@@ -67,11 +67,12 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
     origins.ofCommand,
   )
   // Known parts may add up to a command that deletes something else, so that one is marked as a whole.
-  const deleting = namesText(own.flatMap((command) => deletingStep(command) ?? []).map(commandName))
-  const news = own.filter((command) => !deletingStep(command)).map(origins.newIn)
+  const steps = own.map(byDeleting)
+  const deleting = namesText(steps.flatMap((each) => each.deleting ?? []).map(commandName))
+  const news = steps.map(({ others = [] }) => others.flatMap(origins.newIn))
   const { named, isOne } = namesText(news.flat())
   return {
-    isAdapted: adapted.length > 0 || news.some((parts) => parts.length === 0),
+    isAdapted: adapted.length > 0 || news.some((parts, at) => parts.length === 0 && !steps[at]?.deleting),
     warnings: compact([
       deleting.named &&
         `${deleting.named} ${deleting.isOne ? "deletes something and isn't" : "delete something and aren't"} from your documents in this form, so take care.`,

@@ -142,12 +142,13 @@ const withoutNames = (text: string): string => withIsoDays(text).replace(NAME, (
 
 /** A setting that counts in seconds without saying so, and its number. */
 const IN_SECONDS =
-  /(?:ttl|max-age|seconds|_secs?)\b["'`:= ]{1,4}(?:[a-z]+ ){0,3}(\d{1,7})(?![\w%]|[.,:]\d)|\b(\d{1,7}) ttl\b/gi
+  /(?:ttl|max-age|\Bseconds|_secs?)\b["'`:= ]{1,4}(?:(?:of|is|was|to|at|set) ){0,3}(\d{1,7})(?![\w%]|[.,:]\d| (?:m|h|d[a ]))|\b(\d{1,7}) ttl\b/gi
 
 /** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, and five minutes in a TTL of 300. */
 function impliedFigures(figures: readonly Figure[], material: string): Figure[] {
   const targets = figures.flatMap(({ unit, value }) => {
-    if (unit === 'percent') return value >= 0.9 && value < 1 ? value : []
+    // A lower percentage is more often a full disk than a target.
+    if (unit === 'percent') return value >= 0.99 && value < 1 ? value : []
     return unit === 'number' && value > 99 && value < 100 ? value / 100 : []
   })
   return [

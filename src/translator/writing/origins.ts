@@ -99,9 +99,14 @@ export function commandName(command: string): string {
   return [programOf(command), ...(end < 0 ? rest : rest.slice(0, end))].join(' ')
 }
 
-/** The step of a command that deletes something, if it has one. */
-export const deletingStep = (command: string): string | undefined =>
-  stepsOf(command).find((step) => wordsIn(step).some((word) => DELETING.has(word)))
+const deletes = (step: string): boolean => wordsIn(step).some((word) => DELETING.has(word))
+
+/** A command's steps that delete something, and its others. */
+export const byDeleting = (command: string): Partial<Record<'deleting' | 'others', string[]>> =>
+  Object.groupBy(stepsOf(command), (step) => (deletes(step) ? 'deleting' : 'others'))
+
+/** These override a safeguard. A document may well name one to warn of it, or have it for another command. */
+const isForcing = (flag: string): boolean => flag.startsWith('--force') || ['--hard', '--all', '-f'].includes(flag)
 
 /** The templates with their words, which are only worked out if something has to be compared with them. */
 function lazyTemplates(find: () => readonly string[]) {
@@ -135,14 +140,18 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
   const givenWords = new Set(wordsIn(`${firstHand}\n${fillers}`))
 
   function newInStep(step: string): string[] {
-    const [, ...tokens] = step.replace(BLANK, '<>').split(/[ =]+/)
+    const [program = '', ...tokens] = step.replace(BLANK, '<>').split(/[ =]+/)
     const related = steps().filter(({ text }) => programOf(text) === programOf(step))
     if (related.length === 0) return [commandName(step)]
     const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
+    // "./prod/reset.sh" isn't "./staging/reset.sh".
+    if (!wordsIn(program).every(isRelated)) return [program]
     // A letter means something else to each program.
     const isDocumented = (flag: string): boolean =>
-      related.some(({ text }) => hasWhole(text, flag)) ||
-      hasWhole(documents, flag.startsWith('--') ? flag : `\`${flag}\``)
+      isForcing(flag)
+        ? related.some(({ text }) => commandName(text) === commandName(step) && hasWhole(text, flag))
+        : related.some(({ text }) => hasWhole(text, flag)) ||
+          hasWhole(documents, flag.startsWith('--') ? flag : `\`${flag}\``)
     const name = commandName(step).split(' ')
     // The first word is a subcommand, even if somebody typed it. A later one may be a name.
     const unknown = name.findIndex(
