@@ -64,7 +64,8 @@ function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, l
   const isPlaced = isEveryday && ['in', 'on', 'of', 'at'].includes(preposition)
   const { aspect = '' } = parseQuestion(text)
   const wantsMeaning =
-    ['definition', 'simpler'].includes(aspect) || partsOf(text).some(({ kind }) => kind === 'term' || WRITE_UPS.includes(kind))
+    ['definition', 'simpler'].includes(aspect) ||
+    partsOf(text).some(({ kind }) => kind === 'term' || WRITE_UPS.includes(kind))
   if (wantsMeaning && words(text)[from - 1] !== 'my')
     return isPlaced && setting.some((word) => isForeignWord(word, library))
   return words(text).some((word) => word === 'my' || isForeignWord(word, library))
@@ -94,6 +95,8 @@ function asksAboutTerm(message: Message, name: NameInText, thread: Thread): bool
   if (speech.talk > (isParticular(name, unquotedText) ? LIKELY : TALK.overNumbers)) return false
   // "Who broke the load balancer?" asks for a colleague.
   if (words(unquotedText)[0] === 'who' && isParticular(name, unquotedText)) return false
+  // "How many retries does the worker have?" asks for a setting, and no definition has that.
+  if (unquotedText.toLowerCase().startsWith('how many') && speech.term < CLEARLY_TERM) return false
   const [part] = partsOf(text)
   if (part && ['term', 'summary'].includes(part.kind) && part.chance >= LIKELY) return true
   const kind = likeliestOf(speech)

@@ -1,7 +1,7 @@
 // A follow-up never uses an earlier value in a role that its words contradict.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { openChat, played } from '../support/chat.ts'
 
 const textOf = async (...steps: Parameters<typeof played>) => (await played(...steps)).reply.text
 
@@ -47,4 +47,10 @@ test.each([
   ['we were down at most 2 hours in a year, what availability is that? || and with 99.99?', 'Over budget'],
 ])('a limit on downtime is a target, and no outage: %s', async (messages, text) => {
   expect(await textOf(messages)).toContain(text)
+})
+
+test('copies behind something are never put in series unasked', async () => {
+  const { text } = await openChat().say('one box at 99%. what do i get with two behind a load balancer')
+
+  expect(text).toContain('Do you need both, or is one enough?')
 })

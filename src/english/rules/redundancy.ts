@@ -70,7 +70,8 @@ function isOpen({ form }: Call, { parts = [], copies = 1, need, joined }: Facts,
   // Services usually stand in series, and "backup" may only be the name of one.
   const restsOnName = joinsIn(text).any && !joinsIn(text.toLowerCase().replaceAll('backup', '')).any
   if (joined === 'any' && restsOnName && usualJoin(text) === 'all') return true
-  return !joined || (joined === 'all' && copies > 1 && areInterchangeable(text) && !joinsIn(text).isStated)
+  const mayBeCopies = areInterchangeable(text) || (words(text).includes('behind') && usualJoin(text) !== 'all')
+  return !joined || (joined === 'all' && copies > 1 && mayBeCopies && !joinsIn(text).isStated)
 }
 
 const STANDS_IN = words('failover fallback redundancy redundant')
