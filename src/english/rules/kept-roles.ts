@@ -67,7 +67,9 @@ function partOfCount(turn: Turn): Candidate | undefined {
     const [whole = 0, read = 0] = [old[name], question.facts[name]]
     // The part may have been put in the place of the count, or added to it.
     const part = read > whole ? read - whole : read
-    if (part > 0 && part < whole && whole - part !== read && isSaid(part, text))
+    // "40 of those were tests, so 272" has done the subtraction, and its first number is the part.
+    const isPartSaid = scan(text).find(({ value }) => value === part || value === whole - part)?.value === part
+    if (part > 0 && part < whole && whole - part !== read && isPartSaid)
       return askBetween(turn, { ...question.facts, [name]: whole - part })
   }
   return undefined
