@@ -21,7 +21,7 @@ import { LABELLED, PASTE } from './review/keep.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
-import { KEPT_ROLES } from './rules/kept-roles.ts'
+import { KEPT_ROLES, THING_AS_PERIOD } from './rules/kept-roles.ts'
 import { DURING_MAINTENANCE } from './rules/maintenance.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { STATED_PERIOD } from './rules/periods.ts'
@@ -106,4 +106,5 @@ export const RULES: readonly Rule[] = [
   ...REPLY_RULES,
   BEST_GUESS,
   ADDRESSED,
+  THING_AS_PERIOD,
 ]

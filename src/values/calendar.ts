@@ -6,7 +6,7 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { periodName } from '../format/period-name.ts'
 import { type Ratio, ratio } from '../math/rational.ts'
-import { absoluteWindowName, daysOf, namesThing, partOfYear, periodOf, WHOLE_UNITS } from './calendar-names.ts'
+import { absoluteWindowName, daysOf, partOfYear, periodOf, WHOLE_UNITS } from './calendar-names.ts'
 import { refuseLeftOver } from './left-over.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
@@ -66,7 +66,7 @@ export function calendarWindowsIn(text: string): Named[] {
     const parts = calendarParts(value, text)
     // The "q1" of "rabbit-q1" is a part of that name.
     const isInWord = /[\p{L}\d][/-]?$/u.test(text.slice(Math.max(0, value.from - 2), value.from))
-    if (!parts || isInWord || namesThing(value, text) || text[value.to] === '@') return []
+    if (!parts || isInWord || text[value.to] === '@') return []
     return [{ from: value.from - (parts.last?.length ?? 0), to: value.to, parts }]
   })
   const others = matchesOf(text, IN_OPTION)

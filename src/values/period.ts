@@ -5,7 +5,7 @@ import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
 import type { Ms } from '../store/schema.ts'
-import { calendarName, namesThing, WHOLE_UNITS } from './calendar-names.ts'
+import { calendarName, WHOLE_UNITS } from './calendar-names.ts'
 import { pastDayText, readDay, todayOf } from './day.ts'
 import { scan } from './scan/scan.ts'
 import { readSpan, splitSpan } from './span.ts'
@@ -75,7 +75,7 @@ export function periodIn(text: string): (TextRange & { readonly period: string |
   for (const value of scan(text)) {
     const { kind, from, to } = value
     const isNamed = kind === 'period' || (kind === 'number' && /^20[23]\d$/.test(value.text))
-    if ((!isNamed && kind !== 'length') || namesThing(value, text)) continue
+    if (!isNamed && kind !== 'length') continue
     const isInOtherValue = valuesIn(text).some((each) => each.kind !== kind && each.from <= from && to <= each.to)
     if (isInOtherValue) continue
     const before = text.slice(0, from)

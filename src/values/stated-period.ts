@@ -2,7 +2,7 @@
 // "the weekend", "since Monday", "the rest of the year", "per sprint".
 
 import type { Clock, ScannedValue, TextRange } from '../declarations/values.ts'
-import { absoluteWindowName, calendarName, daysOf, namesThing, periodOf, WHOLE_UNITS } from './calendar-names.ts'
+import { absoluteWindowName, calendarName, daysOf, periodOf, WHOLE_UNITS } from './calendar-names.ts'
 import { dayOf, todayOf } from './day.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
@@ -42,7 +42,6 @@ function daysIn(
 
 function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod | undefined {
   const { kind, to, parts = {} } = value
-  if (namesThing(value, text)) return undefined
   if (kind !== 'day' && kind !== 'period' && !(kind === 'length' && parts.word)) return undefined
   const [leadIn = '', since] = LEAD_IN.exec(text.slice(0, value.from)) ?? []
   const from = value.from - leadIn.length

@@ -24,7 +24,7 @@ test.each([
   ['99.9 H2 budget, 20 minutes down', 'in H2 2026'],
   ['our H2 database was down 20 minutes, SLO 99.9, how much budget is left', '43 allowed'],
   ["node h1 was down for 10 minutes with slo 99.9, what's left?", '43 allowed'],
-  ['/slo set api 99.9 || the H2 database was down 20 minutes, how much is left?', 'how “H2” fits in'],
+  ['/slo set api 99.9 || the H2 database was down 20 minutes, how much is left?', '43 allowed'],
   ['/budget 99.9 week 53 7m', 'in week 53 of 2026'],
 ])('on 30 December, %j gets %j', async (said, text) =>
   expect((await openChat(DECEMBER).say(said)).text).toContain(text),

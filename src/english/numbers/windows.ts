@@ -2,7 +2,7 @@
 
 import { factsIn } from '../../declarations/question.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
-import { namesThing, periodOf, windowSeconds } from '../../values/calendar-names.ts'
+import { periodOf, windowSeconds } from '../../values/calendar-names.ts'
 import { dayOf, MONTH_IN } from '../../values/day.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { lengthText } from '../../values/time.ts'
@@ -55,12 +55,14 @@ function dayWindow(message: LabelledMessage, text: string, year: string | undefi
   return day ? `${day}@${message.clock.zone}` : '1d'
 }
 
-function windowText(message: LabelledMessage, scanned: ScannedValue, year?: string): string | undefined {
-  const { kind, text, value, parts = {} } = scanned
+function windowText(
+  message: LabelledMessage,
+  { kind, text, value, parts = {} }: ScannedValue,
+  year?: string,
+): string | undefined {
   if (kind === 'length' && /calendar (?:month|quarter|year)$/i.test(text))
     return periodOf({ which: 'this', unit: text.split(' ').at(-1) }, message.clock)
   if (kind === 'length' && value > 0) return lengthText(value)
-  if (namesThing(scanned, message.text)) return undefined
   if (kind === 'period') return periodOf({ ...parts, year: parts.year ?? parts.year2 ?? year }, message.clock)
   if (kind === 'number' && /^20\d\d$/.test(text)) return `${value}@${message.clock.zone}`
   if (kind === 'number' && HELD_DAYS.has(value)) return `${value}d`

@@ -4,7 +4,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import { type Facts, type Question, without } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { majorityOf } from '../../math/system-edits.ts'
-import { windowSeconds } from '../../values/calendar-names.ts'
+import { namesThing, windowSeconds } from '../../values/calendar-names.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { scan } from '../../values/scan/scan.ts'
 import type { Rule } from '../intent.ts'
@@ -117,7 +117,20 @@ function limitAsTarget({ text, candidate, question }: Turn): Candidate | undefin
   return { ...candidate, next: { ...candidate.next, question: { wanted: 'allowed', facts } } }
 }
 
+/** The "H2" of "our H2 database" is no window, so the sum is about the usual one. */
+function thingAsWindow({ text, candidate, question }: Turn): Candidate | undefined {
+  const isMistaken = /h[12]/i.test(question.facts.window ?? '') && scan(text).some((each) => namesThing(each, text))
+  const [reading] = isMistaken ? askedWith(question, without(question.facts, ['window'])) : []
+  return reading && { ...candidate, call: reading.call, next: { question: { ...question, facts: reading.facts } } }
+}
+
 export const KEPT_ROLES: readonly Rule[] = [
+  {
+    name: 'a database or a host is no half year',
+    catches: 'our H2 database was down 20 minutes, slo 99.9',
+    leaves: 'down 20 minutes in H2, slo 99.9',
+    apply: onTurn(thingAsWindow),
+  },
   {
     name: 'a majority may grow with its cluster',
     catches: '3 nodes at 99 each, a majority must be up, what availability? || and with 7 nodes?',
@@ -143,3 +156,15 @@ export const KEPT_ROLES: readonly Rule[] = [
     apply: onTurn(limitAsTarget),
   },
 ].map((rule) => ({ ...rule, after: ['guess'] }))
+
+export const THING_AS_PERIOD: Rule = {
+  name: 'a database or a host is no period of a saved SLO',
+  after: ['ledger', 'guess'],
+  catches: '/slo set api 99.9 || the H2 database was down 20 minutes, how much is left?',
+  leaves: '/slo set api 99.9 || how much is left in H2?',
+  apply(candidate, { unquotedText: text }) {
+    const { period, ...raw } = candidate.call.raw
+    const isMistaken = /h[12]/i.test(period ?? '') && scan(text).some((each) => namesThing(each, text))
+    return isMistaken && !candidate.ask ? { ...candidate, call: { ...candidate.call, raw } } : undefined
+  },
+}
