@@ -283,7 +283,7 @@ export const SAME_INCIDENT = 7
 
 /**
  * Gives a date without a year the one that puts it near a known day: "1 Jan" beside 31 December 2025 is "1 Jan 2026". Undefined if
- * it has a year, is no date, or is further than `most` days from all of them.
+ * it has a year, isn't a date, or is further than `most` days from all of them.
  */
 export function withYearNear(text: string, known: readonly Day[], most = SAME_INCIDENT): string | undefined {
   if (namesYear(text)) return undefined

@@ -101,7 +101,7 @@ function readAnnouncedOutage(text: string, before: Question): Candidate | undefi
 function possibleReadings(text: string, clock: Clock, before: Question): readonly WeighedReading[] {
   const readings = readQuestion(text, { ...clock, before })
   const { outages, target, attained, window } = knownIn(before)
-  // After an outage, "75% of users were fine" says whom it spared, and is no target or uptime.
+  // After an outage, "75% of users were fine" says whom it spared. It isn't a target or an uptime.
   const isOfSpared = outages && tellsSparedUsers(text, clock)
   // "How much was left last month?" isn't asked about the window that the thread had.
   const namesWindow =

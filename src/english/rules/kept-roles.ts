@@ -117,7 +117,7 @@ function limitAsTarget({ text, candidate, question }: Turn): Candidate | undefin
   return { ...candidate, next: { ...candidate.next, question: { wanted: 'allowed', facts } } }
 }
 
-/** The "H2" of "our H2 database" is no window, so the sum is about the usual one. */
+/** The "H2" of "our H2 database" isn't a window, so the sum is about the usual one. */
 function thingAsWindow({ text, candidate, question }: Turn): Candidate | undefined {
   const isMistaken = /h[12]/i.test(question.facts.window ?? '') && scan(text).some((each) => namesThing(each, text))
   const [reading] = isMistaken ? askedWith(question, without(question.facts, ['window'])) : []
