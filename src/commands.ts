@@ -19,7 +19,7 @@ import { nines } from './features/help/command.ts'
 import { quiz } from './features/quiz/command.ts'
 import { privacy, privacyAnswer } from './features/quiz/command-privacy.ts'
 import { sloWithReviews } from './features/review/command.ts'
-import { documentsAnswer, searchSubcommands } from './features/review/search/search.ts'
+import { documentsAnswer, searchSubcommands } from './features/review/lookup.ts'
 
 /** /nines has subcommands of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
 const home = command({

@@ -1,7 +1,7 @@
 // The open actions of the channel's other incidents, so that the model can name one in a call that changes it.
 
 import type { Context } from '../declarations/context.ts'
-import { incidentKeys, type Review } from '../features/review/record/review.ts'
+import { incidentKeys, type Review } from '../features/review/reading.ts'
 import { withStore } from '../features/slo/command-context.ts'
 import { mention } from '../format/mentions.ts'
 import { shortened } from '../format/text.ts'

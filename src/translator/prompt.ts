@@ -3,7 +3,7 @@
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { z } from 'zod'
 import type { Commands, Subcommand } from '../declarations/command.ts'
-import { SLOTS } from '../features/review/record/facts.ts'
+import { SLOTS } from '../features/review/reading.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { linesThatFit } from './size.ts'

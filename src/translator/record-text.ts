@@ -1,12 +1,20 @@
 // A review and its incidents as the model reads them, in the names and formats that its calls take.
 
 import type { Clock } from '../declarations/values.ts'
-import { knownFactsText, slotQuestion } from '../features/review/facts/facts-text.ts'
-import { toldOutagesOf } from '../features/review/facts/plan.ts'
-import { detectedAt } from '../features/review/record/detection.ts'
-import { type Facts, missingSlots } from '../features/review/record/facts.ts'
-import { fieldEntries, REVIEW_FIELDS } from '../features/review/record/fields.ts'
-import { affectedService, hasSeveralServices, type Review, toldTraffic } from '../features/review/record/review.ts'
+import {
+  affectedService,
+  detectedAt,
+  type Facts,
+  fieldEntries,
+  hasSeveralServices,
+  knownFactsText,
+  missingSlots,
+  REVIEW_FIELDS,
+  type Review,
+  slotQuestion,
+  toldOutagesOf,
+  toldTraffic,
+} from '../features/review/reading.ts'
 import { isShareOpen } from '../features/slo/assumptions.ts'
 import { extentText } from '../features/slo/incident.ts'
 import { splitIntoPhases } from '../features/slo/phases.ts'

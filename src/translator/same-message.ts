@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../declarations/call.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
-import { affectedService, type Review } from '../features/review/record/review.ts'
+import { affectedService, type Review } from '../features/review/reading.ts'
 import { readIncidents } from '../features/slo/log-incident.ts'
 import { nameKey } from '../values/slo-names.ts'
 import { resolveOffsets, resolveRests } from './offsets.ts'

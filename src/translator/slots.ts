@@ -3,7 +3,7 @@
 import { type Call, defined, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import { UNSAID } from '../declarations/subcommand.ts'
-import type { Review } from '../features/review/record/review.ts'
+import type { Review } from '../features/review/reading.ts'
 import { isoDay } from '../values/day.ts'
 import { setsSlots } from './proposals.ts'
 import type { Proposal } from './sources.ts'

@@ -11,8 +11,13 @@ import { unlessRefused } from '../declarations/refusal.ts'
 import type { Thread } from '../declarations/thread.ts'
 import type { Clock } from '../declarations/values.ts'
 import { isEmpty, loadCorpus } from '../features/documents/readable.ts'
-import { loadReview, loadUnplannedIncidents } from '../features/review/record/load.ts'
-import { loggedIncidents, NO_SUBJECT, type Review } from '../features/review/record/review.ts'
+import {
+  loadReview,
+  loadUnplannedIncidents,
+  loggedIncidents,
+  NO_SUBJECT,
+  type Review,
+} from '../features/review/reading.ts'
 import { usualSlos } from '../features/slo/command-context.ts'
 import { promiseText } from '../features/slo/set.ts'
 import { mention, mentionsIn } from '../format/mentions.ts'

@@ -1,7 +1,7 @@
 // Who may import whom, types included, and no circle between files.
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -39,6 +39,8 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
 const KNOW_ALL = ['cli', 'commands.ts', 'main.ts']
 
 const REVIEW = 'src/features/review/'
+/** The only files of it that the rest of the source imports. */
+const REVIEW_DOORS = ['command.ts', 'reading.ts', 'calls.ts', 'lookup.ts', 'transcripts.ts', 'posts.ts']
 /** The parts of a review's code, from the record up. Each may import only those before it. */
 const REVIEW_PARTS = [
   'record',
@@ -54,12 +56,12 @@ const REVIEW_PARTS = [
   'questions',
   'offers',
   'views',
-  'drafts',
+  'prose',
   'history',
   'channel',
   'heard',
   'typed.ts',
-  'command.ts',
+  ...REVIEW_DOORS,
 ]
 
 interface Import {
@@ -115,6 +117,24 @@ describe('inside the review feature', () => {
     const parts = new Set(files.filter(isInside).map(partOf))
 
     expect([...parts].toSorted()).toEqual(REVIEW_PARTS.toSorted())
+  })
+
+  test('the rest of the source comes in by its entry files', () => {
+    const entered = imports.filter(({ from, to }) => !isInside(from) && isInside(to)).map(({ to }) => partOf(to))
+
+    expect([...new Set(entered)].toSorted()).toEqual(REVIEW_DOORS.toSorted())
+  })
+
+  test('no two files have the same name', () => {
+    const byName = Map.groupBy(files.filter(isInside), (file) => basename(file))
+
+    expect([...byName.values()].filter((same) => same.length > 1)).toEqual([])
+  })
+
+  test('its README has every part, in that order', () => {
+    const readme = readFileSync(join(ROOT, REVIEW, 'README.md'), 'utf8')
+
+    expect([...readme.matchAll(/^\| `([\w.]+)\/?` \|/gm)].map(([, part]) => part)).toEqual(REVIEW_PARTS)
   })
 
   test('imports go one way, from the record up', () => {

@@ -61,7 +61,7 @@ describe('the documentation', () => {
       const { answer } = (await bot.answer({ command: line }, who)).reply
       // These were read, and only lack a server. test/prometheus runs them against one.
       if ('code' in answer && (answer.code === 'no-prometheus' || answer.code === 'not-connected')) continue
-      // This one only lacks a thread, which test/review/catch-up.test.ts gives it.
+      // This one only lacks a thread, which test/review/imports/catch-up.test.ts gives it.
       if ('code' in answer && answer.code === 'no-history') continue
       if (answer.type === 'refusal' || answer.type === 'bug') refused.push(`${line}: ${JSON.stringify(answer)}`)
     }

@@ -22,7 +22,7 @@ const FEATURES = {
   'features/quiz': 761,
   'features/review': 405,
   // These check a model's prose and tell who it's for.
-  'features/review/drafts': 34,
+  'features/review/prose': 34,
   'features/slo': 2708,
 }
 

@@ -1,7 +1,6 @@
 // Gives each message of a thread its heading in the review, and finds the owners and due days of its actions.
 
-import type { HeardLine } from '../../features/review/imports/heard.ts'
-import type { Item } from '../../features/review/imports/proposals.ts'
+import type { HeardLine, Item } from '../../features/review/transcripts.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import type { Ms } from '../../store/schema.ts'
 import { asOrder } from '../../values/actions.ts'

@@ -1,6 +1,6 @@
 // Judges each message of a thread by its words: does it report trouble, a recovery, a cause? The picker's rankers build on these signs.
 
-import type { Item } from '../../features/review/imports/proposals.ts'
+import type { Item } from '../../features/review/transcripts.ts'
 import { cut } from '../../format/text.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { stateOfAlert } from '../../values/review/alert.ts'

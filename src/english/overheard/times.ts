@@ -3,7 +3,7 @@
 // A candidate is a message's own time, or a time that somebody typed. A typed time leaves out its day and often its half of the day,
 // so each reading of it is a candidate of its own.
 
-import { saidAt } from '../../features/review/imports/proposals.ts'
+import { saidAt } from '../../features/review/transcripts.ts'
 import type { Ms } from '../../store/schema.ts'
 import { atMinutes } from '../../values/clock-time.ts'
 import { pastDayOf } from '../../values/scan/chat.ts'

@@ -2,11 +2,8 @@
 
 import { homeCall, sloCall, withArguments } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { openHere, ownedBy } from '../../features/review/actions/actions.ts'
-import { mentions } from '../../features/review/history/filter.ts'
-import { loadHistory } from '../../features/review/history/load.ts'
-import { periodBefore } from '../../features/review/history/periods.ts'
-import { loadPostmortems } from '../../features/review/history/postmortems.ts'
+import { openHere, ownedBy } from '../../features/review/calls.ts'
+import { loadHistory, loadPostmortems, mentions, periodBefore } from '../../features/review/lookup.ts'
 import { todayOf } from '../../values/day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { type Period, periodIn, readPeriod } from '../../values/period.ts'

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { hasOutage } from '../../features/review/record/review.ts'
+import { hasOutage } from '../../features/review/reading.ts'
 import { words } from '../../values/scan/words.ts'
 import { spanIn } from '../../values/span.ts'
 import { threadSlo } from '../topic/subject.ts'

@@ -3,7 +3,7 @@
 import type { Call } from '../../declarations/call.ts'
 import { parseJsonAs, sloCall } from '../../declarations/call.ts'
 import { isReview, type Subject } from '../../declarations/thread.ts'
-import { scopeSchema } from '../../features/review/record/undo.ts'
+import { scopeSchema } from '../../features/review/reading.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { knowsOutage } from '../review/asked.ts'

@@ -4,13 +4,17 @@ import { allOf, type Call, defined, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
-import { toldOutageOf } from '../../features/review/facts/plan.ts'
-import { eventsFor } from '../../features/review/questions/named-events.ts'
-import { optionsToFindOutage } from '../../features/review/record/find.ts'
-import { utcText } from '../../features/review/record/instants.ts'
-import { loadUnplannedIncidents, threadReview } from '../../features/review/record/load.ts'
-import { hasOutage, isRunning } from '../../features/review/record/review.ts'
-import { serviceNamed } from '../../features/review/record/services.ts'
+import { eventsFor } from '../../features/review/calls.ts'
+import {
+  hasOutage,
+  isRunning,
+  loadUnplannedIncidents,
+  optionsToFindOutage,
+  serviceNamed,
+  threadReview,
+  toldOutageOf,
+  utcText,
+} from '../../features/review/reading.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'

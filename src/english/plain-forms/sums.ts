@@ -2,7 +2,7 @@
 
 import { availabilityCall, budgetCall, defined } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { hasOutage } from '../../features/review/record/review.ts'
+import { hasOutage } from '../../features/review/reading.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'

@@ -1,7 +1,7 @@
 // Finds the steps of a message that didn't help. Such a step is never the fix, and what came of it is no relapse.
 
 import type { TextRange } from '../../declarations/values.ts'
-import { type Facts, placeMoment, placeSpells } from '../../features/review/record/facts.ts'
+import { type Facts, placeMoment, placeSpells } from '../../features/review/reading.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { failedChance } from '../tagger/attempts.ts'
 import { gistOf } from '../tagger/gist.ts'

@@ -8,13 +8,16 @@ import { compact } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { identifiersIn } from '../../features/documents/identifiers.ts'
-import { toldOutageOf } from '../../features/review/facts/plan.ts'
-import { dateOf } from '../../features/review/record/facts.ts'
-import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
-import type { Review } from '../../features/review/record/review.ts'
-import { isRunning, loggedIncidents } from '../../features/review/record/review.ts'
-import { serviceNamed } from '../../features/review/record/services.ts'
-import { scopeSchema } from '../../features/review/record/undo.ts'
+import {
+  dateOf,
+  isRunning,
+  loadUnplannedIncidents,
+  loggedIncidents,
+  type Review,
+  scopeSchema,
+  serviceNamed,
+  toldOutageOf,
+} from '../../features/review/reading.ts'
 import { hasQuestionMark } from '../../format/text.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { strangerIn } from '../../values/outage/vocabulary.ts'

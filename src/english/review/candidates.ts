@@ -6,10 +6,14 @@ import { sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { confirmation, unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
-import { isUnderReview, otherService } from '../../features/review/facts/plan.ts'
-import { placeFacts } from '../../features/review/record/facts.ts'
-import { loggedIncidents, unloggedIncidents } from '../../features/review/record/review.ts'
-import { serviceNamed } from '../../features/review/record/services.ts'
+import {
+  isUnderReview,
+  loggedIncidents,
+  otherService,
+  placeFacts,
+  serviceNamed,
+  unloggedIncidents,
+} from '../../features/review/reading.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { findName } from '../../values/slo-names.ts'
 import { askBeforeAll, askIfGuest, offerWrite } from '../offer.ts'

@@ -1,9 +1,16 @@
 // Lists what a message says of an outage's slots: each value with a role, and each clause that means "now" or "everybody".
 
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
-import { missingSlots, placeMoment } from '../../features/review/record/facts.ts'
+import {
+  type Facts,
+  isStated,
+  missingSlots,
+  parseMoment,
+  placeMoment,
+  RUNNING,
+  UNKNOWN_TIME,
+  withSlots,
+} from '../../features/review/reading.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import { BEGAN, vagueShares } from '../../values/outage/report.ts'

@@ -1,7 +1,6 @@
 import { isReview } from '../../declarations/thread.ts'
-import { worstMonthOptions } from '../../features/review/questions/measure-calls.ts'
-import { loadReview } from '../../features/review/record/load.ts'
-import { hasOutage } from '../../features/review/record/review.ts'
+import { worstMonthOptions } from '../../features/review/calls.ts'
+import { hasOutage, loadReview } from '../../features/review/reading.ts'
 import { isTimed } from '../../values/values.ts'
 import type { Rule } from '../intent.ts'
 

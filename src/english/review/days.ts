@@ -2,7 +2,7 @@
 
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
+import type { Facts } from '../../features/review/reading.ts'
 import { namesYear, todayOf, weekdayNear, withYearNear } from '../../values/day.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
 import { daysLaterIn } from '../../values/timeline/stamps.ts'

@@ -4,11 +4,15 @@ import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, homeCall, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
-import { budgetLeftCall } from '../../features/review/cost/cost.ts'
-import { totalDowntime } from '../../features/review/cost/impact.ts'
-import { eventsFor } from '../../features/review/questions/named-events.ts'
-import { utcText } from '../../features/review/record/instants.ts'
-import { hasSeveralServices, isRunning, linesOfKind } from '../../features/review/record/review.ts'
+import { eventsFor } from '../../features/review/calls.ts'
+import {
+  budgetLeftCall,
+  hasSeveralServices,
+  isRunning,
+  linesOfKind,
+  totalDowntime,
+  utcText,
+} from '../../features/review/reading.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'

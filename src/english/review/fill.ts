@@ -6,11 +6,21 @@ import { defined } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { describeSlots } from '../../features/review/facts/facts-text.ts'
-import { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
-import type { Facts, Slot } from '../../features/review/record/facts.ts'
-import { placeFacts, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
-import { MILESTONES } from '../../features/review/record/instants.ts'
+import {
+  describeSlots,
+  type Facts,
+  isStated,
+  MILESTONES,
+  parseMoment,
+  placeFacts,
+  placeMoment,
+  placeSpells,
+  RUNNING,
+  SLOTS,
+  type Slot,
+  UNKNOWN_TIME,
+  withSlots,
+} from '../../features/review/reading.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'

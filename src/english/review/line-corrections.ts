@@ -2,10 +2,7 @@
 
 import { type Call, sloCall } from '../../declarations/call.ts'
 import type { TextRange } from '../../declarations/values.ts'
-import { toldOutageOf } from '../../features/review/facts/plan.ts'
-import { LONGEST_LINE } from '../../features/review/record/edits.ts'
-import { dateOf, placeSpells } from '../../features/review/record/facts.ts'
-import type { Review } from '../../features/review/record/review.ts'
+import { dateOf, LONGEST_LINE, placeSpells, type Review, toldOutageOf } from '../../features/review/reading.ts'
 import { toNumber } from '../../math/rational.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'

@@ -5,15 +5,19 @@ import { sloCall, withArguments } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { TextRange } from '../../declarations/values.ts'
-import { toldOutageOf } from '../../features/review/facts/plan.ts'
-import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
-import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
-import { NEW } from '../../features/review/record/find.ts'
-import { utcText } from '../../features/review/record/instants.ts'
-import type { Review } from '../../features/review/record/review.ts'
-import { linesOfKind } from '../../features/review/record/review.ts'
-import { sharedWords } from '../../features/review/timeline/events.ts'
+import {
+  type Facts,
+  linesOfKind,
+  NEW,
+  parseMoment,
+  placeFacts,
+  placeMoment,
+  type Review,
+  RUNNING,
+  sharedWords,
+  toldOutageOf,
+  utcText,
+} from '../../features/review/reading.ts'
 import { mention } from '../../format/mentions.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'

@@ -1,7 +1,7 @@
 // What the tagger finds in a line of a paste.
 
 import { omitUndefined } from '../../declarations/question.ts'
-import type { Statement } from '../../features/review/imports/findings.ts'
+import type { Statement } from '../../features/review/transcripts.ts'
 import { asOrder } from '../../values/actions.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
 import type { PartKind } from '../tagger/kinds.ts'

@@ -8,14 +8,18 @@ import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { identifiersIn } from '../../features/documents/identifiers.ts'
-import { doubtsOf } from '../../features/review/facts/doubts.ts'
-import { isUnderReview, toldOutageOf } from '../../features/review/facts/plan.ts'
-import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
-import { MILESTONES } from '../../features/review/record/instants.ts'
-import { threadReview } from '../../features/review/record/load.ts'
-import type { Review } from '../../features/review/record/review.ts'
-import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
-import { serviceNamed } from '../../features/review/record/services.ts'
+import { offerSwaps } from '../../features/review/calls.ts'
+import {
+  affectedService,
+  doubtsOf,
+  isUnderReview,
+  loggedIncidents,
+  MILESTONES,
+  type Review,
+  serviceNamed,
+  threadReview,
+  toldOutageOf,
+} from '../../features/review/reading.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'

@@ -2,7 +2,7 @@
 
 import { type Call, type Choice, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Suggestion } from '../../features/review/offers/suggestion.ts'
+import type { Suggestion } from '../../features/review/calls.ts'
 import { capitalized } from '../../format/text.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'

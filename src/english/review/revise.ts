@@ -8,14 +8,14 @@ import { omitUndefined } from '../../declarations/question.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview, type Thread } from '../../declarations/thread.ts'
-import { timedLine } from '../../features/review/editing/timed-line.ts'
-import { optionsToFindOutage } from '../../features/review/record/find.ts'
+import { timedLine } from '../../features/review/calls.ts'
 import {
   loggedIncidents,
   nearestIncident,
+  optionsToFindOutage,
   type Review,
   unloggedIncidents,
-} from '../../features/review/record/review.ts'
+} from '../../features/review/reading.ts'
 import { editValues } from '../../features/slo/calls.ts'
 import type { Incident } from '../../store/slos.ts'
 import { applyChange, changeTo } from '../../values/outage/change.ts'

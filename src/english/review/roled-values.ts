@@ -1,9 +1,14 @@
 // Gives the values of a message their roles in a review. A bare answer and a named old value are surer than what the models say.
 
-import { isStated } from '../../features/review/facts/slots.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
-import { missingSlots, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
-import { MILESTONES } from '../../features/review/record/instants.ts'
+import {
+  type Facts,
+  isStated,
+  MILESTONES,
+  missingSlots,
+  placeMoment,
+  placeSpells,
+  SLOTS,
+} from '../../features/review/reading.ts'
 import { hasQuestionMark } from '../../format/text.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'

@@ -3,11 +3,18 @@
 import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, printJson, sloCall } from '../../declarations/call.ts'
 import type { Message } from '../../declarations/message.ts'
-import { isUnderReview, otherService, toldOutageOf, toldOutagesOf } from '../../features/review/facts/plan.ts'
-import { isStated } from '../../features/review/facts/slots.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
-import { missingSlots, SLOTS } from '../../features/review/record/facts.ts'
-import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
+import {
+  affectedService,
+  type Facts,
+  isStated,
+  isUnderReview,
+  loggedIncidents,
+  missingSlots,
+  otherService,
+  SLOTS,
+  toldOutageOf,
+  toldOutagesOf,
+} from '../../features/review/reading.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'

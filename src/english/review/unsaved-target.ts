@@ -6,7 +6,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
-import { hasOutage } from '../../features/review/record/review.ts'
+import { hasOutage } from '../../features/review/reading.ts'
 import { outagesText, printOutages } from '../../values/outage/print.ts'
 import { triesTarget } from '../topic/question.ts'
 

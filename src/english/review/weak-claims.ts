@@ -1,8 +1,7 @@
 // What a message only suggests of an outage: "it's down" means everybody and now, and the time of a fix is a guess at the end.
 
 import { compact } from '../../declarations/reply.ts'
-import { RUNNING } from '../../features/review/facts/slots.ts'
-import type { Facts } from '../../features/review/record/facts.ts'
+import { type Facts, RUNNING } from '../../features/review/reading.ts'
 import { todayOf } from '../../values/day.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import type { PartKind } from '../tagger/kinds.ts'

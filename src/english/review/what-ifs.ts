@@ -3,10 +3,14 @@
 import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, sloCall } from '../../declarations/call.ts'
 import { compact } from '../../declarations/reply.ts'
-import { optionsToFindOutage } from '../../features/review/record/find.ts'
-import type { Review } from '../../features/review/record/review.ts'
-import { hasSeveralServices, isRunning, linesOfKind } from '../../features/review/record/review.ts'
-import { bestMatches } from '../../features/review/timeline/events.ts'
+import {
+  bestMatches,
+  hasSeveralServices,
+  isRunning,
+  linesOfKind,
+  optionsToFindOutage,
+  type Review,
+} from '../../features/review/reading.ts'
 import { clockText } from '../../features/slo/incident-time.ts'
 import { splitIntoPhases } from '../../features/slo/phases.ts'
 import { periodIn } from '../../values/period.ts'

@@ -5,10 +5,14 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview, type ListedItem, type Subject, type Thread } from '../../declarations/thread.ts'
-import { openHere, ownedBy } from '../../features/review/actions/actions.ts'
-import { loadUnloggedHistory, referenceTo, referredKey } from '../../features/review/record/channel.ts'
-import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
-import { hasOutage } from '../../features/review/record/review.ts'
+import { openHere, ownedBy } from '../../features/review/calls.ts'
+import {
+  hasOutage,
+  loadUnloggedHistory,
+  loadUnplannedIncidents,
+  referenceTo,
+  referredKey,
+} from '../../features/review/reading.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'

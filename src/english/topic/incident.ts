@@ -3,9 +3,14 @@
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { loadReview } from '../../features/review/record/load.ts'
-import type { ReviewedIncident } from '../../features/review/record/review.ts'
-import { hasOutage, loggedIncidents, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
+import {
+  hasOutage,
+  loadReview,
+  loggedIncidents,
+  type Review,
+  type ReviewedIncident,
+  unloggedIncidents,
+} from '../../features/review/reading.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { localOf } from '../../values/time.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'

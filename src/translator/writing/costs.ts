@@ -3,11 +3,17 @@
 import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
-import { budgetToday, costAnswers, costsOfReview } from '../../features/review/cost/cost.ts'
-import { untimedCostText } from '../../features/review/cost/events.ts'
-import { detectedAt } from '../../features/review/record/detection.ts'
-import { byService, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
-import { onlyService } from '../../features/review/record/services.ts'
+import {
+  budgetToday,
+  byService,
+  costAnswers,
+  costsOfReview,
+  detectedAt,
+  onlyService,
+  type Review,
+  unloggedIncidents,
+  untimedCostText,
+} from '../../features/review/reading.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import { incidentLength } from '../../features/slo/ledger.ts'

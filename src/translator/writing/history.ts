@@ -4,12 +4,20 @@ import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Subject } from '../../declarations/thread.ts'
-import { loadListed, loadUnloggedHistory, onePerReview, referenceTo } from '../../features/review/record/channel.ts'
-import { detectedAt } from '../../features/review/record/detection.ts'
-import { findReview } from '../../features/review/record/find.ts'
-import { loadReview, loadUnplannedIncidents } from '../../features/review/record/load.ts'
-import { incidentKeys, linesOfKind, type Review } from '../../features/review/record/review.ts'
-import { searchUnlogged } from '../../features/review/search/unlogged.ts'
+import { searchUnlogged } from '../../features/review/lookup.ts'
+import {
+  detectedAt,
+  findReview,
+  incidentKeys,
+  linesOfKind,
+  loadListed,
+  loadReview,
+  loadUnloggedHistory,
+  loadUnplannedIncidents,
+  onePerReview,
+  type Review,
+  referenceTo,
+} from '../../features/review/reading.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { shortened } from '../../format/text.ts'
 import { audienceOf } from '../../store/audience.ts'

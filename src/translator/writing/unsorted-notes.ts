@@ -1,6 +1,6 @@
 // Keeps unsorted notes out of a draft's material. A draft is meant to leave the thread, and those notes aren't.
 
-import { linesOfKind, type Review } from '../../features/review/record/review.ts'
+import { linesOfKind, type Review } from '../../features/review/reading.ts'
 import type { Conversation } from '../conversation.ts'
 
 interface Sources {

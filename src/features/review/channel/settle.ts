@@ -15,7 +15,7 @@ import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-co
 import { impact, yesOrNo } from '../../slo/options.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { type Listing, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
-import { logFirst, logReview } from '../editing/log.ts'
+import { logFirst, logReview } from '../editing/log-review.ts'
 import { findListed } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
 

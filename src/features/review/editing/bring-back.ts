@@ -25,9 +25,9 @@ import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { parseRevisions, scopeSchema } from '../record/undo.ts'
+import { parseRevisions, scopeSchema } from '../record/undo-call.ts'
 import { withEarlier } from './move-on.ts'
-import { editReply, linesReply } from './reply.ts'
+import { editReply, linesReply } from './save-and-reply.ts'
 import { clearedThread, countsText, lossText, planRemoval } from './start-over.ts'
 
 const OPTIONS = {

@@ -28,7 +28,7 @@ import { findReview, optionsToFindReview, POINTER, pointedReview } from '../reco
 import { freeText, lineKind, prose } from '../record/options.ts'
 import { linesOfKind, type Review } from '../record/review.ts'
 import { bestMatches } from '../timeline/events.ts'
-import { describeEffect, describeOverwrite, editReply } from './reply.ts'
+import { describeEffect, describeOverwrite, editReply } from './save-and-reply.ts'
 import { asGivenByModel, checkTimesAreClear, lineToDrafts, refuseFutureLines, timedLine } from './timed-line.ts'
 import { clockForOptions } from './zones.ts'
 

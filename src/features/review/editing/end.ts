@@ -23,8 +23,8 @@ import { utcText } from '../record/instants.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, isRunning, type Review, unloggedIncidents } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
-import { phaseEdits } from './incident-edits.ts'
-import { editReply } from './reply.ts'
+import { editReply } from './save-and-reply.ts'
+import { phaseEdits } from './values-to-edits.ts'
 import { clockForOptions } from './zones.ts'
 
 async function runningIncidentNumbers({ workspace, place, key }: SloRow, context: Context): Promise<number[]> {

@@ -18,7 +18,7 @@ import type { Edit } from '../record/edits.ts'
 import { applyEdits } from '../record/edits.ts'
 import { optionsToFindOutage } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
-import { describeEffect } from './reply.ts'
+import { describeEffect } from './save-and-reply.ts'
 
 function changedTimes(old: Incident, next: Incident, clock: Clock): Raw {
   const [isSameStart, isSameEnd] = [next.startsAt === old.startsAt, next.endsAt === old.endsAt]

@@ -14,7 +14,7 @@ import { dateOf } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import { NO_SUBJECT } from '../record/review.ts'
-import { linesReply } from './reply.ts'
+import { linesReply } from './save-and-reply.ts'
 import { clearedThread } from './start-over.ts'
 
 declare module '../../../declarations/thread.ts' {

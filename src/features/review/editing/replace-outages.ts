@@ -14,7 +14,7 @@ import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { unloggedIncidents } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
-import { editReply } from './reply.ts'
+import { editReply } from './save-and-reply.ts'
 
 export const replaceOutages = subcommand({
   about: "Replace a review's outages that aren't logged",

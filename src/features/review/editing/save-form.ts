@@ -30,11 +30,11 @@ import type { Review } from '../record/review.ts'
 import { checkTimes } from '../record/save.ts'
 import { timelineEvents } from '../timeline/events.ts'
 import { lineEdits, splitLabel, timeAndText } from './edit-line.ts'
-import { incidentEdits } from './incident-edits.ts'
 import { allFields, fieldSuffix, hashFieldValue, NEW_LINES, UNTOUCHED } from './record-form.ts'
-import { editReply } from './reply.ts'
+import { editReply } from './save-and-reply.ts'
 import { askIfStale } from './stale-form.ts'
 import { lineToDrafts, refuseFutureLines } from './timed-line.ts'
+import { incidentEdits } from './values-to-edits.ts'
 
 type ChangedFields = ReadonlyMap<string, string>
 

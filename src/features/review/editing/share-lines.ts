@@ -19,7 +19,7 @@ import { isShown } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { incidentKeys, type Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
-import { linesReply } from './reply.ts'
+import { linesReply } from './save-and-reply.ts'
 
 /** Only the channel that wrote a line may share it. */
 const isShareable = (line: ReviewLine, { workspace, place }: SloRow, { key }: Review): boolean =>

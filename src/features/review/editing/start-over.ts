@@ -18,8 +18,8 @@ import { nextRevisionColumns, untilWritten } from '../../slo/history.ts'
 import { isShown, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
-import { printRevisions } from '../record/undo.ts'
-import { linesReply } from './reply.ts'
+import { printRevisions } from '../record/undo-call.ts'
+import { linesReply } from './save-and-reply.ts'
 
 /** Such as "1 outage and 4 lines". Empty if there are neither. */
 export function countsText(outages: readonly unknown[], rows: readonly ReviewLine[]): string {

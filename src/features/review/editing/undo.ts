@@ -41,9 +41,9 @@ import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { parseRevisions, printRevisions, scopeUndoSchema, withScopeRestored } from '../record/undo.ts'
+import { parseRevisions, printRevisions, scopeUndoSchema, withScopeRestored } from '../record/undo-call.ts'
 import { balancesAndButtons } from './balances.ts'
-import { linesReply, withReceipt } from './reply.ts'
+import { linesReply, withReceipt } from './save-and-reply.ts'
 
 const OPTIONS = {
   review: needed(freeText, 'The review'),

@@ -6,7 +6,7 @@ import type { Ms } from '../../../store/schema.ts'
 import type { Period } from '../../../values/period.ts'
 import { tookText } from '../../slo/incident.ts'
 import { periodDowntime, timeToRecover } from '../../slo/ledger.ts'
-import { byOutage, countedOnce, type PastIncident } from './load.ts'
+import { byOutage, countedOnce, type PastIncident } from './load-period.ts'
 
 /** Times in milliseconds, and how many incidents they rest on. */
 export interface Spread {

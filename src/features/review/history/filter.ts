@@ -12,7 +12,7 @@ import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, kindOfLabel, LESSONS, type LineKind } from '../../../values/review/kinds.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { oneOf } from '../record/options.ts'
-import { lineTexts, type PastIncident } from './load.ts'
+import { lineTexts, type PastIncident } from './load-period.ts'
 
 const GAPS = {
   cause: { kinds: ['cause'], phrase: 'without a cause' },

@@ -42,10 +42,10 @@ import {
   trendAnswer,
 } from './figures.ts'
 import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
-import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load.ts'
+import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load-period.ts'
 import { periodBefore, soFarText } from './periods.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
-import { listWithoutSlo, unloggedAmong, withUnloggedList } from './unlogged.ts'
+import { listWithoutSlo, unloggedAmong, withUnloggedList } from './unlogged-rows.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
   type: z.literal('incident-list'),

@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { createFailureFinder } from '../search/failures.ts'
 import { searchWords } from '../search/incident-index.ts'
-import { lineTexts, type PastIncident } from './load.ts'
+import { lineTexts, type PastIncident } from './load-period.ts'
 
 export interface RecurringCause {
   /** The library's name for the failure, or the wording that the causes share. */

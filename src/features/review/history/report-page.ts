@@ -31,7 +31,7 @@ import { longDate, zoneLabel } from '../record/time-text.ts'
 import { comparedText, compareSpreads, outagesText, type PeriodStats, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
 import { outageLine, pastLine, worstIncidents } from './incidents.ts'
-import { byOutage, type PastIncident } from './load.ts'
+import { byOutage, type PastIncident } from './load-period.ts'
 import { soFarText } from './periods.ts'
 import { causesOrNote, type RecurringCause, recordedCauses } from './recurring.ts'
 

@@ -30,7 +30,7 @@ import { loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
-import { loadHistory, type PastIncident, touches } from './load.ts'
+import { loadHistory, type PastIncident, touches } from './load-period.ts'
 import { periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
 import {

@@ -17,7 +17,7 @@ import { sloName } from '../../slo/options.ts'
 import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { dayOf, loadPostmortems } from './postmortems.ts'
-import { withUnloggedList } from './unlogged.ts'
+import { withUnloggedList } from './unlogged-rows.ts'
 
 export const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
 

@@ -20,6 +20,7 @@ import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard } from './heard.ts'
+import { splitIntoItems } from './message-quotes.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { likeliestSlots, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
 import {
@@ -31,7 +32,6 @@ import {
   previewBlocks,
   reviewHere,
 } from './preview.ts'
-import { splitIntoItems } from './proposals.ts'
 import { loadUploadForModel, modelFailed } from './read-file.ts'
 
 declare module '../../../declarations/thread.ts' {

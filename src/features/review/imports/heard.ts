@@ -3,7 +3,7 @@
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
-import type { Item } from './proposals.ts'
+import type { Item } from './message-quotes.ts'
 
 export interface HeardTime {
   readonly at: Ms

@@ -19,8 +19,8 @@ import { zonesMeant } from '../../../values/time-zones.ts'
 import { extentText } from '../../slo/incident.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import type { Review } from '../record/review.ts'
-import type { IncidentFact } from './facts.ts'
-import { type Item, itemToProposal, type Proposal, saidAt } from './proposals.ts'
+import { type Item, itemToProposal, type Proposal, saidAt } from './message-quotes.ts'
+import type { IncidentFact } from './stated-facts.ts'
 
 /** The most characters that the model reads of one item, and of all items in one request. */
 export const FOR_MODEL = { item: 900, request: 60_000 }

@@ -13,7 +13,7 @@ import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard, HeardLine } from './heard.ts'
-import { exactProposals, type Item, itemToProposal, type Proposal } from './proposals.ts'
+import { exactProposals, type Item, itemToProposal, type Proposal } from './message-quotes.ts'
 
 /** What an offer adds to the thread's subject. */
 export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'window'>>

@@ -25,11 +25,11 @@ import { withStore } from '../../slo/command-context.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import type { IncidentFact } from './facts.ts'
+import type { Item } from './message-quotes.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { buildOfferAnswer, newProposals, previewBlocks, reviewHere } from './preview.ts'
-import type { Item } from './proposals.ts'
 import { leftOverText } from './readings.ts'
+import type { IncidentFact } from './stated-facts.ts'
 
 /**
  * Matches the line break before a paragraph, a heading, a list item, a table row, or a line with a time or a label. Any

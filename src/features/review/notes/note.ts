@@ -25,7 +25,7 @@ import { lacksZero } from '../../../values/timeline/relative.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { addedReply, describeOverwrite } from '../editing/reply.ts'
+import { addedReply, describeOverwrite } from '../editing/save-and-reply.ts'
 import {
   asGivenByModel,
   checkTimesAreClear,

@@ -5,7 +5,7 @@ import type { WaitingEntry } from '../../../declarations/question-back.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { changesBudget } from '../../../replies/change-text.ts'
-import { linesReply } from '../editing/reply.ts'
+import { linesReply } from '../editing/save-and-reply.ts'
 import { freeText } from '../record/options.ts'
 
 export const dismiss = subcommand({

@@ -14,11 +14,11 @@ import { MILESTONES } from '../record/instants.ts'
 import { threadReview } from '../record/load.ts'
 import { oneOf, prose } from '../record/options.ts'
 import { cannot } from './cannot.ts'
+import { offerReply } from './choices-reply.ts'
 import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
 import { valueChoices, withColons } from './offer-values.ts'
 import { earlierEnds, usualWhatIfs } from './offer-what-ifs.ts'
 import { type Hint, MOST_OFFERED, type Remark } from './remark.ts'
-import { offerReply } from './reply.ts'
 
 export const offerAnswer = z.strictObject({ type: z.literal('review-offer') })
 

@@ -7,7 +7,7 @@ import { needed } from '../../../declarations/option.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { threadReview } from '../record/load.ts'
 import { prose } from '../record/options.ts'
-import { offerReply } from './reply.ts'
+import { offerReply } from './choices-reply.ts'
 
 const choices = z.array(z.object({ label: z.string().min(1).max(75), call: callSchema }))
 const schema = z.object({

@@ -24,7 +24,7 @@ import { applyIncidentChange, clockText, incidentToOutages, outageToIncident } f
 import { period, when, yesOrNo } from '../../slo/options.ts'
 import { overlaid, phasesBetween, retimePhases, splitIntoPhases } from '../../slo/phases.ts'
 import { withScaledCount } from '../../slo/suppose.ts'
-import { incidentChange, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/incident-edits.ts'
+import { incidentChange, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/values-to-edits.ts'
 import { clockForOptions } from '../editing/zones.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'

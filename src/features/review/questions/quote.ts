@@ -27,7 +27,7 @@ import { threadAfter } from '../record/thread.ts'
 import { searchReply } from '../search/search.ts'
 import { bestMatches } from '../timeline/events.ts'
 import { assumedText, hiddenText, waitingText } from '../wording/caveats.ts'
-import { answerInWords } from './answer.ts'
+import { answerInWords } from './model-answer.ts'
 
 export const quotesAnswer = z.strictObject({
   type: z.literal('quotes'),

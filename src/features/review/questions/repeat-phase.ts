@@ -11,7 +11,7 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { namesPhase } from '../../../values/review/words.ts'
 import { applyIncidentChange, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
-import { incidentChange, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
+import { incidentChange, phaseEdits, phaseIndex } from '../editing/values-to-edits.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import type { FoundOutage, WhatIfArguments } from './imagine.ts'
 

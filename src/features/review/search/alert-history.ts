@@ -19,8 +19,8 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
 import { outageText } from '../../slo/unlogged-reviews.ts'
 import { threadReview } from '../record/load.ts'
+import { type UnloggedMatch, unloggedNaming } from './search-unlogged.ts'
 import { incidentsNaming, isInScope, type Similar } from './similar.ts'
-import { type UnloggedMatch, unloggedNaming } from './unlogged.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {

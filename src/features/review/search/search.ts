@@ -31,8 +31,8 @@ import { alertReply } from './alert-reply.ts'
 import { searchWords } from './incident-index.ts'
 import { limitText, nothingFoundText } from './nothing-found.ts'
 import { allMatchesBlocks, bestMatchReply, isSure } from './search-reply.ts'
+import { searchUnlogged, withUnloggedMatches } from './search-unlogged.ts'
 import { type HistoryMatches, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
-import { searchUnlogged, withUnloggedMatches } from './unlogged.ts'
 
 const incidentsField = z.array(
   incidentFields.extend({ matched: z.string(), close: z.boolean(), openActions: z.array(z.string()) }),

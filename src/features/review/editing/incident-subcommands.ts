@@ -1,0 +1,330 @@
+// Implements /slo edit, /slo remove and /slo join, which change a review's fields and its incidents, logged or not.
+
+import { allOf, type Call, type Choice, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
+import type { Effect, Overwrite, Subcommand } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { type Args, optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { readArgs, subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { plural } from '../../../format/numbers.ts'
+import { valuesText } from '../../../replies/values-text.ts'
+import { readChange } from '../../../values/outage/options.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
+import { loadSlos, requireChannelSlo, sloMeant } from '../../slo/command-context.ts'
+import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
+import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
+import { checkFailed } from '../../slo/traffic.ts'
+import { applyEdits, type Edit } from '../record/edits.ts'
+import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
+import { findOutage, findReview, NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
+import { utcText } from '../record/instants.ts'
+import { freeText } from '../record/options.ts'
+import { overwrittenValues } from '../record/overwritten.ts'
+import {
+  affectedService,
+  byService,
+  hasSeveralServices,
+  loggedIncidents,
+  type Review,
+  type ReviewedIncident,
+  type ReviewFields,
+} from '../record/review.ts'
+import { saveEdits } from '../record/save.ts'
+import { type ReviewedService, serviceNamed, whichService } from '../record/services.ts'
+import { describeEffect, describeOverwrite, editReply, linesGoingWith } from './save-and-reply.ts'
+import { incidentEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './values-to-edits.ts'
+import { clockForOptions } from './zones.ts'
+
+const OPTIONS = {
+  ...WHICH,
+  when: optional(when, 'Its whole time or its day, such as 14:02-14:49 or yesterday'),
+  planned: optional(yesOrNo, 'Whether it was planned work'),
+  note: optional(noteKind, 'The cause'),
+  move: optional(sloName, 'Move it to this SLO'),
+  ...NEW_VALUES,
+  ...fieldOptions(INCIDENT_FIELDS),
+  ...fieldOptions(REVIEW_FIELDS),
+  nth: NTH,
+}
+
+interface Plan {
+  readonly review: Review
+  readonly edits: readonly Edit[]
+  /** The call with its incident spelled out, so that it still means the same when a button makes it later. */
+  readonly call: Call
+  readonly incident?: ReviewedIncident
+  readonly remark?: string
+}
+
+/** Asks which incident is meant. Of two incidents, it also offers "Both" if the call only sets a share or details. */
+function whichOrBoth(review: Review, call: Call): Refusal {
+  const which = whichOutage(review, call)
+  const mayBeBoth =
+    review.incidents.length === 2 &&
+    Object.keys(call.raw).every((name) => name === 'share' || (name in INCIDENT_FIELDS && name !== 'failed'))
+  if (!mayBeBoth) return which
+  const both = { label: 'Both', call: allOf(which.choices.map((choice) => choice.call)) }
+  return new Refusal('which-outage', which.message, which.example).offering([...which.choices, both])
+}
+
+/** Builds the edits that rename one service of a review with several, or set that service's target. */
+async function serviceOrTargetEdits(
+  { service, target }: ReviewFields,
+  incident: ReviewedIncident,
+  review: Review,
+  context: Context,
+): Promise<Edit[]> {
+  const { incidents, ...old } = serviceNamed(affectedService(review, incident).name, review) as ReviewedService
+  if (service && loggedIncidents({ incidents }).length > 0)
+    throw new Refusal(
+      'has-slo',
+      `That's logged on ${old.name}. Move it to another SLO instead.`,
+      '/slo edit move=checkout',
+    )
+  const slo = service ? findName(service, await loadSlos(context)) : old.slo
+  if (slo && target)
+    throw new Refusal('has-slo', `${slo.name} counts against its saved SLO.`, `/slo set ${slo.name} ${target}`)
+  const name = slo?.name ?? service ?? old.name
+  const isFirstService = nameKey(name) === nameKey(affectedService(review).name)
+  if (isFirstService && !service) return [{ op: 'set', set: { target } }]
+  const next = { name, slo, target: slo ? undefined : target === undefined ? old.target : (target ?? undefined) }
+  return incidents.map(({ id }) => ({ op: 'change-incident', id, set: { service: isFirstService ? undefined : next } }))
+}
+
+/** These options apply to the whole outage, however many services it hit. */
+const OUTAGE_WIDE_OPTIONS = ['detected', 'severity', 'lead']
+
+async function planForServices(
+  args: Args<typeof OPTIONS>,
+  found: FoundOutage,
+  context: Context,
+  raw: Raw,
+): Promise<Plan> {
+  const { review, incident } = found
+  const { service, target, ...set } = givenFields(REVIEW_FIELDS, args)
+  const { detected, severity, lead, ...incidentArgs } = args
+  const setsServiceOrTarget = service !== undefined || target !== undefined
+  const needsIncident =
+    setsServiceOrTarget ||
+    Object.keys(raw).some((name) => isIncidentOption(name) && !OUTAGE_WIDE_OPTIONS.includes(name))
+  if (needsIncident && !incident) throw whichOrBoth(review, sloCall('edit', raw))
+  const call = sloCall('edit', { ...raw, ...(incident && optionsToFindOutage(incident, review)) })
+  const editsBy = (clock: Clock): Edit[] => [
+    ...(incident ? incidentEdits(incidentArgs, incident, review, clock, call) : []),
+    ...incidentEdits({ severity, lead, detected }, review.incidents[0] as ReviewedIncident, review, clock, call),
+  ]
+  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, review, context, editsBy)
+  const serviceEdits =
+    setsServiceOrTarget && incident ? await serviceOrTargetEdits({ service, target }, incident, review, context) : []
+  return {
+    review,
+    edits: [...editsBy(clock), ...serviceEdits, { op: 'set', set }],
+    call,
+    remark,
+    ...(incident && { incident }),
+  }
+}
+
+type FoundOutage = Awaited<ReturnType<typeof findOutage>>
+
+const isIncidentOption = (option: string): boolean =>
+  !(option in WHICH || option in REVIEW_FIELDS || option === 'nth' || option === 'move')
+
+async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
+  const set = givenFields(REVIEW_FIELDS, args)
+  const reviewEdits: Edit[] = Object.keys(set).length > 0 ? [{ op: 'set', set }] : []
+  const hasIncidentValues = Object.keys(raw).some(isIncidentOption)
+  // A service or a target may be the first thing that a thread says about its review.
+  const found = await findOutage(args, context, !hasIncidentValues && (set.service ?? set.target) !== undefined)
+  const { review, incident } = found
+  if (!hasIncidentValues && reviewEdits.length === 0)
+    throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
+  if (incident)
+    checkFailed(
+      args.failed,
+      affectedService(review, incident).slo,
+      sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) }),
+    )
+  if (hasSeveralServices(review)) return planForServices(args, found, context, raw)
+  if (!hasIncidentValues) return { review, edits: reviewEdits, call: sloCall('edit', raw) }
+  if (!incident) throw whichOrBoth(review, sloCall('edit', raw))
+  const call = sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) })
+  const editsBy = (clock: Clock): Edit[] => incidentEdits(args, incident, review, clock, call)
+  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, applyEdits(review, reviewEdits), context, editsBy)
+  return { review, edits: [...editsBy(clock), ...reviewEdits], call, incident, remark }
+}
+
+/** The edits that `slo edit` would make. */
+export const planCorrection = (raw: Raw, context: Context): Promise<Plan> =>
+  planEdit(readArgs(OPTIONS, raw, context), context, raw)
+
+const incidentAfterEdits = ({ review, edits, incident }: Plan): ReviewedIncident | undefined =>
+  applyEdits(review, edits).incidents.find(({ id }) => id === incident?.id)
+
+/** Offers to change only the start or only the end, because the writer may have named the other time just to rule it out. */
+function singleTimeChoices(plan: Plan): Choice[] {
+  const [{ call, incident: old }, next] = [plan, incidentAfterEdits(plan)]
+  const setsBothTimes = call.raw.start && call.raw.end
+  if (!setsBothTimes || !old || !next) return []
+  return [
+    ...((next.endsAt ?? 0) > old.startsAt
+      ? [{ label: 'Only the end', call: withArguments(call, { start: undefined }) }]
+      : []),
+    ...(next.startsAt < (old.endsAt ?? Number.POSITIVE_INFINITY)
+      ? [{ label: 'Only the start', call: withArguments(call, { end: undefined }) }]
+      : []),
+  ]
+}
+
+/** Builds the call that applies a new length by moving the start. By default the end moves, but the start may be what was wrong. */
+function moveStartCall(plan: Plan): Call | undefined {
+  const [{ call, review, incident: old }, next] = [plan, incidentAfterEdits(plan)]
+  const { start, end, phase, phases, when = '', length = when } = call.raw
+  const setsTimesOrPhases = start || end || phase || phases || length.includes(';')
+  if (setsTimesOrPhases || !old?.clocked || !old.endsAt || !next?.endsAt) return undefined
+  const isOnlyLength = Object.keys(readChange(length, review.clock)).join() === 'seconds'
+  if (!isOnlyLength || next.endsAt === old.endsAt) return undefined
+  const times = { start: utcText(old.startsAt - (next.endsAt - old.endsAt)), end: utcText(old.endsAt) }
+  return withArguments(call, { when: undefined, length: undefined, ...times })
+}
+
+/** Moves an incident to another SLO of the channel. */
+async function moveIncident(
+  { incident: which = 'last', name }: Args<typeof WHICH>,
+  move: string,
+  context: Context,
+): Promise<Reply> {
+  const { review, incident } = await findOutage({ incident: which, name }, context)
+  const { slo } = affectedService(review, incident)
+  if (!slo || !incident) throw whichOutage(review, sloCall('edit', { move }))
+  const [from, to] = [
+    requireChannelSlo(slo, context.asker),
+    requireChannelSlo(await sloMeant(move, context), context.asker),
+  ]
+  const { incidents } = await saveEdits(
+    review,
+    [{ op: 'change-incident', id: incident.id, set: { slo: to.key } }],
+    context,
+  )
+  if (incidents.length === 0)
+    throw new Refusal('changed-since', `#${incident.number} is already on ${to.name}.`, '/slo incidents')
+  const change = await ledgerChange('Corrected', incidents, to, context, { name: move })
+  return ledgerReply([change], `SLO ${from.name} → ${to.name}.`, context)
+}
+
+export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
+  about: "Correct an incident, logged or not, or set its review's title or zone",
+  changes: true,
+  stakes: 'corrects',
+  options: OPTIONS,
+  fields: ['incident', 'when', 'share', 'planned', 'note'],
+  example: '/slo edit last 57m',
+  async effect(args, context, raw): Promise<Effect | undefined> {
+    if (args.move !== undefined) return { question: `Should I move the incident to ${args.move}?`, isSummary: true }
+    const plan = await planEdit(args, context, raw)
+    const effect = describeEffect(plan.review, plan.edits, plan.call)
+    if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
+    return { ...effect, others: singleTimeChoices(plan) }
+  },
+  async overwrites(args, context, raw): Promise<Overwrite | undefined> {
+    if (args.move !== undefined) {
+      const { incident } = await findOutage({ incident: args.incident ?? 'last', name: args.name }, context)
+      return incident && { values: [incident.number, incident.slo] }
+    }
+    const { review, edits, call } = await planEdit(args, context, raw)
+    return describeOverwrite(review, edits, call)
+  },
+  async run(args, context, raw): Promise<Reply> {
+    if (args.move !== undefined) {
+      if (Object.keys(raw).some((name) => name !== 'move' && !(name in WHICH)))
+        await editIncident.call(defined({ ...raw, move: '' }), context)
+      return moveIncident(args, args.move, context)
+    }
+    const plan = await planEdit(args, context, raw)
+    const { review, edits, remark = '' } = plan
+    const moveStart = moveStartCall(plan)
+    const wouldEndInFuture =
+      moveStart && (incidentAfterEdits(plan)?.endsAt ?? 0) > context.asker.now.epochMilliseconds + 60_000
+    // Only planned work can end in the future, so any other outage must have begun earlier instead.
+    if (wouldEndInFuture && !plan.incident?.planned) return editIncident.call(moveStart.raw, context)
+    return editReply(review, edits, context, {
+      remark,
+      instead: moveStart && { label: 'Move the start instead', call: moveStart },
+    })
+  },
+})
+
+const REMOVE = {
+  ...WHICH,
+  incident: { ...WHICH.incident, none: 'last' },
+  nth: NTH,
+  phase: optional(freeText, 'Only this phase of it, from 1'),
+}
+
+async function planRemoval(args: Args<typeof REMOVE>, context: Context, raw: Raw): Promise<Plan> {
+  const { review, incident } = await findOutage({ ...args, incident: raw.incident }, context)
+  if (!incident) throw whichOutage(review, sloCall('remove', raw))
+  const [{ id, phases }, { phase }] = [incident, args]
+  const index = phase === undefined ? undefined : phaseIndex(phase, incident)
+  const edit: Edit = index !== undefined && phases ? { op: 'drop-phase', id, index } : { op: 'drop-incident', id }
+  const { length } = edit.op === 'drop-incident' ? linesGoingWith(incident, review) : []
+  const remark = length > 0 ? `Its review's ${plural(length, 'line')} will be erased in 30 days.` : ''
+  return { review, edits: [edit], call: sloCall('remove', { ...optionsToFindOutage(incident, review), phase }), remark }
+}
+
+export const removeOutage: Subcommand<typeof REMOVE> = subcommand({
+  about: 'Remove an incident, logged or not',
+  changes: true,
+  options: REMOVE,
+  example: '/slo remove last',
+  async effect(args, context, raw): Promise<Effect | undefined> {
+    const { review, edits, call } = await planRemoval(args, context, raw)
+    return describeEffect(review, edits, call)
+  },
+  async overwrites(args, context, raw): Promise<Overwrite | undefined> {
+    const { review, edits, call } = await planRemoval(args, context, raw)
+    return describeOverwrite(review, edits, call)
+  },
+  async run(args, context, raw): Promise<Reply> {
+    const { review, edits, remark = '' } = await planRemoval(args, context, raw)
+    return editReply(review, edits, context, { name: args.name, remark })
+  },
+})
+
+async function planJoin(
+  which: Args<typeof WHICH>,
+  context: Context,
+  raw: Raw,
+): Promise<{ review: Review; ids: number[] }> {
+  const review = await findReview(which, context, sloCall('join', raw))
+  const joinable = byService(review).filter(({ incidents }) => incidents.length > 1)
+  const named = serviceNamed(which.name, review)
+  if (!named && joinable.length > 1) throw whichService(joinable, sloCall('join', raw))
+  const ids = (named ?? joinable[0] ?? review).incidents.map(({ id }) => id)
+  if (ids.length < 2)
+    throw new Refusal('missing', 'Which incidents should I join? Tell me their numbers.', '/slo join 1, 2')
+  return { review, ids }
+}
+
+export const joinIncidents = subcommand({
+  about: "Make a review's incidents the phases of one",
+  // A command's menu has room for 25 subcommands.
+  hidden: 'askable',
+  changes: true,
+  stakes: 'corrects',
+  options: { ...WHICH, incident: { ...WHICH.incident, about: 'Their numbers, such as "3, 4"' } },
+  example: '/slo join 1, 2',
+  async overwrites(which, context, raw): Promise<Overwrite> {
+    const { review, ids } = await planJoin(which, context, raw)
+    // The lines move to the joined incident, so none is lost.
+    const values = overwrittenValues({ ...review, lines: [] }, applyEdits(review, [{ op: 'join-incidents', ids }]))
+    return { values, question: `Should I join ${plural(ids.length, 'incident')} into one?` }
+  },
+  async run(which, context, raw): Promise<Reply> {
+    const { review, ids } = await planJoin(which, context, raw)
+    const remark = `I joined ${plural(ids.length, 'incident')} into one.`
+    return editReply(review, [{ op: 'join-incidents', ids }], context, { lead: 'Joined as', remark })
+  },
+})

@@ -1,0 +1,208 @@
+// Logs the incidents that a call has times for, or else those of the thread's review, and says what they leave of each budget.
+
+import { type Raw, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { withParts } from '../../../declarations/parts.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { listText } from '../../../format/text.ts'
+import { detailsOf, type SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { printOutages } from '../../../values/outage/print.ts'
+import { badWhen } from '../../../values/outage/report.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { clockForTimes } from '../../slo/ask-zone.ts'
+import { mayLog, placeKey, sloMeant, writableSlo } from '../../slo/command-context.ts'
+import { combinedReply, ledgerChange, wholeNote } from '../../slo/edit.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { isAlike, readIncidents } from '../../slo/log-incident.ts'
+import { checkFailed } from '../../slo/traffic.ts'
+import { loadReview } from '../record/load.ts'
+import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
+import {
+  affectedService,
+  byService,
+  hasOutage,
+  hasSeveralServices,
+  NO_SUBJECT,
+  type Review,
+  type ReviewedIncident,
+  type Snapshot,
+  unloggedIncidents,
+} from '../record/review.ts'
+import { undoCall } from '../record/undo-call.ts'
+import { offerToNoteAlert } from '../search/alert-history.ts'
+import { withReceipt } from './save-and-reply.ts'
+
+/** The times to log on one SLO. */
+interface SloTimes {
+  readonly slo: SloRow
+  readonly words: string
+}
+
+/** Lists the unlogged times of each service in the review that has an SLO on which the asker may log. */
+export const loggableParts = (review: Review, { asker }: Context): SloTimes[] =>
+  byService(review).flatMap((service) => {
+    const words = printOutages(unloggedIncidents(service).flatMap(({ reported = [] }) => reported))
+    return service.slo && words && mayLog(service.slo, asker) ? { slo: service.slo, words } : []
+  })
+
+async function timesToLog(
+  { name, when, phases }: Raw,
+  review: Review | undefined,
+  context: Context,
+): Promise<SloTimes[]> {
+  if (when && phases) throw badWhen('Tell me either when it was, or its phases.')
+  const hasTimes = when || phases
+  const all = !hasTimes && review && hasSeveralServices(review) ? loggableParts(review, context) : []
+  if (all[0] && name === undefined) return all
+  const slo = writableSlo(await sloMeant(name, context), context.asker)
+  return [{ slo, words: when ?? phases ?? all.find((part) => part.slo.name === slo.name)?.words ?? '' }]
+}
+
+const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
+  isAlike(logged, unlogged, zone) ||
+  (!unlogged.reported?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
+
+/**
+ * Lists the unlogged incidents that logging on this SLO may move to the ledger. If the review has one service and
+ * nothing is logged yet, any SLO may take them.
+ */
+function movableIncidents(review: Review | undefined, slo: SloRow): ReviewedIncident[] {
+  if (!review) return []
+  const fitsAnySlo = !hasSeveralServices(review) && review.subject.incidents.length === 0
+  return unloggedIncidents(review).filter((each) => fitsAnySlo || affectedService(review, each).name === slo.name)
+}
+
+/** Builds the entries to log. A call has only times and shares, so the details come from the review's matching incident. */
+function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | undefined, clock: Clock): LedgerEntry[] {
+  const { name, when, phases, note = '', after, joins, ...others } = values
+  let unmatched = movableIncidents(review, slo)
+  return readIncidents(words, phases !== undefined, others, clock).map(({ reported, ...incident }) => {
+    const was = unmatched.find((each) => isSameOutage(each, incident, clock))
+    unmatched = unmatched.filter((each) => each !== was)
+    return {
+      slo,
+      was: was?.id,
+      incident: { ...detailsOf(was ?? {}), ...incident, slo: slo.key, note: wholeNote(note) },
+    }
+  })
+}
+
+const isWithinADay = (a: Incident, b: Incident): boolean =>
+  a.startsAt - (b.endsAt ?? a.startsAt) <= DAY_MS && b.startsAt - (a.endsAt ?? b.startsAt) <= DAY_MS
+
+/**
+ * Decides whether logged incidents join the thread's review. They do if the review already has them, or if they're on
+ * its SLO and either within a day of it or marked with `joins`. Otherwise they're only background.
+ */
+function belongToReview(review: Review | undefined, entries: readonly LedgerEntry[], joins: boolean): boolean {
+  if (!review?.incidents[0] || entries.some(({ was }) => was)) return true
+  const { name } = (entries[0] as LedgerEntry).slo
+  const isItsSlo = (review.subject.slo ?? name) === name || byService(review).some((service) => service.name === name)
+  const isNear = review.incidents.some((known) => entries.some(({ incident }) => isWithinADay(known, incident)))
+  return isItsSlo && (joins || isNear)
+}
+
+function subjectWith(logged: readonly LedgerEntry[], before: Subject, review: Review | undefined): Subject {
+  const isSeveral = review && hasSeveralServices(review)
+  const { name } = isSeveral ? affectedService(review) : (logged[0] as LedgerEntry).slo
+  const firstServiceIncidents = review?.incidents.filter(({ service }) => !service) ?? []
+  const added = logged.flatMap(({ slo, incident }) => (slo.name === name ? incident : []))
+  const incidents = [...new Set([...firstServiceIncidents, ...added].flatMap(({ number }) => number || []))]
+  const stillUnlogged = unloggedIncidents({ incidents: firstServiceIncidents }).filter(
+    ({ id }) => !logged.some(({ was }) => was === id),
+  )
+  const outages = stillUnlogged.flatMap((each) => each.reported ?? [])
+  if (isSeveral) return { ...review.subject, incidents, told: outages, saved: outages }
+  const { zone, firstZone } = before
+  return {
+    review: before.review,
+    zone,
+    firstZone,
+    slo: name,
+    incidents,
+    told: outages,
+    ...(before.review && { saved: outages }),
+  }
+}
+
+/** Names the services that stay unlogged because they have no SLO on which the asker may log. */
+export function leftOutText(review: Review | undefined, context: Context): string {
+  const services = review && hasSeveralServices(review) ? byService(review) : []
+  const left = services.filter((each) => unloggedIncidents(each)[0] && !(each.slo && mayLog(each.slo, context.asker)))
+  const names = listText(left.map(({ name }) => name))
+  return left[0] ? `I can't log ${names} without an SLO in this channel. Save one, and say “log it” again.` : ''
+}
+
+/** Logs the outages. It checks all of them before it stores the first. */
+export async function logIncident(values: Raw, context: Context): Promise<Reply> {
+  const { subject: before = NO_SUBJECT } = context.thread
+  const existingReview = hasOutage(before) || before.review ? await loadReview(before, context) : undefined
+  const parts = await timesToLog(values, existingReview, context)
+  if (values.failed && parts.length > 1)
+    throw badWhen('A count of failed events belongs to one service. Tell me which.')
+  checkFailed(values.failed, parts[0]?.slo, sloCall('log', values))
+  const clock = await clockForTimes(parts.map(({ words }) => words).join(';'), sloCall('log', values), context)
+  const entries = parts.flatMap((part) => ledgerEntries(part, values, existingReview, clock))
+  const belongs = belongToReview(existingReview, entries, values.joins === 'yes')
+  // Somebody may have logged the thread's outage elsewhere in the meantime. An `after` of 0 checks the whole ledger for it.
+  const wasTimed =
+    before.told.some(({ from }) => from !== undefined) || entries.some(({ was }) => was && before.hasOthers)
+  const after = values.after === undefined ? (wasTimed ? 0 : undefined) : Number(values.after)
+  // A thread that has only calculated a budget has no stored review, so there are no rows to move.
+  const review = belongs && before.review ? existingReview : undefined
+  const subjectAfter = (logged: readonly LedgerEntry[]): Subject =>
+    belongs ? subjectWith(logged, before, existingReview) : before
+  const moved = await addToLedger({ entries, after, zone: clock.zone, review, subjectAfter }, context)
+
+  const subject = subjectAfter(moved.logged)
+  const isMove = review && moved.added.length > 0 && moved.unlogged.length > 0
+  const saved = isMove && {
+    before: { ...review, subject: { ...subject, incidents: review.subject.incidents } },
+    review: { ...review, subject, slo: hasSeveralServices(review) ? review.slo : parts[0]?.slo },
+  }
+  const undo = saved
+    ? undoCall({ ...saved, incidents: moved.added, unlogged: moved.unlogged, lines: [] }, context)
+    : undefined
+  const isNew = moved.added.length > 0
+  const changes = await Promise.all(
+    parts.map(({ slo }) => {
+      const logged = moved.logged.flatMap((each) => (each.slo === slo ? each.incident : []))
+      return ledgerChange('Logged', logged, slo, context, { undo, name: values.name })
+    }),
+  )
+  const reply = combinedReply(changes, undo, context)
+  const figures = {
+    reply: { ...reply, thread: { ...reply.thread, subject } },
+    balances: new Map(changes.map(({ reply: { answer }, balance }) => [answer.name, balance])),
+  }
+  const key = { ...placeKey(context.asker), review: '' }
+  const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
+  const addsToReview = belongs && existingReview && (isNew || hasSeveralServices(existingReview))
+  const record = addsToReview ? existingReview : empty
+  const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
+  const lacksOwn =
+    !belongs &&
+    existingReview &&
+    unloggedIncidents(existingReview).some((each) => figures.balances.has(affectedService(existingReview, each).name))
+  const remark = lacksOwn ? "That's without this thread's outage, which isn't logged." : leftOutText(review, context)
+  const [first] = moved.logged
+  const offer = isNew && first && offerToNoteAlert(first.slo.name, first.incident, context)
+  return withParts(withReceipt(figures, { ...receipt, remark }, context), offer)
+}
+
+/** Returns the record with each newly logged incident in place of its unlogged version. */
+function recordAfter(before: Snapshot, { logged }: LoggingResult): Snapshot {
+  const slo = hasSeveralServices(before) ? before.slo : logged[0]?.slo
+  const added = logged.map((entry): ReviewedIncident => {
+    const was = before.incidents.find(({ id }) => id === entry.was)
+    const service = entry.slo.name === slo?.name ? undefined : { name: entry.slo.name, slo: entry.slo }
+    return { ...entry.incident, id: entry.incident.number, service, detected: was?.detected }
+  })
+  const isReplaced = ({ id }: ReviewedIncident): boolean =>
+    logged.some(({ was, incident }) => [was, incident.number].includes(id))
+  const incidents = [...before.incidents.filter((each) => !isReplaced(each)), ...added]
+  return { ...before, slo, service: slo ? undefined : before.service, incidents }
+}

@@ -1,0 +1,289 @@
+// Saves edits, and replies with a receipt and one Undo. It also previews edits, so that the bot can ask before a drastic one.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { z } from 'zod'
+import type { Call, Choice } from '../../../declarations/call.ts'
+import type { Effect, Overwrite } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { ranked, withParts } from '../../../declarations/parts.ts'
+import { quoted } from '../../../declarations/refusal.ts'
+import { type Button, buttons, compact, type Receipt, type Reply, text } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import { plural } from '../../../format/numbers.ts'
+import { listText } from '../../../format/text.ts'
+import type { ReviewLine, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { dateText } from '../../../values/day.ts'
+import { type LoggedIncident, ledgerChange, undoCallFor } from '../../slo/edit.ts'
+import { incidentText } from '../../slo/incident.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
+import { changesBetween, differenceText, lineTitle, pairedIncidents, questionAbout } from '../record/changes.ts'
+import { applyEdits, type Edit } from '../record/edits.ts'
+import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
+import { overwrittenValues } from '../record/overwritten.ts'
+import {
+  affectedService,
+  byService,
+  hasSeveralServices,
+  isRunning,
+  loggedIncidents,
+  type Review,
+  type ReviewedIncident,
+} from '../record/review.ts'
+import { type SavedReview, saveEdits } from '../record/save.ts'
+import { threadAfter } from '../record/thread.ts'
+import { changesUnlogged, undoCall } from '../record/undo-call.ts'
+import { balancesAndButtons, type ReplyWithBalances } from './balances.ts'
+import { linesLeftBehind } from './left-behind.ts'
+
+/** Picks the verb that tells the SLO's channel what happened to its logged incidents. */
+function leadVerb({ before, review, changes }: SavedReview): string {
+  if (!changes.some(({ spends }) => spends)) return 'Noted for'
+  if (isRunning(before)) return isRunning(review) ? 'Updated' : 'Ended'
+  return isRunning(review) ? 'Reopened' : 'Corrected'
+}
+
+interface Extras extends Pick<Receipt, 'lead'> {
+  /** A sentence about something that the record doesn't show, such as how a time was read. */
+  readonly remark?: string
+  /** A button that offers another reading of the same words, or a next step. */
+  readonly instead?: Choice | undefined
+  /** Gets the review as it's stored now, and throws a Refusal if the edits mustn't be applied to it. */
+  readonly check?: (stored: Review) => void
+  /** The SLO's name as it was typed. */
+  readonly name?: string | undefined
+  /** The thread's previous service and target, if the call replaced them before making its edits. */
+  readonly oldObjective?: Pick<Review, 'service' | 'target'>
+}
+
+export async function editReply(
+  review: Review,
+  edits: readonly Edit[],
+  context: Context,
+  extras: Extras = {},
+): Promise<Reply> {
+  const saved = await saveEdits(review, edits, context, extras.check)
+  const figures = await figuresAfter(saved, edits, extras, context)
+  const before = { ...saved.before, ...extras.oldObjective }
+  const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
+  const next = extras.instead ?? moveLinesChoice(saved)
+  return next ? withParts(reply, ranked('first', context.button(next.label, next.call))) : reply
+}
+
+/** Attaches a receipt to the reply. The text is rendered from the receipts once all calls of the message have run. */
+export function withReceipt(
+  { reply, balances }: ReplyWithBalances,
+  { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
+  { thread: { subject } }: Context,
+): Reply {
+  const isDetour = loggedIncidents(before).some(
+    ({ number, service }) => !service && !subject?.incidents.includes(number),
+  )
+  return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: compact([remark]) }] }
+}
+
+function moveLinesChoice({ before, review: { incidents }, lines }: SavedReview): Choice | undefined {
+  if (incidents.length !== before.incidents.length || lines.some(({ kind }) => kind === 'timeline')) return undefined
+  const [move] = before.incidents.flatMap((old, nth) => linesLeftBehind(old, incidents[nth] ?? old, before) ?? [])
+  return move && { ...move, label: `${move.label} too` }
+}
+
+/** Lists the incidents that the edits named but didn't change. After a join, that's an incident that already covered the others. */
+function unchangedIncidents(
+  edits: readonly Edit[],
+  { review, changes, incidents }: SavedReview,
+): readonly ReviewedIncident[] {
+  const isNamed = (id: number) => (edit: Edit) =>
+    edit.op === 'join-incidents'
+      ? edit.ids.includes(id) && incidents.every(({ removed }) => removed)
+      : changes.length === 0 && !edit.op.endsWith('-line') && 'id' in edit && edit.id === id
+  return review.incidents.filter(({ id }) => edits.some(isNamed(id)))
+}
+
+const changesBudget = ({ before, review, changes }: SavedReview): boolean =>
+  changes.some(({ spends }) => spends) || before.slo?.key !== review.slo?.key || before.target !== review.target
+
+/** Shows the budget only if the edits changed it. The JSON answer has the budget either way. */
+async function figuresAfter(
+  saved: SavedReview,
+  edits: readonly Edit[],
+  extras: Extras,
+  context: Context,
+): Promise<ReplyWithBalances> {
+  const figures = await allFigures(saved, edits, extras, context)
+  if (extras.lead || extras.oldObjective || changesBudget(saved)) return figures
+  const undo = figures.reply.thread?.undo
+  return withoutBudget({ ...figures.reply, blocks: buttons([undo && context.button('Undo', undo)]) })
+}
+
+const withoutBudget = (reply: Reply): ReplyWithBalances => ({ reply, balances: new Map() })
+
+/** Names the services whose incidents now spend a different amount of budget. */
+function affectedServices({ before, review }: SavedReview): string[] {
+  return pairedIncidents(before, review).flatMap(({ old, next }) => {
+    const [from, to] = [old && affectedService(before, old), next && affectedService(review, next)]
+    const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
+    return isSame ? [] : compact([from?.name, to?.name])
+  })
+}
+
+async function allFigures(
+  saved: SavedReview,
+  edits: readonly Edit[],
+  extras: Extras,
+  context: Context,
+): Promise<ReplyWithBalances> {
+  const { before, review, changes, incidents, lines } = saved
+  const undo = undoCall(saved, context)
+  const thread = { ...threadAfter(review, context), undo }
+  const unchanged = unchangedIncidents(edits, saved)
+  const rows = [
+    ...incidents,
+    ...loggedIncidents({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined })),
+  ]
+  const touchesUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldObjective !== undefined
+  const involvesSeveralServices = hasSeveralServices(review) || hasSeveralServices(before)
+  if (involvesSeveralServices && (rows.length > 0 || touchesUnlogged))
+    return balancesAndButtons(review, undo, context, extras.lead ? undefined : affectedServices(saved))
+  if (review.slo && rows.length > 0) return loggedFigures(rows, review.slo, saved, thread, extras, context)
+  if (touchesUnlogged) return balancesAndButtons(review, undo, context)
+  const change = changes.length === 0 ? 'none' : lines.every(({ removed }) => removed) ? 'dropped' : 'changed'
+  return withoutBudget(linesReply('', change, lines, thread, context))
+}
+
+async function loggedFigures(
+  rows: readonly LoggedIncident[],
+  slo: SloRow,
+  saved: SavedReview,
+  { subject, undo }: Thread,
+  { name }: Extras,
+  context: Context,
+): Promise<ReplyWithBalances> {
+  const { review, incidents } = saved
+  const kept = rows.filter(({ removed }) => !removed)
+  const isPartlyRemoved = kept.length > 0 && kept.length < rows.length
+  const more = {
+    undo: undo ?? (isPartlyRemoved ? undoCallFor(incidents, slo.name) : undefined),
+    clock: review.clock,
+    name,
+  }
+  const [lead, shown] = kept.length > 0 ? [leadVerb(saved), kept] : ['Removed', rows]
+  const { reply, balance } = await ledgerChange(lead, shown, slo, context, more)
+  const isStillReviewed = review.incidents.length > 0 && subject
+  return {
+    reply: isStillReviewed ? { ...reply, thread: { ...reply.thread, subject } } : reply,
+    balances: new Map([[slo.name, balance]]),
+  }
+}
+
+/** Tells the SLO's channel of the logged incidents that have changed. */
+function channelNotices({ before, incidents }: SavedReview): NonNullable<Reply['notices']> {
+  return byService(before).flatMap(({ slo }) => {
+    const all = incidents
+      .filter((row) => row.place === slo?.place && row.slo === slo.key)
+      .map((row) => `#${row.number}: ${row.removed ? 'removed' : incidentText(row, before.clock)}`)
+    return slo && all[0] ? { place: slo.place, blocks: [text(`Corrected on ${slo.name}, ${all.join('; ')}.`)] } : []
+  })
+}
+
+/** Adds who changed what to the reply, for the review's card to show. */
+export function withChanged(reply: Reply, saved: SavedReview, { asker }: Context): Reply {
+  const { changes } = saved
+  const what = [...new Set(changes.map((change) => change.what))]
+  if (what.length === 0) return reply
+  const changed = {
+    by: asker.person,
+    what: listText(what.length > 3 ? [...what.slice(0, 2), 'more'] : what),
+    isMajor: changes.some(({ spends, removes }) => spends || removes),
+    undo: reply.thread?.undo,
+  }
+  return { notices: channelNotices(saved), ...reply, changed }
+}
+
+/** Tells the channel what happened to some lines. The reply has an Undo button if `thread.undo` is set. */
+export function linesReply(
+  message: string,
+  change: z.infer<typeof linesAnswer>['change'],
+  lines: readonly ReviewLine[],
+  thread: Thread,
+  context: Context,
+  next?: Button,
+): Reply {
+  const { undo } = thread
+  const answer: z.infer<typeof linesAnswer> = {
+    type: 'review-lines',
+    change,
+    lines: lines.filter(({ kind }) => kind !== 'facts').map(fieldsOfLine),
+  }
+  return {
+    public: true,
+    blocks: [...compact([message && text(message)]), ...buttons([next, undo && context.button('Undo', undo)])],
+    answer,
+    thread: { ...thread, undo },
+  }
+}
+
+/** Builds the reply for lines that were just added. `thread` has anything else that the thread should remember. */
+export function addedReply(
+  saved: SavedReview,
+  context: Context,
+  {
+    remark = '',
+    thread,
+    next,
+  }: { readonly remark?: string; readonly thread?: Thread | undefined; readonly next?: Button | undefined } = {},
+): Reply {
+  const { before, review: after, lines } = saved
+  const kept = { ...threadAfter(after, context), ...thread, undo: undoCall(saved, context) }
+  const reply = linesReply('', lines.length > 0 ? 'added' : 'none', lines, kept, context, next)
+  return withChanged(withReceipt(withoutBudget(reply), { before, after, remark }, context), saved, context)
+}
+
+/** What the edits would delete or replace, with the question whether to make them. */
+export function describeOverwrite(before: Review, edits: readonly Edit[], call: Call): Overwrite | undefined {
+  const effect = describeEffect(before, edits, call)
+  return effect && { values: overwrittenValues(before, applyEdits(before, edits)), question: effect.question }
+}
+
+/** The lines that go with a logged incident. In a review of several services, another incident inherits them. */
+export const linesGoingWith = ({ number }: Incident, review: Review): readonly ReviewLine[] =>
+  hasSeveralServices(review) ? [] : review.lines.filter(({ incident }) => incident === number)
+
+/** The bot asks before it reopens an incident that ended longer ago than this. */
+const LIVE_MS = 4 * 3_600_000
+
+/** Describes what the edits would remove or change. Returns undefined if they do nothing. */
+export function describeEffect(before: Review, edits: readonly Edit[], call: Call): Effect | undefined {
+  const after = applyEdits(before, edits)
+  const { clock } = before
+  const now = clock.now.epochMilliseconds
+  const name = ({ number }: Incident): string => (number > 0 ? `#${number}` : 'the outage')
+  const dropped = before.lines.filter(({ id }) => !after.lines.some((line) => line.id === id))
+  if (dropped.length > 0 && !edits.some(({ op }) => op === 'add-line')) {
+    const named = listText(dropped.map((line) => `${lineTitle(line, clock)}, ${quoted(line.text)}`))
+    return { question: `Should I drop ${named}?`, call, removes: true }
+  }
+  const old = before.incidents.find((incident) => !after.incidents.includes(incident))
+  const changes = changesBetween(before, after)
+  if (!old) return changes.length > 0 ? { question: questionAbout(changes, 'the review'), call } : undefined
+  const next = after.incidents.find(({ id }) => id === old.id)
+  if (!next) {
+    const { length } = linesGoingWith(old, before)
+    const andLines = length > 0 ? ` with its ${plural(length, 'line')}` : ''
+    return { question: `Should I remove ${name(old)} (${incidentText(old, clock)})${andLines}?`, call, removes: true }
+  }
+  const question = questionAbout(changes, name(old))
+  const isGone = ({ startsAt, endsAt }: Incident): boolean =>
+    phasesBetween(splitIntoPhases(next), startsAt, endsAt ?? now).length === 0
+  // A new start or end may cut a whole phase off.
+  const losesPhase = old.phases && splitIntoPhases(next).length < old.phases.length && splitIntoPhases(old).some(isGone)
+  if (losesPhase) return { question, call, removes: true }
+  // The length of a running incident isn't final, so it can't show how drastic the change is.
+  const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
+  const extent = (each: Incident) => ({
+    length: isLive ? 1 : incidentLength(each, now),
+    day: dateText(each.startsAt, clock.zone),
+  })
+  return { question, call, before: extent(old), after: extent(next) }
+}

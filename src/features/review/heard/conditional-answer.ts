@@ -1,0 +1,233 @@
+// Answers from the copy of a review, and says that the answer is only as good as the reading of the thread.
+
+import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
+import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { doubtOfValue } from '../facts/doubts.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import type { Item } from '../imports/message-quotes.ts'
+import { instantText } from '../imports/picked.ts'
+import { OF_TIMES, opened, withLedgerFigures } from '../offers/conditions.ts'
+import { placeSpells } from '../record/facts.ts'
+import { type Copy, openEnd } from './copy.ts'
+import { keepingCalls } from './keep.ts'
+import { hasOwnTime, heardText, quoteLines, sourceItems, timeText } from './quotes.ts'
+
+const CONDITION = "I've read this thread right"
+/** An end with less of a chance isn't worth a button. */
+const MAY_BE_END = 0.04
+const MOST_ENDS = 2
+
+/** The answer to a question back is stored like any told value. The question is then answered again. */
+const tellAndAsk = (label: string, told: Record<string, string>, call: Call): Choice => ({
+  label,
+  call: allOf([sloCall('facts', { ...told, ask: 'no' }), call]),
+})
+
+/** A question back, with the messages and the buttons that go with it. */
+interface Question {
+  readonly sentence: string
+  readonly quotes: Copy['items']
+  readonly choices: readonly Choice[]
+}
+
+function endQuestion({ heard, review }: Copy, call: Call): Question {
+  const likely = heard.ends.filter(({ chance }) => chance >= MAY_BE_END).slice(0, MOST_ENDS)
+  return {
+    sentence: "I can't find its end in this thread. If it's over, when was it back?",
+    quotes: likely.map(({ source }) => source),
+    choices: likely.map(({ at }) =>
+      tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
+    ),
+  }
+}
+
+/** Whether somebody has told or kept an end that is later than this message, or has corrected the phases since it was written. */
+function isDealtWith({ at }: Item, { record, items }: Copy, { caughtUp = 0 }: Thread): boolean {
+  const { to } = placeSpells(toldOutageOf(record).facts).at(-1) ?? {}
+  const [incident] = record.incidents
+  if (!incident || to === undefined) return false
+  const isLookingBack = (items[0]?.at ?? 0) > to
+  return at <= Math.max(to, caughtUp) || (isLookingBack && Boolean(incident.phases))
+}
+
+/** What the thread leaves open of the outage's times. */
+function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | undefined {
+  const { heard, review, record, isPart } = copy
+  const { from, to } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
+  if (isPart)
+    return record.incidents[0] && to !== undefined
+      ? undefined
+      : {
+          sentence: "I could only read a part of this thread, so I can't tell how long it was.",
+          quotes: [],
+          choices: [{ label: 'Catch up', call: sloCall('catch-up') }],
+        }
+  if (heard.phases && !isDealtWith(heard.phases, copy, thread))
+    return {
+      sentence:
+        "It sounds like it came back or changed along the way, and I can't work that out. Press Change and give me its phases.",
+      quotes: [heard.phases],
+      choices: [],
+    }
+  const [later] = heard.starts.slice(0, 1).filter(({ at }) => at > (to ?? Number.NaN) && heard.report)
+  if (later && !isDealtWith(later.source, copy, thread))
+    return {
+      sentence: `This thread also tells of trouble at ${timeText(later.at, review)}, which I haven't counted.`,
+      quotes: [later.source],
+      choices: [],
+    }
+  return from !== undefined && to === undefined && !toldOutageOf(record).facts.isRunning
+    ? endQuestion(copy, call)
+    : undefined
+}
+
+/** A second best value with this chance gets a button. */
+const CLOSE_SECOND = 0.12
+
+/** The start or the end that was nearly picked instead. */
+function runnerUp(copy: Copy, call: Call): Choice[] {
+  const { heard, review, filled } = copy
+  const rivals = [
+    { slot: 'start', label: 'Started at', time: heard.starts[1] },
+    { slot: 'end', label: 'Back at', time: heard.ends[1] },
+  ] as const
+  const [best] = rivals
+    .filter(({ slot, time }) => filled.includes(slot) && (time?.chance ?? 0) >= CLOSE_SECOND)
+    .sort((a, b) => (b.time?.chance ?? 0) - (a.time?.chance ?? 0))
+  const at = best?.time?.at
+  if (!best || !at) return []
+  const told = { ...openEnd(copy), [best.slot]: instantText(at, review) }
+  return [tellAndAsk(`${best.label} ${timeText(at, review)}`, told, call)]
+}
+
+async function serviceQuestion({ review }: Copy, call: Call, context: Context): Promise<Question | undefined> {
+  const isOpen = !review.slo && !review.target && !review.service && !call.raw.target
+  const slos = isOpen ? usualSlos(await loadSlos(context), placeOf(context.asker)) : []
+  const choices = slos.slice(0, 5).map(({ name }) => tellAndAsk(name, { name }, call))
+  return choices[0] && { sentence: 'Which service was it?', quotes: [], choices }
+}
+
+const needsBudget = ({ form, raw }: Call): boolean =>
+  ['what-if', 'would', 'balance'].includes(form) || (form === 'measure' && !OF_TIMES.includes(raw.what ?? ''))
+
+/** Whether a call can't be answered without the outage's times. */
+const needsOutage = ({ form, raw }: Call): boolean =>
+  ['what-if', 'would', 'balance', 'postmortem', 'write'].includes(form) ||
+  (form === 'measure' && !['between', 'step', 'when'].includes(raw.what ?? '')) ||
+  raw.part === 'customers'
+
+const OF_FIGURES = ['start', 'end', 'detected', 'day', 'share', 'state', 'summary', 'timeline']
+
+/** Whether a reply states any of the outage's values, and not only lines. */
+const statesFigures = (call: Call, { answer }: Reply): boolean =>
+  needsOutage(call) ||
+  ['measure', 'why'].includes(call.form) ||
+  OF_FIGURES.includes(call.raw.what ?? call.raw.part ?? (call.form === 'review' ? 'summary' : '')) ||
+  (answer.words !== undefined && [...answer.words].some(Number))
+
+async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy, context: Context): Promise<Reply> {
+  if (context.asker.readOnly) return reply
+  const { keep, change } = await keepingCalls(copy, context)
+  const answers = choices.map(({ label, call }) => context.answerButton(label, call))
+  const [keeping, changing] = [
+    copy.hasNews && context.answerButton('Keep this review', keep),
+    context.button('Change', change),
+  ]
+  // Only one of the two may have room beside the answers, and the form keeps too.
+  const row = answers[1] ? [...answers, changing] : [keeping, changing, ...answers]
+  return { ...reply, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
+}
+
+const doubted = (reply: Reply, doubts: readonly string[]): Reply => ({
+  ...reply,
+  answer: {
+    ...reply.answer,
+    doubts: [...(reply.answer.doubts ?? []), ...doubts.map((text) => ({ slot: 'thread', text }))],
+  },
+})
+
+/** The reply if there's no figure to give yet. */
+function askBack({ sentence, quotes, choices }: Question, copy: Copy, context: Context): Promise<Reply> {
+  const known = copy.isPart ? '' : heardText(copy, false)
+  const words = spans(
+    `${known ? `${known} ` : ''}${sentence}`,
+    ...quoteLines([...sourceItems(copy), ...quotes], copy.review),
+  )
+  const blocks = [text(...(known ? opened(CONDITION, words) : words))]
+  return withButtons(doubted({ blocks, answer: { type: 'review-offer' } }, [sentence]), choices, copy, context)
+}
+
+/** Puts the condition before a reply's first line, and what it rests on after it. */
+function withBasis(reply: Reply, call: Call, question: Question | undefined, copy: Copy): Reply {
+  const { review, record, supposesRunning } = copy
+  const outage = toldOutageOf(review)
+  const condition = `${CONDITION}${supposesRunning ? " and it's still down" : ''}`
+  const isStory = call.raw.part === 'summary' || call.raw.what === 'state' || call.raw.what === 'extent'
+  // A length comes with its times, so only a message's own time needs a word.
+  const isSaid = isStory || (call.raw.what === 'length' && !hasOwnTime(copy))
+  const basis = isSaid ? '' : heardText(copy, !OF_TIMES.includes(call.raw.what ?? '') && call.form !== 'recall')
+  const told = (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, outage)?.text ?? [])
+  const [first, ...rest] = reply.blocks
+  const isOwnSentence =
+    first?.kind === 'text' &&
+    !('words' in reply.answer) &&
+    !['postmortem', 'write'].includes(call.form) &&
+    !['timeline', 'customers'].includes(call.raw.part ?? '')
+  const blocks = isOwnSentence
+    ? [text(...opened(condition, first.text, reply.restsOn?.status, reply.answer.hypothetical)), ...rest]
+    : reply.blocks
+  const sentences = compact([!isOwnSentence && `That's if ${condition}.`, basis, question?.sentence, ...told]).join(' ')
+  const quotes = quoteLines([...sourceItems(copy), ...(question?.quotes ?? [])], review)
+  const whole = doubted({ ...(record.slo ? withLedgerFigures(reply) : reply), blocks }, [
+    `That's if ${condition}.`,
+    ...told,
+  ])
+  return withParts(whole, caveat(sentences, ...(sentences ? quotes : quotes.slice(1))))
+}
+
+/** Whether a reply may show a line that the record doesn't have. */
+const showsLines = ({ form }: Call): boolean => !['measure', 'what-if', 'would', 'balance', 'why'].includes(form)
+
+/** @param run makes the call on the copy. Unless it's `bare`, the reply also gets the record's usual conditions. */
+export async function answerFromCopy(
+  call: Call,
+  copy: Copy,
+  context: Context,
+  run: (bare: boolean) => Promise<Reply>,
+): Promise<Reply> {
+  const question = openQuestion(copy, call, context)
+  const blocking = needsOutage(call) && !copy.review.incidents[0] && (question ?? endQuestion(copy, call))
+  const asked = blocking || (needsBudget(call) && (await serviceQuestion(copy, call, context)))
+  if (asked) return askBack(asked, copy, context)
+  const isHeard = copy.filled.length > 0 || copy.supposesRunning || question !== undefined
+  const reply = await run(isHeard)
+  const choices = [...(question?.choices ?? []), ...(context.model ? [] : runnerUp(copy, call))].slice(0, MOST_ENDS)
+  if (isHeard && statesFigures(call, reply))
+    return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
+  if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
+    return reply
+  const source = `That's from ${copy.isPart ? 'the part of this thread that I could read' : 'this thread'}, and isn't kept yet.`
+  return withButtons(withParts(reply, reply.answer.words === undefined && note(source)), [], copy, context)
+}
+
+/** Asks to keep the review before a call that needs it stored, such as logging it. */
+export async function askToKeepFirst(call: Call, copy: Copy, context: Context): Promise<Reply> {
+  const open = openQuestion(copy, call, context)
+  if (open) return askBack(open, copy, context)
+  const { keep } = await keepingCalls(copy, context)
+  const choice = {
+    label: call.form === 'line' ? 'Keep it' : 'Keep it and log it',
+    call: call.form === 'line' ? keep : allOf([keep, call]),
+  }
+  const sentence =
+    call.form === 'line'
+      ? "I haven't kept this review yet, so I can't change its lines. Should I keep it? Then tell me again."
+      : "I haven't kept this review yet. Should I keep it and log it?"
+  const reply = await askBack({ sentence, quotes: [], choices: [choice] }, { ...copy, hasNews: false }, context)
+  return { ...reply, awaits: { kind: 'confirm', call: choice.call } }
+}

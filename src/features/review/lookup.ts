@@ -1,0 +1,11 @@
+// For the rest of the source: the searches and lists across a team's incidents.
+
+export { mentions } from './history/filter.ts'
+export { isStandout } from './history/incidents.ts'
+export { loadHistory } from './history/load-period.ts'
+export { periodBefore } from './history/periods.ts'
+export { loadPostmortems } from './history/postmortems.ts'
+export { searchWords } from './search/incident-index.ts'
+export { documentsAnswer, searchInThread, searchSubcommands } from './search/search.ts'
+export { searchUnlogged } from './search/search-unlogged.ts'
+export { type HistoryMatches, isIncident, isInScope, type Match, searchHistory } from './search/similar.ts'

@@ -1,0 +1,5 @@
+// For the rest of the source: what reviews post by the clock.
+
+export { sendExpiryNotices } from './actions/expiry.ts'
+export { sendReminders } from './actions/reminders.ts'
+export { askStillDown } from './offers/still-down.ts'

@@ -1,0 +1,51 @@
+// For the rest of the source: a review's record, and the facts, costs and timeline that follow from it.
+
+export { budgetLeftCall, budgetToday, costAnswers, costsOfReview } from './cost/cost.ts'
+export { untimedCostText } from './cost/event-budget.ts'
+export { totalDowntime } from './cost/impact.ts'
+export { doubtsOf } from './facts/doubts.ts'
+export { describeSlots, knownFactsText, slotQuestion } from './facts/facts-text.ts'
+export { isUnderReview, otherService, toldOutageOf, toldOutagesOf } from './facts/plan.ts'
+export { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from './facts/slots.ts'
+export { loadListed, loadUnloggedHistory, onePerReview, referenceTo, referredKey } from './record/channel.ts'
+export { detectedAt } from './record/detection.ts'
+export { LONGEST_LINE } from './record/edits.ts'
+export {
+  type ClockMoment,
+  dateOf,
+  type Facts,
+  missingSlots,
+  placeFacts,
+  placeMoment,
+  placeSpells,
+  type Share,
+  SLOTS,
+  type Slot,
+} from './record/facts.ts'
+export { type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './record/fields.ts'
+export { findReview, hasOwnReview, NEW, optionsToFindOutage, type Which } from './record/find.ts'
+export { MILESTONES, utcText } from './record/instants.ts'
+export { loadReview, loadUnplannedIncidents, threadReview } from './record/load.ts'
+export {
+  affectedService,
+  byService,
+  distanceTo,
+  hasOutage,
+  hasSeveralServices,
+  incidentKeys,
+  isRunning,
+  joinedCauses,
+  linesOfKind,
+  loggedIncidents,
+  NO_SUBJECT,
+  nearestIncident,
+  openActions,
+  type Review,
+  type ReviewedIncident,
+  toldTraffic,
+  unloggedIncidents,
+} from './record/review.ts'
+export { onlyService, serviceNamed } from './record/services.ts'
+export { scopeSchema } from './record/undo-call.ts'
+export { bestMatches, sharedWords, timelineEvents } from './timeline/events.ts'
+export { timesCall } from './timeline/times.ts'

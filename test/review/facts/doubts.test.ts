@@ -1,0 +1,70 @@
+// What a review can't place stays as a doubt, and what only looks like a fact doesn't become one.
+
+import { expect, test } from 'vitest'
+import { played } from '../../support/chat.ts'
+
+const SLO = '/slo set checkout 99.9 30d'
+const TIMES = `${SLO} || let's review yesterday's checkout incident || errors started 14:05, recovered by 14:41`
+const HALF = `${TIMES} || about half of requests were failing`
+const COST = 'what did that cost us?'
+
+test.each([
+  [`${TIMES} || 99.9%`, 36],
+  [`${HALF} || our slo is 99.9% of requests`, 18],
+  [`${HALF} || actually it was fully down`, 36],
+  [`${HALF} || it didn't actually end at 14:55`, 18],
+  [`${HALF} || by 14:25 most were fine but 10% still failed`, 11.6],
+  [`${HALF} || customers started seeing errors around 14:01 || yes`, 20],
+  [`${HALF} || customers started seeing errors around 14:01 || no`, 18],
+  [`${SLO} || checkout is down || it's working again, it was down since 14:20`, 160],
+  [`${SLO} || it's working again, it was down since 14:20`, 160],
+  [`${SLO} || checkout went down at 16:40, all sorted now`, 20],
+  [
+    `${SLO} || checkout went down at 16:10 yesterday || by 17:10 most were fine but 10% still failed, the last at 18:20`,
+    67,
+  ],
+])('%j counts %d minutes', async (said, minutes) => {
+  expect((await played(`${said} || ${COST}`)).reply.answer.spentSeconds).toBeCloseTo(60 * minutes)
+})
+
+test('a share in vague words is a doubt until it gets a number', async () => {
+  const { chat, reply } = await played(`${HALF} || most users were affected || ${COST}`)
+  expect(reply.answer.doubts).toMatchObject([{ slot: 'share' }])
+
+  const settled = await chat.say(`80% || ${COST}`)
+  expect([settled.answer.spentSeconds, settled.answer.doubts]).toEqual([1728, undefined])
+})
+
+test('a doubt is the only question of its reply', async () => {
+  const { reply } = await played(`${TIMES} || customers started seeing errors around 14:01`)
+
+  expect(reply.text).toBe('Did it start at 14:01? That would count 40 minutes instead of 36 minutes.')
+})
+
+test('a first report only asks whether to log it, and counts without an answer', async () => {
+  const { chat, reply } = await played(`${SLO} || checkout threw errors from 09:00 to 09:10 today`)
+  expect(reply.text.split('?')).toHaveLength(2)
+  expect(reply.text).toContain('Should I log this on checkout, as a full outage?')
+
+  const cost = await chat.say(COST)
+  expect(cost.answer).toMatchObject({ spentSeconds: 600, without: { spentSeconds: 0 } })
+  expect(cost.text).not.toContain('confirmed')
+})
+
+test("another service's outage can be taken off the only SLO", async () => {
+  const { chat, reply, press } = await played(`${SLO} || billing was down from 10:00 to 10:30 yesterday`)
+  expect(reply.text).toContain("There's no SLO called “billing”, so I'm counting this on checkout.")
+
+  await press("It isn't checkout")
+  expect((await chat.say('/slo review')).text).toContain('billing was down')
+  expect((await chat.say("what's left on checkout?")).answer.spentSeconds).toBe(0)
+})
+
+test.each([
+  ["let's review the checkout outage (07.11.)", 'Sat 7 Nov. When did it start'],
+  ["let's review yesterday's checkout incident || it was down 6:45 to 7:20", '06:45 to 07:20'],
+  ["let's review yesterday's checkout incident || it was down 5:45 to 6:20", '17:45 to 18:20'],
+  ["let's review yesterday's checkout incident", 'checkout, Thu 19 Nov'],
+])('%j is read as %j', async (said, receipt) => {
+  expect((await played(said)).reply.text).toContain(receipt)
+})

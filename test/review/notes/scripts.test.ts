@@ -1,0 +1,56 @@
+// Text in any script is text, wherever Nines drops what has no words.
+
+import { describe, expect, test } from 'vitest'
+import { openChat } from '../../support/chat.ts'
+
+describe.each([
+  ['Иван', 'кончилось место'],
+  ['王伟', '回滚'],
+  ['さくら', 'ディスクが満杯'],
+  ['민준', '디스크 부족'],
+  ['Νίκος', 'γεμάτος δίσκος'],
+  ['ليلى', 'امتلأ القرص'],
+])('%s and “%s”', (name, words) => {
+  async function postmortemAfter(...messages: string[]): Promise<string> {
+    const chat = openChat()
+    for (const say of ['/slo set api 99.9', ...messages]) await chat.send({ say })
+    return String((await chat.say('/slo postmortem')).answer.markdown)
+  }
+
+  test('are imported from a table', async () => {
+    const table = `start,end,lead,root cause\n2026-11-18T14:02Z,2026-11-18T14:49Z,${name},${words}`
+    const postmortem = await postmortemAfter(`/slo import\n${table}`, 'yes')
+
+    expect(postmortem).toContain(name)
+    expect(postmortem).toContain(words)
+  })
+
+  test.each([`cause: ${words}`, `lesson: N/A ${words}`, `the lesson is that we had ${words} on the old primary`])(
+    'are kept from “%s”',
+    async (line) => {
+      expect(await postmortemAfter('/slo log api 14:02-14:49', line, 'yes')).toContain(words)
+    },
+  )
+
+  test('are kept from a timeline', async () => {
+    const timeline = `14:02 api is down\n14:10 Updated ${words}\n14:20 paged\nImpact: ${name}\n14:49 api is back`
+    const postmortem = await postmortemAfter(timeline)
+
+    expect(postmortem).toContain(`Updated ${words}`)
+    expect(postmortem).toContain(name)
+  })
+
+  test('are kept from a document', async () => {
+    const document = [
+      `# Postmortem: ${name}`,
+      '## Timeline\n- 2026-11-18 14:02 UTC api is down\n- 2026-11-18 14:49 UTC api is back',
+      `## Root cause\n${words}`,
+      `## Action items\n- [P1] ${name} ${words}`,
+    ]
+    const postmortem = await postmortemAfter(document.join('\n\n'))
+
+    expect(postmortem.split('\n')[0]).toContain(name)
+    expect(postmortem).toContain(`**Root cause:** ${words}`)
+    expect(postmortem).toContain(`${name} ${words}`)
+  })
+})
