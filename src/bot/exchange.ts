@@ -18,14 +18,14 @@ import { pinnedIfAsked } from './run/dispatch.ts'
 import { checkNotRetried } from './run/model-failure.ts'
 import { unpackCalls } from './run/several-calls.ts'
 import { askIfStale } from './run/stale-buttons.ts'
-import { stayingWithReview } from './run/unlogged-review.ts'
+import { keptOutages, stayingWithReview } from './run/unlogged-review.ts'
 import { guardWrite } from './run/write-guard.ts'
 import { askAwaited, withDetails } from './thread/ask-back.ts'
 import { threadChanges } from './thread/changes.ts'
 import { isTyped, knownTo, loadCopy, readKnowing, withoutProposed, withProposal } from './thread/proposals.ts'
 import { cleanCall } from './turn/calls.ts'
 import type { Request } from './turn/input.ts'
-import type { CallRequest, Turn, TurnResult } from './turn/turn.ts'
+import { type CallRequest, type Turn, type TurnResult, unlessBug } from './turn/turn.ts'
 
 interface Parts {
   readonly prefix: string
@@ -114,7 +114,7 @@ async function makeCall(request: CallRequest, pinned: Call, changes: Thread, tur
   const after = context.asker.conversation ? { ...context, thread: { ...context.thread, ...changes } } : context
   if (findSubcommand(context.commands, pinned)?.waits) await progress?.beforeWaiting(after.thread)
   const answered = await stayingWithReview(pinned, { ...turn, context: after }, (each) =>
-    runCall({ ...request, call: pinned, next: changes }, each),
+    runCall({ ...request, call: pinned, next: changes }, each, context.thread),
   )
   progress?.results.push({ call: pinned, reply: answered.whole ?? answered.outcome.reply })
   const awaits = withDetails(answered.awaits, request)
@@ -132,8 +132,10 @@ async function replyToError(
   const isDown = isStoreDown(thrown) || thrown instanceof TimeoutError
   if (isDown) onStoreProblem(thrown as Error)
   const error = isDown ? storeIsDown(lastingProblem(thrown)) : thrown
-  const refused = await refuse(afterEarlierChanges(error, turn), request, changes, turn)
   const read = request?.act === 'take-back' ? undefined : request
+  // A sum that lacks its target has still told its outage.
+  const kept = read && !isDown ? await keptOutages(changes, read.call, turn.context).catch(unlessBug) : undefined
+  const refused = await refuse(afterEarlierChanges(error, turn), request, { ...changes, ...kept }, turn)
   if (read) turn.progress?.results.push({ call: read.call, reply: refused.outcome.reply })
   return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
 }

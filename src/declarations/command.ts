@@ -224,6 +224,8 @@ export interface Command {
   checkSentence?(call: Call, context: Context): Promise<void>
   readonly proposals?: Proposals
   readonly overhearing?: Overhearing
+  /** Stores the outages that a call of any command has only put into its thread, and returns what that changes there. The context has the thread as it was before. */
+  keepOutages?(changes: Thread, call: Call, context: Context): Promise<Thread>
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
   /** Runs once a turn's thread is saved. The context has the thread as it was before. */

@@ -21,12 +21,12 @@ export interface Subject {
   /** The numbers of its logged incidents, which are read from the ledger for every answer. */
   readonly incidents: readonly number[]
   /**
-   * The outages that people have reported but not logged, one for each phase. In a review, they're loaded from its rows
-   * together with the thread.
+   * The outages that people have reported but not logged, one for each phase. In a review, they're a view of its rows,
+   * and only an edit changes them.
    */
   readonly told: readonly Outage[]
-  /** `told` as those rows had it, if there are any. What a calculation changes in `told` is written to them after the reply. */
-  readonly saved?: readonly Outage[] | undefined
+  /** The rows of outages that somebody has logged in another thread. One of `incidents` stands for each. */
+  readonly loggedElsewhere?: readonly number[] | undefined
   /** Its review has incidents of other services too. */
   readonly hasOthers?: true | undefined
   /** Their outages that aren't logged, by the key of their name. Like `told`, these are read from the rows. */

@@ -22,6 +22,7 @@ import { callLogFields } from '../turn/calls.ts'
 import { privateOutcome } from '../turn/outcome.ts'
 import { type CallRequest, type Turn, type TurnResult, unlessBug } from '../turn/turn.ts'
 import { dispatch } from './dispatch.ts'
+import { keptOutages } from './unlogged-review.ts'
 
 export function takeBack(sharer: string, asker: Asker): TurnResult {
   if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
@@ -75,6 +76,13 @@ function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subj
   return { ...asImagined(reply), answer: { ...reply.answer, hypothetical: true } }
 }
 
+async function withOutagesKept(reply: Reply, { call, next }: CallRequest, before: Context): Promise<Reply> {
+  const kept = await keptOutages({ ...next, ...reply.thread }, call, before)
+  if (!kept.subject) return reply
+  const undo = kept.undo && before.answerButton('Undo', kept.undo)
+  return withParts({ ...reply, thread: { ...reply.thread, ...kept } }, ranked('last', undo))
+}
+
 /** Lets each command add to the reply to a change. The change is stored by now, so a failure here mustn't hide its reply. */
 async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
   const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
@@ -116,8 +124,11 @@ const asksToWrite = ({ answer, awaits }: Reply, { commands }: Context): boolean 
   answer.type === 'review-offer' &&
   (awaits?.kind !== 'confirm' || findSubcommand(commands, awaits.call)?.changes === true)
 
-/** Makes a call and prepares its reply. Throws a Refusal or an error of the store if the call can't be made. */
-export async function runCall(request: CallRequest, turn: Turn): Promise<TurnResult> {
+/**
+ * Makes a call and prepares its reply. Throws a Refusal or an error of the store if the call can't be made.
+ * @param before the thread without what the request itself changes in it
+ */
+export async function runCall(request: CallRequest, turn: Turn, before: Thread): Promise<TurnResult> {
   const { input, context, buttons } = turn
   const { asker } = context
   const { act, call } = request
@@ -125,7 +136,8 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<TurnRes
   const made = await answerKnowing(request, turn, (known) =>
     dispatch(call, known, (notice) => turn.tell?.(asker.workspace, asker.place, notice)),
   )
-  const answered = withReceiptsDrawn(asWhatIf(await afterChange(made, request, turn), request, context.thread), context)
+  const kept = await withOutagesKept(made, request, { ...context, thread: before })
+  const answered = withReceiptsDrawn(asWhatIf(await afterChange(kept, request, turn), request, context.thread), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const fitted = fitReplyToInput(answered, request, calculates, turn)

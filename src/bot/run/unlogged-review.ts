@@ -43,7 +43,7 @@ const leaves = (review: string, { changes = {} }: TurnResult): boolean =>
 export async function withWayBack(answered: TurnResult, { context, lookups, buttons }: Turn): Promise<TurnResult> {
   const { asker, thread } = context
   if (!thread.subject) return answered
-  const { told, saved, toldOfOthers, round, review, ...scope } = thread.subject
+  const { told, toldOfOthers, round, review, ...scope } = thread.subject
   if (
     review === undefined ||
     !leaves(review, answered) ||
@@ -73,6 +73,12 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
     caveat(expiry),
     ranked('extra', buttons.button('Go back to it', { act: 'answer', call })),
   )
+}
+
+/** What a thread gets besides `changes`, once the outages that a call has put there are in its review. */
+export async function keptOutages(changes: Thread, call: Call, context: Context): Promise<Thread> {
+  const keep = context.commands.find(({ keepOutages }) => keepOutages)?.keepOutages
+  return (context.asker.conversation && (await keep?.(changes, call, context))) || {}
 }
 
 /** Lets the channel's other threads find the review that a turn has changed. */

@@ -10,7 +10,7 @@ import { within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import type { Store } from '../../store/store.ts'
 import type { ThreadKey, ThreadWrite } from '../../store/threads.ts'
-import { isUnsaved, readUnlogged, saveUnloggedOutages, withUnloggedOutages } from '../../values/review/unlogged.ts'
+import { parseUnlogged, unloggedWrites, withUnloggedOutages } from '../../values/review/unlogged.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import { mergedWaiting } from './merge-waiting.ts'
 import { parseThread, printThread } from './row.ts'
@@ -44,7 +44,10 @@ export async function loadThread({ read }: Lookups, asker: Asker): Promise<Threa
     const thread = tryParseThread(await store.threads.find(key, now.epochMilliseconds), asker)
     const subject = thread?.subject
     if (subject?.review === undefined) return thread
-    const rows = await readUnlogged(store, { ...key, review: subject.review }, subject, now)
+    const review = { ...key, review: subject.review }
+    const rows = parseUnlogged(await store.reviews.unlogged(review), review, subject, now)
+    // Up to 1.2, the thread held a review's outages itself. If two people convert it at once, either one stores the same rows.
+    if (subject.told[0]) await store.reviews.commit({ unlogged: unloggedWrites(rows, now) })
     return { ...thread, subject: withUnloggedOutages(subject, rows) }
   })
   return found ?? {}
@@ -77,7 +80,7 @@ function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject):
     (before?.review ?? changedTo.review) === changedTo.review
   const subject = isSameReview && before ? mergeThreeWay(before, changedTo, stored) : changedTo
   // A review's outages are stored as rows, so the thread only keeps those of a plain calculation.
-  return subject?.review === undefined ? subject : { ...subject, told: [], saved: undefined, toldOfOthers: undefined }
+  return subject?.review === undefined ? subject : { ...subject, told: [], toldOfOthers: undefined }
 }
 
 /**
@@ -115,11 +118,7 @@ export async function saveThread(
   if (changed.length === 0 && !conversation.before) return
   const key = threadKey(asker, conversation.id)
   // This skips the circuit breaker, because a thread that misses its new incident would send the next line to another incident.
-  const saved = store().then(async (opened) => {
-    const { threads } = opened
-    const { subject: ownSubject } = known
-    if (ownSubject?.review !== undefined && isUnsaved(ownSubject))
-      await saveUnloggedOutages(opened, { ...key, review: ownSubject.review }, ownSubject, now)
+  const saved = store().then(async ({ threads }) => {
     for (;;) {
       const row = await threads.find(key, now.epochMilliseconds)
       const latest = tryParseThread(row, asker) ?? before

@@ -150,8 +150,8 @@ function storedSubject(changed: Subject, real: Subject | undefined, copy: Subjec
   const facts = factsAmong(subject.told, real, copy)
   // A review that has nothing but a proposal isn't one yet.
   const isEmpty = facts.length + told.length + incidents.length + subject.incidents.length === 0
-  const { slo, service, review, saved, firstZone }: Partial<Subject> = isEmpty ? (real ?? {}) : subject
-  return { ...subject, slo, service, review, saved, firstZone, toldOfOthers, told: facts }
+  const { slo, service, review, firstZone }: Partial<Subject> = isEmpty ? (real ?? {}) : subject
+  return { ...subject, slo, service, review, firstZone, toldOfOthers, told: facts }
 }
 
 /** Whether a message tells of its outage, and doesn't only have one in a question or a what-if. */

@@ -23,7 +23,7 @@ import { askForShare, logFirst, logOnce, logOutage, logReview } from './editing/
 import { moveOn } from './editing/move-on.ts'
 import { drawReceipts } from './editing/receipt.ts'
 import { recordFormSubcommand } from './editing/record-form.ts'
-import { replaceOutages } from './editing/replace-outages.ts'
+import { keepOutages, replaceOutages } from './editing/replace-outages.ts'
 import { recorded } from './editing/save-form.ts'
 import { setFacts } from './editing/set-facts.ts'
 import { shareLines } from './editing/share-lines.ts'
@@ -169,6 +169,7 @@ export const sloWithReviews = command({
   },
   proposals,
   overhearing,
+  keepOutages,
   afterChange: withCard,
   afterSave: rememberReview,
   drawReceipts,

@@ -66,7 +66,9 @@ function countCall(
   // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
   if (lost.every(({ proposed }) => proposed?.instead.length === 0))
     return sloCall('tell', { name, when: printOutages(outagesOf(guessed)) })
-  const stored = subject.saved ?? subject.told.filter(({ proposed }) => !proposed)
+  const stored = subject.told.flatMap((each) =>
+    each.proposed ? outagesOf(each.proposed.instead as ReportedIncident[]) : each,
+  )
   return replaceCall(name, log.raw.when ?? '', { ...subject, told: stored })
 }
 

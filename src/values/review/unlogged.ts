@@ -1,7 +1,7 @@
-// The rows of a review's incidents that aren't logged, and the outages that the calculators see of them.
+// A review's incidents that aren't logged, as rows of the store and as the outages that the calculators see.
 //
-// A thread's `told` is a view of these rows. It differs from them in a calculation that is about to become a review, in a thread of an
-// earlier release, and after a calculation has changed an outage. Reading lays that difference over the rows, and the next write stores it.
+// The rows are the record, and a thread's `told` is a view of them. Only a sum keeps its outages in the thread. They become the first
+// rows if that sum turns into a review.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../declarations/outage.ts'
@@ -10,7 +10,6 @@ import type { Subject } from '../../declarations/thread.ts'
 import type { ReviewKey, Writes } from '../../store/reviews.ts'
 import { FIRST_REVISION, nextRevisionColumns } from '../../store/revisions.ts'
 import { detailsOf, type UnloggedRow } from '../../store/schema.ts'
-import type { Store } from '../../store/store.ts'
 import { groupedByIncident } from '../outage/phases.ts'
 import { printOutages } from '../outage/print.ts'
 import { MOST_PHASES } from '../outage/report.ts'
@@ -20,8 +19,8 @@ type Phases = readonly Outage[]
 
 export interface UnloggedIncident extends Omit<UnloggedRow, 'outages'> {
   readonly outages: Phases
-  /** What the store has. Undefined if the row is new. */
-  readonly stored?: { readonly revision: number; readonly outages: Phases } | undefined
+  /** The revision that the store has. Undefined if the row is new. */
+  readonly storedRevision?: number | undefined
 }
 
 /** One that is still running has gone on since it was written. */
@@ -55,8 +54,6 @@ export function withoutEach<T, U>(all: readonly T[], others: readonly U[], isSam
   return left
 }
 
-const without = (all: readonly Phases[], others: readonly Phases[]): Phases[] => withoutEach(all, others, areSame)
-
 export const newUnlogged = (
   { workspace, place, review }: ReviewKey,
   others: readonly UnloggedIncident[],
@@ -76,8 +73,6 @@ export const revisedUnlogged = (row: UnloggedIncident, to: Partial<UnloggedIncid
 export const isOfSubject = ({ service }: Pick<UnloggedIncident, 'service'>, subject: Subject): boolean =>
   service === null || nameKey(service) === nameKey(subject.slo ?? subject.service ?? '')
 
-export const isUnsaved = ({ told, saved = [] }: Subject): boolean => !areSame(told, saved)
-
 /** Whether each has a time, and is over before the next begins. */
 const fitTogether = (phases: Phases): boolean =>
   phases.length <= MOST_PHASES &&
@@ -94,50 +89,37 @@ const incidentsIn = (outages: Phases): Phases[] =>
     fitTogether(phases) ? [phases] : phases.map((each) => [each]),
   )
 
-/** The rows with what `told` has changed since it was read from them. A row that somebody else has changed meanwhile stays. */
-function overlaid(
-  stored: readonly UnloggedIncident[],
+/**
+ * A review's rows, removed ones too. They come from the subject instead if it's a sum that has no rows yet, or the copy in which
+ * proposals count.
+ */
+export function parseUnlogged(
+  stored: readonly UnloggedRow[],
   key: ReviewKey,
   subject: Subject,
   now: Temporal.Instant,
 ): UnloggedIncident[] {
-  const rows = [...stored]
-  // Outages that weren't read from these rows are older than they are.
-  if (!isUnsaved(subject) || (!subject.saved && rows.length > 0)) return rows
-  const [saved, told] = [incidentsIn(subject.saved ?? []), incidentsIn(subject.told)]
-  const isCurrent = (row: UnloggedIncident): boolean => !row.removed && isOfSubject(row, subject)
-  const [gone, added] = [without(saved, told), without(told, saved)]
-  const addedMeanwhile = without(
-    rows.filter(isCurrent).map(({ outages }) => outages),
-    saved,
-  )
-  for (const [nth, old] of gone.entries()) {
-    const at = rows.findLastIndex((row) => isCurrent(row) && areSame(row.outages, old))
-    const [row, outages] = [rows[at], added[nth]]
-    if (row) rows[at] = revisedUnlogged(row, outages ? { outages } : { removed: 1 })
-  }
-  for (const outages of without(added.slice(gone.length), addedMeanwhile))
-    rows.push(newUnlogged(key, rows, { outages, at: now.epochMilliseconds }))
-  return rows
-}
-
-/** Removed ones too. It writes nothing. */
-export async function readUnlogged(
-  { reviews }: Store,
-  key: ReviewKey,
-  subject: Subject,
-  now: Temporal.Instant,
-): Promise<UnloggedIncident[]> {
-  const rows = (await reviews.unlogged(key)).map((row): UnloggedIncident => {
+  const rows = stored.map((row): UnloggedIncident => {
     const outages = (JSON.parse(row.outages) as Outage[]).map((each) => soFar(each, now.epochMilliseconds))
-    return { ...row, outages, stored: { revision: row.revision, outages: row.removed ? [] : outages } }
+    const parsed = { ...row, outages, storedRevision: row.revision }
+    return !row.removed && subject.loggedElsewhere?.includes(row.number)
+      ? revisedUnlogged(parsed, { removed: 1 })
+      : parsed
   })
-  return overlaid(rows, key, subject, now)
+  if (rows[0] && !subject.told.some(({ proposed }) => proposed)) return rows
+  const others = rows.filter((row) => row.removed || !isOfSubject(row, subject))
+  const own = rows.filter((row) => !others.includes(row))
+  const told = incidentsIn(subject.told)
+  const gone = withoutEach(own, told, (row, outages) => areSame(row.outages, outages))
+  const all = rows.filter((row) => !gone.includes(row))
+  for (const outages of withoutEach(told, own, (each, row) => areSame(row.outages, each)))
+    all.push(newUnlogged(key, [...rows, ...all], { outages, at: now.epochMilliseconds }))
+  return all
 }
 
 /** The subject with the outages of these rows. */
 export function withUnloggedOutages(
-  { saved: _, toldOfOthers: __, ...subject }: Subject,
+  { toldOfOthers: _, ...subject }: Subject,
   rows: readonly UnloggedIncident[],
 ): Subject {
   const subjectRows = rows.filter((row) => isOfSubject(row, subject))
@@ -152,7 +134,6 @@ export function withUnloggedOutages(
     ...subject,
     told: subjectRows.flatMap(({ removed, outages }) => (removed ? [] : outages)),
     ...(others.size > 0 && { toldOfOthers }),
-    ...(rows.some(({ stored }) => stored) && { saved: subjectRows.flatMap(({ stored }) => stored?.outages ?? []) }),
   }
 }
 
@@ -162,23 +143,10 @@ export const unloggedWrites = (
   now: Temporal.Instant,
 ): NonNullable<Writes['unlogged']> =>
   rows
-    .filter(({ stored, revision }) => stored?.revision !== revision)
-    .map(({ stored, outages, ...row }) => ({
+    .filter(({ storedRevision, revision }) => storedRevision !== revision)
+    .map(({ storedRevision = 0, outages, ...row }) => ({
       ...row,
       outages: JSON.stringify(outages),
       at: now.epochMilliseconds,
-      readAt: stored?.revision ?? 0,
+      readAt: storedRevision,
     }))
-
-/** Stores what a thread's `told` has and its review's rows don't. */
-export async function saveUnloggedOutages(
-  store: Store,
-  key: ReviewKey,
-  subject: Subject,
-  now: Temporal.Instant,
-): Promise<void> {
-  for (;;) {
-    const unlogged = unloggedWrites(await readUnlogged(store, key, subject, now), now)
-    if (await store.reviews.commit({ unlogged })) return
-  }
-}

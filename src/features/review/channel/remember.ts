@@ -18,7 +18,7 @@ import { type Review, unloggedIncidents } from '../record/review.ts'
 const NOON = { minutes: 12 * 60 }
 
 function listingOf(review: Review): Listing {
-  const { saved, toldOfOthers, corrected, round, review: _, ...subject } = review.subject
+  const { toldOfOthers, corrected, round, review: _, ...subject } = review.subject
   const { facts, incident } = toldOutageOf(review)
   const { now, zone } = review.clock
   const start = incident ? undefined : (placeSpells(facts)[0].from ?? (facts.day && placeMoment(NOON, facts)))
@@ -76,7 +76,7 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   // The row of a thread that was only overheard says nothing about who told what.
   const listed = found?.toldBy === 'overheard' ? undefined : found
   if (!listed && (!writes || !isPublic)) return
-  const review = await loadReview({ ...subject, told: [], saved: undefined }, { ...context, thread: { subject } })
+  const review = await loadReview({ ...subject, told: [] }, { ...context, thread: { subject } })
   const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0
   if (!listed && isLogged) return
   const toldBy = await tellersAfter(listed, review, context)

@@ -56,7 +56,7 @@ const writeInOwnThread = (
   change(row = '{"version":3}') {
     const thread = JSON.parse(row)
     if (thread.subject?.review !== outage.review) return row
-    const logged = { ...thread.subject, ...subject, told: [], saved: undefined, toldOfOthers: undefined }
+    const logged = { ...thread.subject, ...subject, told: [], toldOfOthers: undefined }
     return JSON.stringify({ ...thread, subject: logged, undo: undefined })
   },
 })

@@ -14,13 +14,13 @@ import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewKey } from '../../../store/reviews.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
-import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
+import { revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { nextRevisionColumns } from '../../slo/history.ts'
 import { isUnderReview, otherService } from '../facts/plan.ts'
 import type { Edit } from '../record/edits.ts'
 import { addLine, changedSince } from '../record/edits.ts'
-import { loadReview, threadReview } from '../record/load.ts'
+import { loadReview, readUnlogged, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT } from '../record/review.ts'
@@ -44,6 +44,7 @@ const subjectSchema = scopeSchema.extend({
   firstZone: z.string().optional(),
   hasOthers: z.literal(true).optional(),
   isApart: z.boolean().optional(),
+  loggedElsewhere: z.array(z.number()).optional(),
 })
 
 const nothingToBringBack = (): Refusal =>

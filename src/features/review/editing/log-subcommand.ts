@@ -115,7 +115,7 @@ function subjectWith(logged: readonly LedgerEntry[], before: Subject, review: Re
     ({ id }) => !logged.some(({ was }) => was === id),
   )
   const outages = stillUnlogged.flatMap((each) => each.reported ?? [])
-  if (isSeveral) return { ...review.subject, incidents, told: outages, saved: outages }
+  if (isSeveral) return { ...review.subject, incidents, told: outages }
   const { zone, firstZone } = before
   return {
     review: before.review,
@@ -124,7 +124,6 @@ function subjectWith(logged: readonly LedgerEntry[], before: Subject, review: Re
     slo: name,
     incidents,
     told: outages,
-    ...(before.review && { saved: outages }),
   }
 }
 

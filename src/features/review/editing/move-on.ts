@@ -32,7 +32,7 @@ export const freshSubject = ({ thread, asker }: Context): Subject => ({
   round: Math.max(asker.now.epochMilliseconds, (thread.subject?.round ?? 0) + 1),
 })
 
-function wayBackTo({ subject: { told, saved, toldOfOthers, round, review, ...scope } }: Review): Raw {
+function wayBackTo({ subject: { told, toldOfOthers, round, review, ...scope } }: Review): Raw {
   return defined({ review, subject: printJson(scope) })
 }
 

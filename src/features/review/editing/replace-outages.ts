@@ -1,8 +1,15 @@
-// Puts the outages of a calculation in place of a review's unlogged ones. It's an edit, so it's announced and has an Undo.
+// Puts the outages of a calculation in place of a review's unlogged ones. It's an edit like any other, so it has an Undo.
 
+import type { Call } from '../../../declarations/call.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { needed } from '../../../declarations/option.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { isReview, type Subject, type Thread } from '../../../declarations/thread.ts'
+import { detailsOf } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { outagesFingerprint, withoutEach } from '../../../values/review/unlogged.ts'
@@ -10,10 +17,12 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { sloName } from '../../slo/options.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
 import { changedSince, type Edit } from '../record/edits.ts'
-import { threadReview } from '../record/load.ts'
+import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { unloggedIncidents } from '../record/review.ts'
+import { type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
+import { saveEdits } from '../record/save.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
+import { undoCall } from '../record/undo-call.ts'
 import { editReply } from './save-and-reply.ts'
 
 export const replaceOutages = subcommand({
@@ -29,28 +38,70 @@ export const replaceOutages = subcommand({
     const review = await threadReview(context)
     const service = serviceNamed(name, review)
     if (!service || outagesFingerprint(onlyService(review, service).subject.told) !== before) throw changedSince()
-    const [old, next] = [
-      unloggedIncidents(service),
-      incidentsOfOutages(readOutages(outages, review.clock), review.clock),
-    ]
-    const [gone, added] = [unmatchedIncidents(old, next), unmatchedIncidents(next, old)]
-    const edits = [
-      // An outage that has a successor is corrected, so that it keeps its severity and its lead.
-      ...gone.flatMap(({ id }, at): Edit[] => {
-        const successor = added[at]
-        if (!successor) return [{ op: 'drop-incident', id }]
-        return [
-          { op: 'set-phases', id, phases: splitIntoPhases(successor) },
-          { op: 'change-incident', id, set: { planned: successor.planned } },
-        ]
-      }),
-      ...added
-        .slice(gone.length)
-        .map((incident): Edit => ({ op: 'add-incident', incident: { ...incident, service: old[0]?.service } })),
-    ]
-    return editReply(review, edits, context)
+    const next = incidentsOfOutages(readOutages(outages, review.clock), review.clock)
+    return editReply(review, replacingEdits(unloggedIncidents(service), next), context)
   },
 })
+
+function replacingEdits(old: readonly ReviewedIncident[], next: readonly Incident[]): Edit[] {
+  const [gone, added] = [unmatchedIncidents(old, next), unmatchedIncidents(next, old)]
+  return [
+    // An outage that has a successor is corrected, so that it keeps its severity and its lead.
+    ...gone.flatMap(({ id }, at): Edit[] => {
+      const successor = added[at]
+      if (!successor) return [{ op: 'drop-incident', id }]
+      return [
+        { op: 'set-phases', id, phases: splitIntoPhases(successor) },
+        { op: 'change-incident', id, set: { planned: successor.planned, ...detailsOf(successor) } },
+      ]
+    }),
+    ...added
+      .slice(gone.length)
+      .map(
+        (incident): Edit => ({
+          op: 'add-incident',
+          incident: { ...incident, service: old[0]?.service },
+          hasShare: true,
+        }),
+      ),
+  ]
+}
+
+/** Saves what differs between `before` and the subject's outages. Whatever somebody else has changed meanwhile stays. */
+export async function saveOutages(
+  subject: Subject,
+  before: readonly Outage[],
+  context: Context,
+): Promise<{ readonly subject: Subject; readonly undo?: Call | undefined }> {
+  const review = await loadReview(subject, context)
+  const stored = unloggedIncidents(review).filter(({ service }) => !service)
+  const [old, next] = [incidentsOfOutages(before, review.clock), incidentsOfOutages(subject.told, review.clock)]
+  const untouched = unmatchedIncidents(stored, unmatchedIncidents(old, next))
+  const gone = stored.filter((each) => !untouched.includes(each))
+  const added = unmatchedIncidents(unmatchedIncidents(next, old), unmatchedIncidents(stored, old))
+  const edits = review.isUnsaved ? [] : replacingEdits(gone, added)
+  if (!edits[0] && !review.isUnsaved) return { subject: review.subject }
+  const saved = await saveEdits(review, edits, context)
+  return { subject: saved.review.subject, undo: edits[0] && undoCall(saved, context) }
+}
+
+/**
+ * Stores the outages that a call has only put into its thread: those of a sum that has become a review, and what a calculation has
+ * changed in a review. The context has the thread as it was before.
+ */
+export async function keepOutages(changes: Thread, call: Call, context: Context): Promise<Thread> {
+  const { subject } = changes
+  const before = context.thread.subject
+  // Asking what burned the budget starts no review.
+  if (!subject || !isReview(changes) || (subject.isBurn && !subject.review)) return {}
+  const isSameReview = subject.review !== undefined && subject.review === before?.review
+  const told = isSameReview ? before.told : []
+  if (outagesFingerprint(told) === outagesFingerprint(subject.told)) return {}
+  // A write has made its own edits, except for the Undo of a release whose logged outages left no rows behind.
+  const hasEdited = findSubcommand(context.commands, call)?.changes && call.form !== 'undo'
+  if (hasEdited && isSameReview) return {}
+  return omitUndefined(await saveOutages(subject, isSameReview ? told : subject.told, context))
+}
 
 /** The incidents of `all` that have no equal among `others`. */
 export const unmatchedIncidents = <T extends Incident>(all: readonly T[], others: readonly Incident[]): readonly T[] =>

@@ -12,10 +12,10 @@ import { asUpkeep } from '../../../store/attempt.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
-import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
+import { revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { nextRevisionColumns, untilWritten } from '../../slo/history.ts'
-import { isShown, threadReview } from '../record/load.ts'
+import { isShown, readUnlogged, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
 import { printRevisions } from '../record/undo-call.ts'
@@ -58,7 +58,7 @@ export async function planRemoval(context: Context): Promise<Removal> {
     counts && `I removed this review's ${counts}.`,
     logged && `The log still has ${logged}, with any lines.`,
   ]
-  const { told, saved, toldOfOthers, round, review, ...scope } = subject
+  const { told, toldOfOthers, round, review, ...scope } = subject
   return {
     lines,
     unlogged: unloggedWrites(outages, asker.now),

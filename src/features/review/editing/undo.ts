@@ -17,12 +17,7 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { FIELDS, KINDS } from '../../../values/review/kinds.ts'
-import {
-  outagesFingerprint,
-  readUnlogged,
-  type UnloggedIncident,
-  unloggedWrites,
-} from '../../../values/review/unlogged.ts'
+import { outagesFingerprint, type UnloggedIncident, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { earlier, isAsLeftBy } from '../../slo/history.ts'
@@ -37,12 +32,13 @@ import {
   undoneReply,
 } from '../../slo/undo.ts'
 import { changedSince, MOST_LINES } from '../record/edits.ts'
-import { loadReview } from '../record/load.ts'
+import { loadReview, readUnlogged } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { parseRevisions, printRevisions, scopeUndoSchema, withScopeRestored } from '../record/undo-call.ts'
 import { balancesAndButtons } from './balances.ts'
+import { saveOutages } from './replace-outages.ts'
 import { linesReply, withReceipt } from './save-and-reply.ts'
 
 const OPTIONS = {
@@ -224,6 +220,9 @@ export const undoLines = subcommand({
     }
     if (!(await withStore(context, ({ reviews }) => reviews.commit(writes)))) throw changedSince()
 
+    // A button of an earlier release carries the outages themselves.
+    if (subject && (values.after ?? values.told))
+      await saveOutages(subject, context.thread.subject?.told ?? [], context)
     const reply = await undoReply({ subject, lines, logged, unlogged, isUnlogging }, values, context)
     return withRedo(reply, [...(await redoIncidents(logged, context)), ...redoLines(lines, unlogged)], context)
   },

@@ -12,7 +12,6 @@ import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
-import { isUnsaved } from '../../../values/review/unlogged.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, SET_EXAMPLE, slosMeant } from '../../slo/command-context.ts'
@@ -213,9 +212,9 @@ export const optionsToFindReview = ({ subject, slo, incidents }: Snapshot): Whic
 /** Options that carry a review's key and outages in a button, because a timeline that was pasted into a command has no thread to hold them. */
 export const CARRIED = { review: needed(freeText, 'The review'), told: optional(freeText, 'Its outages'), ...WHICH }
 
-export const reviewArguments = ({ subject, key }: Snapshot): Record<string, string | undefined> => ({
+export const reviewArguments = ({ subject, key, isUnsaved }: Snapshot): Record<string, string | undefined> => ({
   review: key.review,
-  told: isUnsaved(subject) ? printOutages(subject.told) : undefined,
+  told: isUnsaved ? printOutages(subject.told) : undefined,
   name: subject.slo,
   incident: subject.incidents.join(','),
 })

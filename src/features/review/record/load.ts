@@ -10,7 +10,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { audienceOf, mayRead } from '../../../store/audience.ts'
-import type { NewLine } from '../../../store/reviews.ts'
+import type { NewLine, ReviewKey } from '../../../store/reviews.ts'
 import type { IncidentRow, Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
@@ -18,7 +18,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { FIELDS, type LineKind } from '../../../values/review/kinds.ts'
 import {
   isOfSubject,
-  readUnlogged,
+  parseUnlogged,
   revisedUnlogged,
   type UnloggedIncident,
   withUnloggedOutages,
@@ -67,7 +67,7 @@ async function findLoggedTwin(
   const [unlogged] = incidentsOfOutages(row.outages, clock)
   if (!unlogged || unlogged.planned) return undefined
   // A sum gets a question instead, and a length without a day says too little.
-  const goesByLength = row.stored !== undefined && (row.outages[0]?.from ?? row.outages[0]?.day) !== undefined
+  const goesByLength = row.storedRevision !== undefined && (row.outages[0]?.from ?? row.outages[0]?.day) !== undefined
   if (!unlogged.clocked && !goesByLength) return undefined
   const [from, to] = [unlogged.startsAt, unlogged.endsAt ?? clock.now.epochMilliseconds]
   const isSame = (other: Incident): boolean =>
@@ -117,6 +117,14 @@ async function readLogged(
   const isNew = (row: IncidentRow): boolean => !(isOn(slo, row) && subject.incidents.includes(row.number))
   return [...named, ...linked.filter((row) => isNew(row) && slos.some((each) => isOn(each, row)))]
 }
+
+/** Removed ones too. */
+export const readUnlogged = async (
+  { reviews }: Store,
+  key: ReviewKey,
+  subject: Subject,
+  now: Temporal.Instant,
+): Promise<UnloggedIncident[]> => parseUnlogged(await reviews.unlogged(key), key, subject, now)
 
 /** Reads a review's rows. If somebody has logged one of its unlogged incidents elsewhere, the logged one replaces it, so it counts once. */
 export async function readRows(store: Store, source: Source, slos: readonly SloRow[]): Promise<Rows> {
@@ -223,7 +231,9 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
   const incidents = rows.incidents.flatMap((row) => (isOn(slo, row) ? row.number : []))
   const found = incidents.filter((number) => !subject.incidents.includes(number))
   const named = slo && found.length > 0 ? { slo: slo.name, incidents: [...subject.incidents, ...found] } : {}
-  return withUnloggedOutages({ ...subject, ...named }, rows.unlogged)
+  const replaced = rows.unlogged.filter(({ storedRevision, revision }) => (storedRevision ?? revision) !== revision)
+  const loggedElsewhere = replaced[0] && replaced.map(({ number }) => number)
+  return withUnloggedOutages({ ...subject, ...named, loggedElsewhere }, rows.unlogged)
 }
 
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
@@ -262,6 +272,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
     slo,
     service: slo ? undefined : (subject.service ?? subject.slo ?? (slos.length === 0 ? thread.service : undefined)),
     target: slo ? undefined : subject.target?.toString(),
+    isUnsaved: rows.unlogged.some(({ removed, storedRevision }) => !removed && storedRevision === undefined),
     waiting: isOfThread ? unconfirmedLabels(thread) : [],
     clock:
       zone === undefined

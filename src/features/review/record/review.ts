@@ -60,6 +60,8 @@ export interface Review extends ReviewFields {
   readonly facts?: readonly ServiceFacts[] | undefined
   /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
+  /** Its outages are those of a sum, and have no rows yet. The first edit stores them. */
+  readonly isUnsaved?: boolean | undefined
   /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */
   readonly waiting: readonly string[]
   /** The current time, and the zone that the review is shown in. */
@@ -127,7 +129,6 @@ export function withNextService(subject: Subject, review: Services): Subject {
     ...objective,
     incidents: loggedIncidents(next).map(({ number }) => number),
     told: [],
-    saved: undefined,
   }
 }
 

@@ -105,7 +105,7 @@ export async function saveEdits(
     })
   })
   const added = written.added.filter(({ kind }) => !FIELDS.includes(kind))
-  const loaded = await loadReview({ ...withNextService(after.subject, after), told: [], saved: undefined }, context)
+  const loaded = await loadReview({ ...withNextService(after.subject, after), told: [] }, context)
   return {
     before,
     // A line that somebody else has added since would be named in this receipt too.

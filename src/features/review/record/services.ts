@@ -36,7 +36,7 @@ export function onlyService(review: Review, service: ReviewedService): Review {
       service: undefined,
       ...(at === 0 && { detected }),
     })),
-    subject: { ...review.subject, ...objective, incidents: logged, told, saved: told },
+    subject: { ...review.subject, ...objective, incidents: logged, told },
   }
 }
 
