@@ -8,6 +8,7 @@ import { weightsFile } from '../src/english/models/weights.ts'
 import { CHAT_WEIGHTS } from '../src/english/overheard/pick.ts'
 import { COMMAND_WEIGHTS } from '../src/english/readers/route.ts'
 import { ATTEMPT_WEIGHTS } from '../src/english/tagger/attempts.ts'
+import { DENIAL_WEIGHTS } from '../src/english/tagger/denials.ts'
 import { GIST_WEIGHTS } from '../src/english/tagger/gist.ts'
 import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/english/tagger/parts.ts'
 import { ROLE_WEIGHTS } from '../src/english/tagger/roles.ts'
@@ -22,6 +23,7 @@ import { measure, questionData } from './learning/questions.ts'
 import {
   attemptData,
   causeData,
+  denialData,
   gistData,
   kindData,
   labelledFailures,
@@ -46,6 +48,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },
   { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
   { name: 'attempts', path: ATTEMPT_WEIGHTS, readData: attemptData },
+  { name: 'denials', path: DENIAL_WEIGHTS, readData: denialData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
   { name: 'timelines', path: EDGE_WEIGHTS, readData: timelineData },
   // It learns from what the tagger says, so it comes after that.

@@ -171,3 +171,20 @@ export function attemptData(): TrainingData {
   const training = { classes: 2, least: 3, most: 8000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
   return { datasets: [{ examples, training }] }
 }
+
+/** There are few denials among all that people say in a review, so each of their lines counts several times. */
+const DENIAL_WEIGHT = 5
+
+export function denialData(): TrainingData {
+  const labelled = linesIn('denials').flatMap((line) => {
+    const [label, text = ''] = line.split(' | ')
+    return Array.from({ length: DENIAL_WEIGHT }, () => ({ text, label: Number(label === 'denies') }))
+  })
+  const said = linesIn('said')
+    .filter(oneIn(2))
+    .map(readMarked)
+    .flatMap(({ text, marks }) => (marks[0] ? { text, label: 0 } : []))
+  const examples = [...labelled, ...said].map(({ text, label }) => ({ features: gistFeatures(text), label }))
+  const training = { classes: 2, least: 3, most: 4000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  return { datasets: [{ examples, training }] }
+}

@@ -42,6 +42,7 @@ import { withMessageAbove } from './read/message-above.ts'
 import { buttonsAfter, typedPress } from './read/typed-buttons.ts'
 import { dispatch } from './run/dispatch.ts'
 import { beforeFailure, messageToRetry, withModelFailure } from './run/model-failure.ts'
+import { mayReport, withReportPlaced } from './run/place-report.ts'
 import { lastCalls, withOtherCalls, withReadings } from './run/several-calls.ts'
 import { withDigests } from './run/stale-buttons.ts'
 import { listInChannel, withWayBack } from './run/unlogged-review.ts'
@@ -155,6 +156,7 @@ export function createBot(options: BotOptions): Bot {
       zones: lookups.zones,
       model: lookups.model,
       exchange: progress,
+      mayReport: first?.context.mayReport,
       subjectWrite: (subject) => subjectWrite(asker, thread, subject),
       store,
       quiz,
@@ -228,7 +230,12 @@ export function createBot(options: BotOptions): Bot {
     const thread = beforeFailure(context.thread, input, asker)
     const progress = createProgress(input, context, letPass, onStoreProblem)
     const meant = (await typedPress(loaded)) ?? input
-    const turn = { ...loaded, input: meant, context: { ...context, thread, exchange: progress }, progress }
+    const turn = {
+      ...loaded,
+      input: meant,
+      context: { ...context, thread, exchange: progress, mayReport: mayReport(meant, thread, asker) },
+      progress,
+    }
     const lacksThread = lookups.failure !== undefined
     let answered = await exchangeAll(turn)
     const retry = await messageToRetry(answered, turn)
@@ -240,6 +247,9 @@ export function createBot(options: BotOptions): Bot {
     // An edited message that means the same as before changes nothing in the thread.
     if (answered.event.code === UNCHANGED) return progress.finish({}, answered.outcome).then(() => answered)
     if (answered.rest) answered = await withWordsAfterPaste(answered, answered.rest, turn)
+    answered = await withReportPlaced(answered, turn, (request, after) =>
+      exchange(createTurn(meant, asker, after, lookups, turn), { prefix, onStoreProblem }, false, request),
+    )
     if (lacksThread && 'say' in input) return withLayout(withoutThread(answered), input, turn)
     if (model) answered = await withModelFailure(answered, turn)
     const listed = withWaiting(answered, turn)

@@ -11,7 +11,7 @@ import { type Commands, findSubcommand } from '../declarations/command.ts'
 import type { Asker } from '../declarations/context.ts'
 import { caveat, withParts } from '../declarations/parts.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
-import { buttons, type Reply, text } from '../declarations/reply.ts'
+import { buttons, compact, type Reply, text } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
 import { cut } from '../format/text.ts'
 import { layOut, withoutButtons } from '../replies/layout.ts'
@@ -20,7 +20,7 @@ import { GOING_ON_MS } from '../store/review-cards.ts'
 import type { ReviewCard } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
 import { readAlert } from '../values/review/alert-names.ts'
-import { placeOf } from '../values/slo-names.ts'
+import { nameKey, placeOf } from '../values/slo-names.ts'
 import { questionId } from './deliver/calm.ts'
 import type { Cards } from './deliver/cards.ts'
 import { isLastChangeBy } from './deliver/last-change.ts'
@@ -43,6 +43,8 @@ const ANOTHER = 'another'
 
 /** These subcommands are about the thread's review, though they have no option that names it. */
 const ON_THE_REVIEW = ['similar', 'prevent', 'measure', 'catch-up', 'cannot', 'remark', 'suggestion', 'several', 'undo']
+/** These are about the channel, wherever they're asked. */
+const OF_THE_CHANNEL = ['deploy', 'freeze', 'incidents', 'list', 'report', 'since-last']
 /** These subcommands bring an outage along, which begins a review. */
 const WITH_OUTAGE = ['paste', 'read-postmortem']
 
@@ -166,10 +168,24 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
   // The message is in a review already if it replies to one of its answers, or if its author worked on it minutes ago.
   if (isReview(ownThread)) {
     const theirs = ref ? [] : current.filter(({ thread }) => thread === conversation?.before)
-    return { ...unchanged, title: (await parts.cards.describe(theirs, now))[0]?.title }
+    return { ...unchanged, ...(await stayOrLeave(theirs, input.say, asker, ownThread, parts)) }
   }
   if (typed || readAlert(asker.above?.text ?? '')) return unchanged
   return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, parts)) }
+}
+
+/** Keeps a message in the review that its author has just worked on, unless it reports another outage. */
+async function stayOrLeave(
+  theirs: readonly ReviewCard[],
+  say: string,
+  asker: Asker,
+  review: Thread,
+  parts: JoinParts,
+): Promise<Partial<Joined>> {
+  const alone = theirs[0] && (await readIn({}, say, asker, parts))
+  if (asker.conversation && alone && standsAlone(alone, review))
+    return { asker: inConversation(asker, asker.conversation.id) }
+  return { title: (await parts.cards.describe(theirs, asker.now))[0]?.title }
 }
 
 /**
@@ -224,10 +240,17 @@ async function join(card: ReviewCard, asker: Asker, parts: JoinParts): Promise<A
 }
 
 /**
- * `part` means that a message only makes sense in a review. `outage` means that it tells of an outage, which may be the
- * review's or a new one.
+ * `part` means that a message only makes sense in a review, and `foreign` that it does but names another service. `outage` means that
+ * it tells of an outage, which may be the review's or a new one.
  */
-type Relation = 'part' | 'outage' | 'none'
+type Relation = 'part' | 'foreign' | 'outage' | 'none'
+
+async function readIn(thread: Thread, say: string, asker: Asker, parts: JoinParts): Promise<CallRequest | undefined> {
+  const { context, lookups } = parts.createTurn({ say }, asker, thread)
+  const read = (input: Input) => readInput(input, context, lookups, parts.prefix)
+  const request = await readMentioning({ say }, context.commands, read).catch(unlessRefusal)
+  return request && 'call' in request ? request : undefined
+}
 
 /**
  * Works out how a message relates to a review, by reading it three ways: alone, in the review, and after its author's
@@ -241,28 +264,54 @@ async function relationTo(
   parts: JoinParts,
 ): Promise<Relation> {
   const { commands } = parts.createTurn({ say }, asker).context
-  async function readIn(thread: Thread): Promise<CallRequest | undefined> {
-    const { context, lookups } = parts.createTurn({ say }, asker, thread)
-    const read = (input: Input) => readInput(input, context, lookups, parts.prefix)
-    const request = await readMentioning({ say }, commands, read).catch(unlessRefusal)
-    return request && 'call' in request ? request : undefined
-  }
-  const [alone, inReview] = [await readIn({}), await readIn(review)]
+  const [alone, inReview] = [await readIn({}, say, asker, parts), await readIn(review, say, asker, parts)]
   if (!alone || !inReview || /^\d/.test(alone.call.raw.incident ?? '')) return 'none'
   const isInThread = asker.conversation?.inChannel?.isInThread
   // A typed command keeps its defaults wherever it has a thread to go by.
   if (!alone.message && (isInThread || asker.thread !== undefined)) return 'none'
   const isFollowUp =
-    Object.keys(ownThread).length > 0 && !isDeepStrictEqual((await readIn(ownThread))?.call, alone.call)
-  if (isFollowUp) return 'none'
+    Object.keys(ownThread).length > 0 &&
+    !isDeepStrictEqual((await readIn(ownThread, say, asker, parts))?.call, alone.call)
+  if (isFollowUp || isOfChannel(alone.call, inReview.call) || standsAlone(alone, review)) return 'none'
   if (beginsReview(say, alone.call)) return alone.message ? 'outage' : 'none'
   if (alone.call.raw.outages !== undefined) {
     const { incidents = [], told = [] } = review.subject ?? {}
     return incidents.length + told.length === 0 ? 'outage' : 'none'
   }
   // The language model may understand a message that the built-in reader declines.
-  if (isDeclined(alone.call) && parts.hasModel && !isInThread) return 'part'
-  return needsReview(alone, inReview.call, commands) ? 'part' : 'none'
+  const isPart =
+    (isDeclined(alone.call) && parts.hasModel && !isInThread) || needsReview(alone, inReview.call, commands)
+  if (!isPart) return 'none'
+  return namesOtherService(alone.message?.names ?? [], review) ? 'foreign' : 'part'
+}
+
+/** The channel's answers count its unlogged reviews anyway. */
+const isOfChannel = ({ form }: Call, inReview: Call): boolean =>
+  OF_THE_CHANNEL.includes(form) || (form === 'show' && (inReview.raw.what ?? 'left') === 'left')
+
+function namesOtherService(names: readonly string[], { subject }: Thread): boolean {
+  const own = subject?.slo ?? subject?.service
+  return (
+    own !== undefined &&
+    !subject?.hasOthers &&
+    names.length > 0 &&
+    names.every((name) => nameKey(name) !== nameKey(own))
+  )
+}
+
+/**
+ * Whether a message reports an outage and says which. It then finds its incident by itself, if the channel has that. A review that
+ * still lacks its outage may be waiting for just this report.
+ */
+function standsAlone({ call: { form, raw }, message }: CallRequest, review: Thread): boolean {
+  const isReport = ['facts', 'would', 'review'].includes(form) || (form === 'log' && raw.when !== undefined)
+  if (!message || !isReport) return false
+  const names = compact([raw.name ?? raw.service, ...(raw.doubts?.includes('"service"') ? [message.name] : [])])
+  if (namesOtherService(names, review)) return true
+  const { incidents = [], told = [] } = review.subject ?? {}
+  const isPlaced =
+    (raw.day ?? raw.incident) !== undefined || (message.names[0] && (raw.start ?? raw.when) !== undefined)
+  return form !== 'would' && Boolean(isPlaced) && incidents.length + told.length > 0
 }
 
 function needsReview({ call, ask }: CallRequest, inReview: Call, commands: Commands): boolean {

@@ -195,6 +195,18 @@ export interface BesideReceipts {
   readonly undo?: Button | undefined
 }
 
+/** An input that may have reported an outage. */
+export interface Reported {
+  /** The thread's subject before it. */
+  readonly before: Subject | undefined
+  /** Empty for a press. */
+  readonly text: string
+  /** It says that the outage is a further one. */
+  isAnother(): boolean
+  /** It says that the outage is a drill, or not the team's. */
+  isDenied(): boolean
+}
+
 export interface SavedTurn {
   /** The thread's subject after the turn. */
   readonly subject: Subject | undefined
@@ -228,6 +240,8 @@ export interface Command {
   keepOutages?(changes: Thread, call: Call, context: Context): Promise<Thread>
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
+  /** The call that follows all of an input's calls, if those have reported an outage that needs one. */
+  afterReport?(reported: Reported, context: Context): Promise<Call | undefined>
   /** Runs once a turn's thread is saved. The context has the thread as it was before. */
   afterSave?(turn: SavedTurn, context: Context): Promise<void>
   /** Describes what a message's writes have changed. */

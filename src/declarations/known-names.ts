@@ -16,7 +16,7 @@ export type AnySubcommandName = CalculatorName | OtherSubcommandName
 type OtherSubcommandName = Words<
   | 'actions add added alerts answer ask ask-model balance board bring-back burn burns cannot card catch-up'
   | 'change choose-quotes commands compare complain compose connect convert daily dependencies deploy disconnect discover'
-  | 'count-listed log-listed'
+  | 'continue count-listed delete-review log-listed separate'
   | 'dismiss documents draft dropped edit end ended explain export forget freeze go-back greeting help help-entry'
   | 'help-guesses import import-documents importing in-review join change-heard keep-heard keep-quotes keep-review leave-out left level'
   | 'line list log log-document log-first log-review me measure mistakes model-words move move-lines my-actions'

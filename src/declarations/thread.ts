@@ -39,6 +39,8 @@ export interface Subject {
   readonly isBurn?: boolean | undefined
   /** Somebody has said that an unlogged outage isn't the logged one that it looks like. */
   readonly isApart?: boolean | undefined
+  /** Another thread began its review, so starting over only leaves that. */
+  readonly isContinued?: true | undefined
   /** The zone of its pasted timeline, in which everybody's times are read from then on. */
   readonly zone?: string | undefined
   /** The zone of whoever began its review, in which it's shown until it has one of its own. */

@@ -87,6 +87,39 @@ describe.each<[string, () => Promise<InChannel>]>([
     expect(textOf(await team.mention('what is a quorum?'))).not.toContain('for the review')
   })
 
+  test('a review of another service or day is a review of its own', async () => {
+    await using team = await open()
+    await team.command('/slo set name:search target:99.9')
+    await team.mention(timeline())
+    await team.mention(CAUSE)
+    const opened = await team.mention(`let's review the search outage from ${LAST_WEEK}`)
+    expect(textOf(opened)).toMatch(/^search, /m)
+    await team.answer(opened[0], 'cause: the index was corrupt')
+
+    expect(cardsOn(team)).toEqual([
+      expect.stringMatching(/^(?!.*index).*47 minutes.*bad config push/s),
+      expect.stringMatching(/^(?!.*config).*index was corrupt/s),
+    ])
+  })
+
+  test('a line that names another service asks first', async () => {
+    await using team = await open()
+    await team.command('/slo set name:search target:99.9')
+    await team.mention(timeline())
+    await team.mention('log it on checkout')
+
+    expect(textOf(await team.mention('cause: the index of search was corrupt', 'colleague'))).toBe(WHICH)
+  })
+
+  test('with two reviews going on, a question about the channel and a new outage are answered at once', async () => {
+    await using team = await open()
+    await team.mention(timeline(), 'colleague')
+    await team.pressInChannel((await team.mention(timeline(10)))[0], 'A new one')
+
+    expect(textOf(await team.mention('can we deploy?'))).toContain('94 spent')
+    expect(textOf(await team.mention('checkout is down'))).toContain('Logged #1 on checkout')
+  })
+
   test('another timeline asks, and can begin a review of its own', async () => {
     await using team = await open()
     await team.mention(timeline(), 'colleague')

@@ -13,7 +13,17 @@ import { isAnswerTo } from '../thread/answered-question.ts'
 import { addParts, type Turn, type TurnResult } from '../turn/turn.ts'
 
 /** These subcommands are meant to give the thread another review. */
-const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste', 'move-on', 'same-incident']
+const CHANGE_THE_REVIEW = [
+  'start-over',
+  'bring-back',
+  'go-back',
+  'paste',
+  'move-on',
+  'same-incident',
+  'continue',
+  'separate',
+  'delete-review',
+]
 
 /** Makes a call. If it's the button of another review, the thread stays with its own. */
 export async function stayingWithReview(
@@ -47,6 +57,8 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   if (
     review === undefined ||
     !leaves(review, answered) ||
+    // Its lines are still in the channel's review of that incident.
+    answered.request?.call.form === 'separate' ||
     (answered.changes?.earlier && answered.request?.call.form !== 'go-back')
   )
     return answered

@@ -31,7 +31,7 @@ import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, SURE } from '../tagger/parts.ts'
+import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { ANOTHER } from '../topic/subject.ts'
 import type { Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
@@ -70,6 +70,12 @@ const isAnnounced = (parts: readonly MessagePart[]): boolean =>
   parts.some(({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'))
 
 export const isLookAlike = (text: string): boolean => gistOf(text).isLookAlike >= LIKELY
+
+/** Whether a report says that its outage is a further one. */
+export const tellsOfAnother = (text: string): boolean =>
+  partsOf(text).some(
+    (part) => isOf('fact', part) && (part.detail === 'new' || part.kind === 'relapse' || ANOTHER.test(part.text)),
+  )
 
 /** Whether the outage is going on now. A part that says so tips the gist. */
 export const isLive = (parts: readonly MessagePart[], text: string): boolean =>

@@ -26,9 +26,12 @@ import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
+import { LOGGED } from '../../values/timeline/find.ts'
+import { readLayout } from '../../values/timeline/layout.ts'
 import { namesDay } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
 import { ordersLog } from '../slo/log.ts'
+import { deniesOutage } from '../tagger/denials.ts'
 import { tokensOf } from '../tagger/features.ts'
 import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'
@@ -56,11 +59,7 @@ export async function readForReview(
   readAlone: ReadAlone,
 ): Promise<Candidate | undefined> {
   if (!review) return readOutsideReview(message, readerContext, readAlone)
-  if (tokensOf(message.text).length > MOST_TOKENS)
-    throw new Refusal(
-      'over-limit',
-      "That's too long for me to read at once, so I've kept nothing. Send it in parts of up to 200 words, or as a timeline.",
-    )
+  if (tokensOf(message.text).length > MOST_TOKENS) return readLongPaste(message.text)
   const tagged = await tagMessage(message, readerContext)
   const { parts, slos, thread } = tagged
   if (isForOtherReader(tagged)) return undefined
@@ -74,6 +73,8 @@ export async function readForReview(
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
   const answer = answerToDoubt(tagged) ?? lineCorrection(tagged)
   if (answer) return inOrder(await asWrites([answer], tagged))
+  const denied = denial(tagged)
+  if (denied) return denied
   const named = namingCall(message, review, slos)
   if (named) return named
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
@@ -86,6 +87,28 @@ export async function readForReview(
     (thread.answered === 'review-offer' && opener === 'or')
   const read = inOrder(await readParts(triesValue(tagged) && continuesWhatIf ? asWhatIf(tagged) : tagged, readAlone))
   return read ?? askWhatIsRight(tagged)
+}
+
+/** The review has its story, so further lines with times needn't tell one. Throws a Refusal for any other long text. */
+function readLongPaste(text: string): Candidate {
+  const lines = text.split('\n').filter((line) => line.trim())
+  const { entries, isProse } = readLayout(text)
+  const isLog = lines.filter((line) => LOGGED.test(line)).length >= entries.length / 2
+  if (!isProse && !isLog && entries.length > lines.length / 2)
+    return { call: sloCall('note', { text, kind: 'timeline' }), isCommand: true }
+  throw new Refusal(
+    'over-limit',
+    "That's too long for me to read at once, so I've kept nothing. Send it in parts of up to 200 words, or with a time at the start of each line.",
+  )
+}
+
+/** "That was only a test" takes the whole outage back, but is too easily misread to do that unasked. */
+function denial({ message, review }: Tagged): Candidate | undefined {
+  const isOnlyDenial = !message.asks && !message.values[0] && deniesOutage(message.masked)
+  if (!isOnlyDenial || !review.incidents[0] || loggedIncidents(review)[0]) return undefined
+  const call = sloCall('count-listed', { review: review.key.review, counts: 'no' })
+  const ask = new Refusal('confirm', "Should I leave this outage out, so that it doesn't count against your budget?")
+  return { call, ask: ask.offering([{ label: "Don't count it", call }], { call }) }
 }
 
 /** A service's bare name says what a review is about, if nothing has yet. */

@@ -9,6 +9,7 @@ import { optionsToFindOutage } from '../../features/review/reading.ts'
 import { incidentLength } from '../../features/slo/ledger.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { words } from '../../values/scan/words.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -48,6 +49,12 @@ export async function removalCall(message: Message, readerContext: ReaderContext
   throw new Refusal('which', 'Which incident should I remove? Tell me its number.', '/slo remove 2')
 }
 
+/** "Drop that from the review" is about a line. */
+function namesReview(clause: string): boolean {
+  const said = words(clause)
+  return said.includes('review') && !said.some((word) => ['from', 'in', 'out'].includes(word))
+}
+
 export const REMOVE: Intent = {
   name: 'remove an incident or an SLO',
   stage: 'write',
@@ -62,6 +69,7 @@ export const REMOVE: Intent = {
     if (!main || /\b(?:forget|drop) (?:about )?(?:it|that)\W*$|n't\b/i.test(main.text)) return undefined
     const isPlain = foreignWords(pointerIn(main.masked).rest.replace(REMOVES, '')).every(isCommonWord)
     if (!isPlain && chanceOf(message, 'remove', 'forget') < 0.8) return undefined
+    if (isReview(thread) && namesReview(main.masked)) return { call: sloCall('delete-review') }
     const isOfSlo = /\bslo\b|(?:forget|tracking) theservice\W*$/i.test(masked) && !/incident|outage/i.test(masked)
     if (isOfSlo)
       return message.values[0] ? undefined : { call: sloCall('forget', { name: names[0] ?? thread.about?.raw.name }) }

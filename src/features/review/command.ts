@@ -10,11 +10,14 @@ import { imported } from '../slo/import/subcommands.ts'
 import { actionsAnswer, actionsSubcommand, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
+import { continueIncident, separate } from './channel/continue.ts'
+import { afterReport } from './channel/find-same.ts'
 import { rememberReview } from './channel/remember.ts'
 import { countListed, logListed } from './channel/settle.ts'
 import { withChannelReviews } from './channel/subcommands.ts'
 import { balanceSubcommand } from './cost/unsaved-budget.ts'
 import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
+import { deleteReview } from './editing/delete-review.ts'
 import { editLine, moveLines } from './editing/edit-line.ts'
 import { end } from './editing/end.ts'
 import { editIncident, joinIncidents, removeOutage } from './editing/incident-subcommands.ts'
@@ -148,6 +151,9 @@ export const sloWithReviews = command({
     'log-review': logReview,
     'log-listed': logListed,
     'count-listed': countListed,
+    continue: continueIncident,
+    separate,
+    'delete-review': deleteReview,
     'keep-review': keepReview,
     'log-first': logFirst,
     'share-lines': shareLines,
@@ -171,6 +177,7 @@ export const sloWithReviews = command({
   overhearing,
   keepOutages,
   afterChange: withCard,
+  afterReport,
   afterSave: rememberReview,
   drawReceipts,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),

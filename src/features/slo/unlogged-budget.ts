@@ -13,6 +13,7 @@ import { type BudgetStatus, incidentLength, type SloStatus, timeToRecover } from
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
 import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
+import { sameness } from './same-outage.ts'
 import { isInPeriod, isOnSlo, isOverheardAgain, outageText, type UnloggedOutage } from './unlogged-reviews.ts'
 
 declare module '../../declarations/context.ts' {
@@ -57,51 +58,106 @@ export interface UnloggedEffect {
   readonly counted: readonly UnloggedOutage[]
   /** Those that may matter, but can't be counted. */
   readonly named: readonly UnloggedOutage[]
+  /** Those that were taken for another incident and are worth a word, with the budget if they're outages of their own. */
+  readonly assumed?: { readonly outages: readonly UnloggedOutage[]; readonly otherwise: SloStatus } | undefined
 }
 
 /** Whether Prometheus has data for all of its time. */
 const isMeasuredIn = ({ measured }: SloStatus, { startsAt, incident }: UnloggedOutage): boolean =>
   measured?.blind.every(({ from, to }) => to <= startsAt || from >= (incident?.endsAt ?? Infinity)) ?? false
 
+/** Whether a report is only taken for one of the others. Without times of day, their day is all that says so. */
+function isAssumedSame(
+  { isJoined, subject, incident }: UnloggedOutage,
+  others: readonly Incident[],
+  clock: Clock,
+): boolean {
+  if (isJoined) return true
+  const isVague = (other: Incident): boolean => !(incident?.clocked && other.clocked)
+  return !subject.isApart && !!incident && others.some((other) => isVague(other) && sameness(incident, other, clock))
+}
+
+/** Those with times of day come first, so that they win over a rough length. */
+const exactFirst = (outages: readonly UnloggedOutage[]): UnloggedOutage[] =>
+  outages.toSorted((a, b) => (b.incident?.clocked ?? 0) - (a.incident?.clocked ?? 0))
+
 /**
- * If times overlap, Prometheus wins, then the incidents that the status has, then the outage that comes first.
- * @param real the incidents that a what-if has replaced, which win too
+ * Sorts the outages that matter to a status. If times overlap, Prometheus wins, then the known incidents, then the outage that comes
+ * first.
+ */
+function sortOutages(
+  status: SloStatus,
+  outages: readonly UnloggedOutage[],
+  real: readonly Incident[],
+  isApart: boolean,
+) {
+  const { slo, period, clock } = status
+  const [counted, named, assumed]: [UnloggedOutage[], UnloggedOutage[], UnloggedOutage[]] = [[], [], []]
+  const known = [...status.incidents, ...real]
+  const apart = new Set(known.filter(({ number }) => isApart && number === 0))
+  // Adding an incident would drop what a what-if has supposed on top of the measurements.
+  const isSupposed = status.measured && sign(status.measured.supposed) !== 0
+  const matters = (outage: UnloggedOutage): boolean =>
+    !outage.isDismissed &&
+    !outage.incident?.planned &&
+    (!outage.slo || isOnSlo(outage, slo)) &&
+    isInPeriod(outage, period) &&
+    !isMeasuredIn(status, outage) &&
+    !isOverheardAgain(outage, known)
+  for (const outage of exactFirst(outages).filter(matters)) {
+    const { incident: told, subject } = outage
+    // Even outages that somebody has told apart can't spend the same minutes twice.
+    const rivals = known.filter((each) => (each.clocked && told?.clocked) || !(subject.isApart || apart.has(each)))
+    const part = told && uncoveredPart(told, rivals, clock)
+    if (told && !part) {
+      // A report that nobody has confirmed mustn't hide the review in the figure without it.
+      const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
+      if (uncoveredPart(told, confirmed, clock)) named.push(outage)
+    } else if (!part || outage.doubt || isSupposed) named.push(outage)
+    else if (isAssumedSame(outage, rivals, clock)) assumed.push({ ...outage, incident: part })
+    else {
+      const incident = { ...part, proposed: { instead: [], isOfChannel: true } }
+      known.push(incident)
+      if (subject.isApart) apart.add(incident)
+      counted.push({ ...outage, incident })
+    }
+  }
+  return { counted, named, assumed }
+}
+
+/**
+ * @param real the incidents that a what-if has replaced, which win over an unlogged review too
+ * @param isApart somebody has said that the thread's own outage is none of the others
  */
 export function unloggedEffect(
   status: BudgetStatus,
   outages: readonly UnloggedOutage[],
   real: readonly Incident[] = [],
+  isApart = false,
 ): UnloggedEffect {
-  const { slo, period, clock } = status
-  const [counted, named]: [UnloggedOutage[], UnloggedOutage[]] = [[], []]
   // A target that isn't saved has no key, and is only about its own thread.
-  if ('problem' in status || slo.key === '') return { without: status, with: status, counted, named }
-  const known = [...status.incidents, ...real]
-  // Adding an incident would drop what a what-if has supposed on top of the measurements.
-  const isSupposed = status.measured && sign(status.measured.supposed) !== 0
-  for (const outage of outages) {
-    const mayMatter = !outage.isDismissed && !outage.incident?.planned && (!outage.slo || isOnSlo(outage, slo))
-    if (!mayMatter || !isInPeriod(outage, period) || isMeasuredIn(status, outage) || isOverheardAgain(outage, known))
-      continue
-    const part = outage.incident && uncoveredPart(outage.incident, known, clock)
-    // A report that nobody has confirmed mustn't hide the review in the figure without it.
-    const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
-    if (outage.incident && !part && uncoveredPart(outage.incident, confirmed, clock)) named.push(outage)
-    if (outage.incident && !part) continue
-    if (!part || outage.doubt || isSupposed) named.push(outage)
-    else {
-      const incident = { ...part, proposed: { instead: [], isOfChannel: true } }
-      known.push(incident)
-      counted.push({ ...outage, incident })
-    }
-  }
-  const all = [...status.incidents, ...counted.flatMap(({ incident }) => incident ?? [])]
-  all.sort((a, b) => a.startsAt - b.startsAt)
-  const whole = counted[0] ? withIncidents(status, all) : status
-  const isOpen = named.some((each) => each.slo)
+  if ('problem' in status || status.slo.key === '') return { without: status, with: status, counted: [], named: [] }
+  const { counted, named, assumed } = sortOutages(status, outages, real, isApart)
+  const withAll = (more: readonly UnloggedOutage[]): SloStatus =>
+    withIncidents(
+      status,
+      [...status.incidents, ...more.flatMap(({ incident }) => incident ?? [])].sort((a, b) => a.startsAt - b.startsAt),
+    )
+  const whole = counted[0] ? withAll(counted) : status
+  const otherwise = assumed[0] ? withAll([...counted, ...assumed]) : whole
+  const mayTurn = whole.met && !otherwise.met
+  const isOpen = mayTurn || named.some((each) => each.slo)
   const isRunning = counted.some(({ incident }) => incident?.endsAt === null)
   const without = { ...status, mayBeWorse: isOpen || isRunning || !whole.met }
-  return { without, with: counted[0] ? { ...whole, mayBeWorse: isOpen } : without, counted, named }
+  // A thread that was joined has been told so, and could have objected.
+  const doubted = assumed.filter(({ isJoined }) => mayTurn || !isJoined)
+  return {
+    without,
+    with: counted[0] ? { ...whole, mayBeWorse: isOpen } : without,
+    counted,
+    named,
+    assumed: doubted[0] && { outages: doubted, otherwise },
+  }
 }
 
 /** The status for an answer to state. For a sentence, it counts the channel's unlogged reviews as proposals. */
@@ -136,6 +192,14 @@ function countedText(effect: UnloggedEffect, isIncluded: boolean): string {
     : `That leaves out ${listed}. With ${them}, ${standing}.`
 }
 
+function assumedText({ assumed }: UnloggedEffect): string {
+  if (!assumed) return ''
+  const { outages, otherwise } = assumed
+  const [what, they] = outages[1] ? [`${outages.length} reports`, "they're others"] : ['a report', "it's another one"]
+  const standing = `${otherwise.slo.name} ${otherwise.met ? 'has' : 'is'} ${leftText(otherwise).toLowerCase()}`
+  return `I took ${what} (${outagesText(outages, otherwise.clock)}) for the same outage as in another thread. If ${they}, ${standing}.`
+}
+
 /**
  * Says what these budgets count or leave out, with the figure the other way. Empty if there's nothing to say.
  * @param stated the figures that the reply gives. By default, those without the unlogged reviews.
@@ -149,6 +213,7 @@ export function unloggedText(effects: readonly UnloggedEffect[], stated: readonl
   })
   return compact([
     ...effects.map((effect) => countedText(effect, stated.includes(effect.with))),
+    ...effects.map(assumedText),
     ...new Set(reasons),
     named.length > MOST_NAMED && `I can't count ${plural(named.length - MOST_NAMED, 'other')} either.`,
   ]).join(' ')

@@ -34,6 +34,10 @@ export interface Listing {
   readonly link?: string | undefined
   /** The starts of the incidents that were logged around its day when it was overheard. It's none of those. */
   readonly besides?: readonly Ms[]
+  /** What its report names in place of an SLO, such as "GitHub", until somebody says whether that counts. */
+  readonly stranger?: string | undefined
+  /** Its thread has gone on with another incident, which was only assumed to be the same. */
+  readonly isJoined?: true
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -51,6 +55,8 @@ export interface UnloggedOutage {
   readonly startsAt: Ms
   /** Somebody has pressed "Don't count it", or has removed its outage. */
   readonly isDismissed: boolean
+  readonly toldBy: ListedOutage['toldBy']
+  readonly isJoined?: true | undefined
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
   /** Its people have only talked to each other, and nobody has kept its review. */
@@ -93,10 +99,11 @@ export async function readUnloggedOutages(
   return rows.flatMap((row) => {
     const { review, thread, service, outages, listedAt } = row
     const listing: Listing = JSON.parse(row.subject)
-    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false } = listing
+    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, isJoined } = listing
     if (earlier ? !earlier.includes(review) : isDirect) return []
     const isFirst = isOfSubject(row, subject)
-    const slo = isFirst ? findSubjectSlo(subject, slos, place) : findName(service ?? '', slos)
+    const stranger = isFirst ? listing.stranger : undefined
+    const slo = isFirst && !stranger ? findSubjectSlo(subject, slos, place) : findName(stranger ?? service ?? '', slos)
     // An outage without a day happened when it was told.
     const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
     const [incident] = incidentsOfOutages(JSON.parse(outages ?? '[]'), then)
@@ -104,11 +111,13 @@ export async function readUnloggedOutages(
       review,
       thread,
       subject,
-      name: slo?.name ?? service ?? subject.slo ?? subject.service ?? '',
+      name: slo?.name ?? stranger ?? service ?? subject.slo ?? subject.service ?? '',
       slo,
       incident,
       startsAt: incident?.startsAt ?? about,
       isDismissed: !row.isCounted || isWithdrawn,
+      toldBy: row.toldBy,
+      isJoined,
       doubt: doubtAbout(row, incident, slo, now),
       overheard: row.toldBy === 'overheard' ? listing : undefined,
     }
@@ -118,8 +127,9 @@ export async function readUnloggedOutages(
 /**
  * Those that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
  * company gets no review that touches another channel's SLO, since it couldn't see that logged.
+ * @param withJoined adds the reports that were taken for another incident, which only a budget has to know of
  */
-export async function loadUnloggedOutages(context: Context): Promise<UnloggedOutage[]> {
+export async function loadUnloggedOutages(context: Context, withJoined = false): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
   const earlier = asker.direct ? (thread.earlier ?? []).flatMap(({ call }) => call.raw.review ?? []) : undefined
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
@@ -130,7 +140,8 @@ export async function loadUnloggedOutages(context: Context): Promise<UnloggedOut
   )
   // An overheard thread's own answers come from reading it, or say that they couldn't.
   const all = listed.filter(
-    ({ overheard, thread }) => !overheard || thread !== asker.conversation?.id || !context.isInWords,
+    ({ overheard, thread, isJoined }) =>
+      (withJoined || !isJoined) && (!overheard || thread !== asker.conversation?.id || !context.isInWords),
   )
   if (!asker.isOutsider) return all
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))

@@ -229,7 +229,7 @@ function threadChanges(whatIf: WhatIf, change: OutageChange, unlogged: readonly 
   const logged = given.flatMap((each) => (extra.includes(each) ? [] : (findLoggedTwin(each, whatIf)?.number ?? [])))
   const incidents = [...new Set([...(subject?.incidents ?? []), ...logged])]
   // If somebody logs an outage that resembles a logged one, the thread has to ask again whether it's the same.
-  const isApart = extra.some((each) => findLoggedTwin(each, whatIf))
+  const isApart = subject?.isApart || extra.some((each) => findLoggedTwin(each, whatIf))
   return { ...supposed, subject: { ...subject, slo: slo.name, incidents, told: unlogged, isApart } }
 }
 

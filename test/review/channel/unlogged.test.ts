@@ -87,6 +87,16 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await press(first.tokenOf('Undo'))).answer.code).toBe('changed-since')
   })
 
+  test('an outage that a calculation adds is an edit, with its Undo', async () => {
+    const { call, press, seconds } = await open(await fresh())
+    await call('tell', { when: '10:00-10:05' })
+    const added = await call('would', { name: 'api', outages: '10:00-10:05; 14:02-14:49' })
+    expect(await seconds()).toEqual([5 * 60, 47 * 60])
+
+    await press(added.tokenOf('Undo'))
+    expect(await seconds()).toEqual([5 * 60])
+  })
+
   test('it expires with its lines', async () => {
     const { call, store, rows } = await open(await fresh())
     await call('tell', { when: '14:02-14:49' })

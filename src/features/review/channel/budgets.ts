@@ -6,6 +6,7 @@ import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { link, type Reply } from '../../../declarations/reply.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
+import { timeText } from '../../slo/incident-time.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
@@ -23,7 +24,7 @@ export const statesBudget = ({ form, raw }: Call): boolean =>
   STATING.includes(form) && (raw.part ?? 'summary') === 'summary'
 
 async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
-  const all = await loadUnloggedOutages(context)
+  const all = await loadUnloggedOutages(context, COUNTING.includes(form))
   return OF_LEDGER.includes(form) ? all : all.filter(({ review }) => review !== own?.review)
 }
 
@@ -33,6 +34,13 @@ const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
 
 /** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
 function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: Context) {
+  const { review } = effects.flatMap(({ assumed }) => assumed?.outages ?? [])[0] ?? {}
+  if (review)
+    return ranked(
+      'first',
+      context.answerButton('Same outage', sloCall('count-listed', { review, counts: 'no' })),
+      context.answerButton('Different incident', sloCall('separate', { review })),
+    )
   const [first, second] = onePerReview(effects.flatMap(({ counted, named }) => [...counted, ...named]))
   const hasOwn =
     ![...OF_LEDGER, 'would'].includes(form) ||
@@ -41,18 +49,35 @@ function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: C
   return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
 }
 
+/** An incident that somebody forgot to end spends the whole budget, so a verdict says that it's running. */
+function withRunning(reply: Reply, { form, raw }: Call, stated: readonly BudgetStatus[], context: Context): Reply {
+  if (!['deploy', 'freeze'].includes(form) && !raw.deploy) return reply
+  const parts = lastOfEachSlo(stated).flatMap(({ slo, incidents, clock }) =>
+    incidents.flatMap(({ number, startsAt, endsAt }) =>
+      number > 0 && endsAt === null
+        ? [
+            caveat(`#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}.`),
+            ranked('first', context.button("It's over", sloCall('ended', { name: slo.name, incident: `${number}` }))),
+          ]
+        : [],
+    ),
+  )
+  return withParts(reply, ...parts)
+}
+
 /** Runs a call that states a budget. A sentence's figure counts the unlogged reviews, and a typed command's doesn't. */
-export async function withUnloggedBudgets({ form }: Call, context: Context, run: Run): Promise<Reply> {
+export async function withUnloggedBudgets(call: Call, context: Context, run: Run): Promise<Reply> {
+  const { form } = call
   const outages = await loadLeftOut(form, context)
-  if (outages.length === 0) return run({ ...context, budgets: { stated: [] } })
   const made = new Map<BudgetStatus, UnloggedEffect>()
   function effectOn(status: BudgetStatus, real?: readonly Incident[]): UnloggedEffect {
-    const effect = made.get(status) ?? unloggedEffect(status, outages, real)
+    const effect = made.get(status) ?? unloggedEffect(status, outages, real, context.thread.subject?.isApart)
     made.set(status, effect).set(effect.with, effect).set(effect.without, effect)
     return effect
   }
-  const budgets = { stated: [], effectOn, counts: context.isInWords && COUNTING.includes(form) }
-  const reply = await run({ ...context, budgets })
+  const budgets = { stated: [], ...(outages[0] && { effectOn, counts: context.isInWords && COUNTING.includes(form) }) }
+  const reply = withRunning(await run({ ...context, budgets }), call, budgets.stated, context)
+  if (outages.length === 0) return reply
   const status = reply.restsOn?.status
   const stated = status ? [status] : lastOfEachSlo(budgets.stated)
   const effects = stated.map((each) => effectOn(each))

@@ -14,15 +14,19 @@ import { toldOutageOf } from '../facts/plan.ts'
 import { placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
+import { tellOtherThreads } from './other-threads.ts'
 
 const NOON = { minutes: 12 * 60 }
 
-function listingOf(review: Review): Listing {
-  const { toldOfOthers, corrected, round, review: _, ...subject } = review.subject
+export function listingOf(review: Review): Listing {
+  const { toldOfOthers, corrected, round, isContinued, review: _, ...subject } = review.subject
   const { facts, incident } = toldOutageOf(review)
   const { now, zone } = review.clock
   const start = incident ? undefined : (placeSpells(facts)[0].from ?? (facts.day && placeMoment(NOON, facts)))
-  return { subject: { ...subject, told: [] }, zone, about: start ? Math.min(start, now.epochMilliseconds) : undefined }
+  // Its own thread counts "GitHub was down" on the only SLO until somebody objects, but other threads don't.
+  const service = facts.doubts?.find((doubt) => doubt.service)?.service
+  const about = start ? Math.min(start, now.epochMilliseconds) : undefined
+  return { subject: { ...subject, told: [] }, zone, about, stranger: service }
 }
 
 /** A review whose outage was removed keeps its day. An Undo only takes back the times, which are then unknown. */
@@ -42,7 +46,7 @@ function withdrawalOf(
 const isMoreThanSum = ({ facts, lines, incidents }: Review, form: string | undefined): boolean =>
   facts !== undefined ||
   lines.some(({ kind }) => kind !== 'unsorted') ||
-  (['tell', 'recorded', 'would'].includes(form ?? '') && incidents.some(({ clocked }) => clocked))
+  (['tell', 'recorded', 'would', 'separate'].includes(form ?? '') && incidents.some(({ clocked }) => clocked))
 
 /** The figures of a guest or of an earlier release stay so, whatever a member adds to them. Only logging makes them count. */
 async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review, { asker, thread }: Context) {
@@ -70,6 +74,9 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   const writes = turn.writes || (form === 'would' && toldIn({ subject }).length > toldIn(thread).length)
   if (!asker.conversation || asker.isPrivateThread || subject?.review === undefined) return
   if (!writes && isDeepStrictEqual(subject, thread.subject)) return
+  const isSame = subject.review === thread.subject?.review
+  if (isSame && String(subject.incidents) !== String(thread.subject?.incidents))
+    await tellOtherThreads(subject, context)
   if (subject.incidents.length > 0 && toldIn({ subject }).length === 0) return
   const key = { ...placeKey(asker), review: subject.review }
   const found = await withStore(context, ({ channelReviews }) => channelReviews.find(key))

@@ -8,7 +8,6 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { ThreadWrite } from '../../../store/threads.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
@@ -16,8 +15,10 @@ import { impact, yesOrNo } from '../../slo/options.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { type Listing, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
 import { logFirst, logReview } from '../editing/log-review.ts'
+import { linesReply } from '../editing/save-and-reply.ts'
 import { findListed } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
+import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
 
 const REVIEW = needed(freeText, 'The review')
 
@@ -25,13 +26,17 @@ export const countListed = subcommand({
   about: "Whether the channel's budgets count a review that isn't logged",
   hidden: 'plumbing',
   changes: true,
-  options: { review: REVIEW, counts: needed(yesOrNo, 'Whether it counts') },
-  async run({ review, counts }, context): Promise<Reply> {
+  options: {
+    review: REVIEW,
+    counts: needed(yesOrNo, 'Whether it counts'),
+    guessed: optional(yesOrNo, 'Whether it only sounds like no real outage'),
+  },
+  async run({ review, counts, guessed }, context): Promise<Reply> {
     // The thread's own review may not be listed yet. It gets its row once the turn is saved.
     const isOwn = context.thread.subject?.review === review && !context.thread.subject.incidents[0]
     const what = isOwn
       ? 'this review'
-      : `that review (${outageText(await findListed(review, context), await clockOf(context))})`
+      : `that review (${outageText(await findListed(review, context, true), await clockOf(context))})`
     const isCounted = counts === 'yes'
     const key = { ...placeKey(context.asker), review }
     await withStore(context, ({ channelReviews }) => channelReviews.count(key, isCounted))
@@ -39,25 +44,16 @@ export const countListed = subcommand({
     const message = isCounted
       ? `OK, I'll count ${what} again.`
       : `OK, I won't count ${what} outside its own thread.${isOwn ? '' : ' It stays in the history.'}`
+    if (guessed) {
+      const doubt = "That doesn't sound like a real outage of yours, so I won't count it outside this thread."
+      return withParts(linesReply(doubt, 'none', [], {}, context), {
+        ...ranked('extra', context.answerButton('Count it', undo)),
+        isKept: true,
+      })
+    }
     const answer = { type: 'review-lines' as const, change: 'none', lines: [] }
     const blocks = [text(message), ...buttons([context.answerButton('Undo', undo)])]
     return { public: true, blocks, answer, thread: { undo }, hasOtherReviews: true }
-  },
-})
-
-/** Tells the review's own thread which of its incidents are logged now, unless that thread has moved on. */
-const writeInOwnThread = (
-  outage: Pick<UnloggedOutage, 'review' | 'thread'>,
-  subject: Subject,
-  { asker }: Context,
-): ThreadWrite => ({
-  key: { ...placeKey(asker), thread: outage.thread },
-  at: asker.now.epochMilliseconds,
-  change(row = '{"version":3}') {
-    const thread = JSON.parse(row)
-    if (thread.subject?.review !== outage.review) return row
-    const logged = { ...thread.subject, ...subject, told: [], toldOfOthers: undefined }
-    return JSON.stringify({ ...thread, subject: logged, undo: undefined })
   },
 })
 
@@ -105,6 +101,7 @@ export const logListed = subcommand({
       button: () => undefined,
       answerButton: () => undefined,
     })
+    if (thread?.subject) await tellOtherThreads(thread.subject, context)
     const undo = thread?.undo && withoutRetelling(thread.undo)
     const logged: Reply = { ...reply, thread: { undo }, hasOtherReviews: true }
     return withParts(logged, ranked('first', undo && context.button('Undo', undo)))
@@ -126,5 +123,6 @@ export async function undoInOwnThread(
   const { subject }: Listing = JSON.parse(listed.subject)
   const write = writeInOwnThread(listed, { slo: undefined, ...subject }, context)
   await withStore(context, ({ reviews }) => reviews.commit({ thread: write }))
+  await tellOtherThreads({ ...subject, review: key.review }, context)
   return reply
 }

@@ -23,6 +23,7 @@ import { addLine, changedSince } from '../record/edits.ts'
 import { loadReview, readUnlogged, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
+import type { Review } from '../record/review.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { parseRevisions, scopeSchema } from '../record/undo-call.ts'
@@ -38,7 +39,7 @@ const OPTIONS = {
 }
 type Values = Args<typeof OPTIONS>
 
-const subjectSchema = scopeSchema.extend({
+export const subjectSchema = scopeSchema.extend({
   window: z.string().optional(),
   zone: z.string().optional(),
   firstZone: z.string().optional(),
@@ -157,6 +158,12 @@ export const bringBack = subcommand({
   },
 })
 
+/** The edits that give another review this one's lines, each with its writer. */
+export const copiedLines = ({ lines }: Review): Edit[] =>
+  lines.map(({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded, setBy }) =>
+    addLine({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded, setBy }),
+  )
+
 export const sameIncident = subcommand({
   about: "Make this thread's review a part of the one before it",
   hidden: 'plumbing',
@@ -173,9 +180,7 @@ export const sameIncident = subcommand({
         const service = otherService(affectedService(current, incident).name || undefined, review, slos)
         return { op: 'add-incident', incident: { ...incident, service }, hasShare: true }
       }),
-      ...current.lines.map(({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded }) =>
-        addLine({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded }),
-      ),
+      ...copiedLines(current),
     ]
     const removal = await planRemoval(context)
     const back = { ...context, thread: { ...context.thread, subject } }

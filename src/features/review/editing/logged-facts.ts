@@ -1,6 +1,6 @@
 // Keeps new facts from changing a logged incident without a yes.
 
-import type { Raw } from '../../../declarations/call.ts'
+import type { Call, Raw } from '../../../declarations/call.ts'
 import { defined, sloCall } from '../../../declarations/call.ts'
 import { confirmation, quoted } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -37,10 +37,12 @@ function changedFigures(old: Incident, next: Incident, clock: Clock): Raw {
   return defined({ ...changedTimes(old, next, clock), share })
 }
 
-/** Throws the question before a logged incident changes. Its Yes is a plain `slo edit`, so it counts as a proposal until then. */
-export function askIfLogged(outage: ToldOutage, edits: readonly Edit[], doubts: readonly Raw[]): void {
-  const { incident, review } = outage
-  if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return
+/** The question before a logged incident changes, if it would. Its Yes is a plain `slo edit`, so it counts as a proposal until then. */
+export function loggedCorrection(
+  { incident, review }: ToldOutage,
+  edits: readonly Edit[],
+): { readonly question: string; readonly call: Call } | undefined {
+  if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return undefined
   const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
   if (!next) throw badWhen('When did it start and end?')
   const figures = changedFigures(incident, next, review.clock)
@@ -52,7 +54,13 @@ export function askIfLogged(outage: ToldOutage, edits: readonly Edit[], doubts: 
     ...Object.fromEntries(details),
     detected,
   })
-  const question = describeEffect(review, edits, call)?.question ?? 'Should I change the incident?'
+  return { question: describeEffect(review, edits, call)?.question ?? 'Should I change the incident?', call }
+}
+
+/** Throws that question. */
+export function askIfLogged(outage: ToldOutage, edits: readonly Edit[], doubts: readonly Raw[]): void {
+  const { question, call } = loggedCorrection(outage, edits) ?? {}
+  if (!question || !call) return
   // Nothing of the call is stored, so its doubts would be lost in silence.
   const leftOut = doubts
     .flatMap((raw) => doubtOfValue(raw, outage) ?? [])

@@ -55,15 +55,13 @@ function replacingEdits(old: readonly ReviewedIncident[], next: readonly Inciden
         { op: 'change-incident', id, set: { planned: successor.planned, ...detailsOf(successor) } },
       ]
     }),
-    ...added
-      .slice(gone.length)
-      .map(
-        (incident): Edit => ({
-          op: 'add-incident',
-          incident: { ...incident, service: old[0]?.service },
-          hasShare: true,
-        }),
-      ),
+    ...added.slice(gone.length).map(
+      (incident): Edit => ({
+        op: 'add-incident',
+        incident: { ...incident, service: old[0]?.service },
+        hasShare: true,
+      }),
+    ),
   ]
 }
 

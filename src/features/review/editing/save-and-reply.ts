@@ -51,6 +51,8 @@ interface Extras extends Pick<Receipt, 'lead'> {
   readonly instead?: Choice | undefined
   /** Gets the review as it's stored now, and throws a Refusal if the edits mustn't be applied to it. */
   readonly check?: (stored: Review) => void
+  /** The reply gives the budget, even if the edits leave it as it is. */
+  readonly hasBalance?: true
   /** The SLO's name as it was typed. */
   readonly name?: string | undefined
   /** The thread's previous service and target, if the call replaced them before making its edits. */
@@ -147,7 +149,7 @@ async function allFigures(
   if (involvesSeveralServices && (rows.length > 0 || touchesUnlogged))
     return balancesAndButtons(review, undo, context, extras.lead ? undefined : affectedServices(saved))
   if (review.slo && rows.length > 0) return loggedFigures(rows, review.slo, saved, thread, extras, context)
-  if (touchesUnlogged) return balancesAndButtons(review, undo, context)
+  if (touchesUnlogged || extras.hasBalance) return balancesAndButtons(review, undo, context)
   const change = changes.length === 0 ? 'none' : lines.every(({ removed }) => removed) ? 'dropped' : 'changed'
   return withoutBudget(linesReply('', change, lines, thread, context))
 }

@@ -36,10 +36,11 @@ export interface Removal extends Required<Pick<Writes, 'lines' | 'unlogged'>> {
 }
 
 /** Works out the rows that remove the thread's review, apart from what is logged. */
-export async function planRemoval(context: Context): Promise<Removal> {
+export async function planRemoval(context: Context, keepsOutages = false): Promise<Removal> {
   const { asker } = context
   const { subject } = context.thread
   if (subject?.review === undefined) return { lines: [], unlogged: [], said: '' }
+  if (subject.isContinued) return { lines: [], unlogged: [], said: 'The other thread still has the review.' }
   const key = { ...placeKey(asker), review: subject.review }
   const [storedLines, storedOutages] = await withStore(context, async (store) => {
     // Undo gets its full 30 days.
@@ -49,9 +50,11 @@ export async function planRemoval(context: Context): Promise<Removal> {
   const shown = storedLines.filter((line) => isShown(line, asker))
   // The lines of a removed incident come back with that incident, so they only leave the thread.
   const lines = shown
-    .filter(({ incident }) => incident === null)
+    .filter(({ incident, kind }) => incident === null && !(keepsOutages && kind === 'facts'))
     .map((line): ReviewLine => ({ ...line, removed: 1, ...nextRevisionColumns(line, ['removed']) }))
-  const outages = storedOutages.flatMap((row) => (row.removed ? [] : revisedUnlogged(row, { removed: 1 })))
+  const outages = storedOutages.flatMap((row) =>
+    row.removed || keepsOutages ? [] : revisedUnlogged(row, { removed: 1 }),
+  )
   const counts = countsText(outages, shown)
   const logged = listText(subject.incidents.map((number) => `#${number}`))
   const sentences = [
@@ -72,6 +75,7 @@ export const clearedThread = (thread: Thread): Thread =>
 
 /** Says what the thread would lose of its review. */
 export function lossText(review: Review): string {
+  if (review.subject.isContinued) return ''
   if (loggedIncidents(review).length > 0)
     return "This thread would forget its review, and only what's logged would stay."
   const counts = countsText(unloggedIncidents(review), review.lines)
@@ -88,7 +92,7 @@ export const startOver = subcommand({
   options: {},
   async effect(_, context): Promise<Effect | undefined> {
     const review = context.thread.subject?.review === undefined ? undefined : await threadReview(context)
-    if (!review?.lines[0] || loggedIncidents(review).length > 0) return undefined
+    if (!review?.lines[0] || review.subject.isContinued || loggedIncidents(review).length > 0) return undefined
     return { question: questionFor(review), call: sloCall('start-over'), removes: true }
   },
   async overwrites(_, context): Promise<Overwrite> {

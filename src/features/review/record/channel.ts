@@ -60,8 +60,8 @@ export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =
   [...Map.groupBy(all, ({ review }) => review).values()].flatMap(([first]) => first ?? [])
 
 /** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
-export async function findListed(key: string, context: Context): Promise<UnloggedOutage> {
-  const found = (await loadUnloggedOutages(context)).find(({ review }) => review === key)
+export async function findListed(key: string, context: Context, mayBeJoined = false): Promise<UnloggedOutage> {
+  const found = (await loadUnloggedOutages(context, mayBeJoined)).find(({ review }) => review === key)
   if (found) return found
   throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
 }

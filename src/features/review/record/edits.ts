@@ -44,7 +44,7 @@ export type LineChange = Partial<
 /** A line that is yet to be added. */
 export type LineDraft = Pick<ReviewLine, 'kind' | 'text'> &
   LineChange &
-  Partial<Pick<ReviewLine, 'zone' | 'role' | 'author' | 'link'>>
+  Partial<Pick<ReviewLine, 'zone' | 'role' | 'author' | 'link' | 'setBy'>>
 
 /**
  * One change to a review. An `id` identifies an incident or a line. A `set` holds only the fields that change, so that

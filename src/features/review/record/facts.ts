@@ -86,6 +86,10 @@ const RECENT_MS = 5 * HOUR_MS
 const MIDDLES: Readonly<Record<DayPart, number>> = { morning: 7, midday: 12.5, afternoon: 15, evening: 20, night: 24.5 }
 const MIDDLE_OF_OFFICE_HOURS = 12.9
 
+/** Whether an instant is within five hours of the part of the day that was told, such as "in the evening". */
+export const isInPartOfDay = (at: Ms, { part, zone }: Facts): boolean =>
+  !part || Math.cos((Math.PI * (localOf(at, zone).hour - MIDDLES[part])) / 12) > 0.25
+
 export const dateOf = (at: Ms, zone: string): Temporal.PlainDate => localOf(at, zone).toPlainDate()
 
 /** Each instant that a time may mean on these days, the earliest first. */

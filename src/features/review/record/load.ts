@@ -10,7 +10,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { audienceOf, mayRead } from '../../../store/audience.ts'
-import type { NewLine, ReviewKey } from '../../../store/reviews.ts'
+import type { IncidentKey, NewLine, ReviewKey } from '../../../store/reviews.ts'
 import type { IncidentRow, Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
@@ -45,6 +45,8 @@ declare module '../../../declarations/context.ts' {
   interface Context {
     /** The thread's review with what was heard there. It takes the record's place while one question is answered. */
     readonly heardReview?: Review
+    /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */
+    readonly mayReport?: boolean | undefined
   }
 }
 
@@ -91,7 +93,7 @@ export interface Rows {
   readonly slos: readonly SloRow[]
 }
 
-type Source = Pick<Review, 'key' | 'slo' | 'subject' | 'clock'>
+type Source = Pick<Review, 'key' | 'slo' | 'subject' | 'clock' | 'isReport'>
 
 const isOn = (slo: SloRow | undefined, row: IncidentRow): boolean => slo?.place === row.place && slo.key === row.slo
 
@@ -128,14 +130,15 @@ export const readUnlogged = async (
 
 /** Reads a review's rows. If somebody has logged one of its unlogged incidents elsewhere, the logged one replaces it, so it counts once. */
 export async function readRows(store: Store, source: Source, slos: readonly SloRow[]): Promise<Rows> {
-  const { key, slo, subject, clock } = source
+  const { key, slo, subject, clock, isReport } = source
   const incidents = await readLogged(store, source, slos)
   const unlogged = await readUnlogged(store, key, subject, clock.now)
   for (const [at, row] of subject.isApart ? [] : unlogged.entries()) {
     const isFirst = isOfSubject(row, subject)
     // Only look on the row's own SLO. Services often fail together, so the same time on another SLO doesn't make it the same incident.
     const hit = isFirst ? slo : findName(row.service ?? '', slos)
-    const twin = hit && !row.removed && (await findLoggedTwin(row, hit, incidents, clock, store))
+    const isOpen = !row.removed && !(isReport && isFirst && row.outages[0]?.from)
+    const twin = hit && isOpen && (await findLoggedTwin(row, hit, incidents, clock, store))
     if (!twin) continue
     incidents.push(twin)
     // The subject only lists incidents of the first service. So another service's row is kept, and is matched with its
@@ -236,6 +239,15 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
   return withUnloggedOutages({ ...subject, ...named, loggedElsewhere }, rows.unlogged)
 }
 
+/** Gives a review's lines to the logged incident that has turned out to be its outage. */
+function moveToTwin(key: ReviewKey, twin: IncidentKey, { hasOthers, told }: Subject, context: Context): Promise<void> {
+  return withStore(context, async ({ reviews, channelReviews }) => {
+    await reviews.attach(key, twin)
+    // The logged incident stands for it from now on, so it mustn't count again if that is removed.
+    if (!hasOthers && !told[0]) await channelReviews.remove(key)
+  })
+}
+
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
 export async function loadReview(given: Subject, context: Context): Promise<Review> {
   const { asker, thread, heardReview } = context
@@ -243,14 +255,12 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
   const slo = findSubjectSlo(given, slos, key.place)
-  const source = { key, slo, subject: given, clock }
+  const isOfThread = (thread.subject?.review ?? key.review) === key.review
+  const source = { key, slo, subject: given, clock, isReport: context.mayReport && isOfThread }
   const rows = await withStore(context, (store) => readRows(store, source, slos))
   const subject = updatedSubject(rows, source)
   const twin = subject.incidents[given.incidents.length]
-  if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
-  // The logged incident stands for it from now on, so it mustn't count again if that is removed.
-  if (twin && !subject.hasOthers && !subject.told[0])
-    await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+  if (slo && twin) await moveToTwin(key, { place: slo.place, number: twin }, subject, context)
   const record = readableRecord(rows, source, asker)
   const next = withNextService(subject, { ...record, slo })
   // The first service has no incident left, so load the review again with the next service in its place.
@@ -264,10 +274,10 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
         zone: record.zone ?? undefined,
         firstZone: subject.firstZone ?? (clock.isAssumed ? undefined : clock.zone),
       })
-  const isOfThread = (thread.subject?.review ?? key.review) === key.review
   return {
     ...record,
     key,
+    isReport: source.isReport,
     subject: omitUndefined({ ...subject, ...zones, hasOthers, review: key.review }),
     slo,
     service: slo ? undefined : (subject.service ?? subject.slo ?? (slos.length === 0 ? thread.service : undefined)),

@@ -60,6 +60,8 @@ export interface Review extends ReviewFields {
   readonly facts?: readonly ServiceFacts[] | undefined
   /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
+  /** Its outage is just being reported, so a logged incident at the same time doesn't take its place yet. */
+  readonly isReport?: boolean | undefined
   /** Its outages are those of a sum, and have no rows yet. The first edit stores them. */
   readonly isUnsaved?: boolean | undefined
   /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */

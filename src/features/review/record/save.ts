@@ -248,7 +248,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
         : { at: asker.now.epochMilliseconds }),
       number: Math.max(0, ...numbered.map(({ kind, number }) => (kind === line.kind ? number : 0))) + 1,
       privateTo: privateTo({ ...audienceOf(asker), ...(line.kind === 'unsorted' && { isPrivate: true }) }),
-      setBy: asker.person,
+      setBy: line.setBy || asker.person,
     })
   }
   return { lines, added: numbered.filter(({ id }) => id < 0) }

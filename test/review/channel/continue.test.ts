@@ -1,0 +1,261 @@
+// One incident is one record, however many of a channel's threads tell of it.
+
+import fc from 'fast-check'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { sloCall } from '../../../src/declarations/call.ts'
+import type { StoreConfig } from '../../../src/store/config.ts'
+import { openChat } from '../../support/chat.ts'
+import { ENGINES } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
+
+const at = (time: string) => Temporal.Instant.from(`2026-12-${time}:00Z`)
+const [LIVE, NEXT_DAY] = ['10T16:00', '11T16:00']
+
+async function open(store?: StoreConfig) {
+  const parts = remembering(store && { store })
+  onTestFinished(parts.close)
+  const chat = openChat({ workspace: 'W1', zone: async () => 'UTC' }, await openBot(parts))
+  const thread = (id: string, time = NEXT_DAY, more = {}) => {
+    const asker = { conversation: { id }, now: at(time), ...more }
+    return {
+      say: (text: string) => chat.send({ say: text }, asker),
+      call: (call: ReturnType<typeof sloCall>) => chat.send({ call }, asker),
+      press: (on: { tokenOf(label: string): string }, label: string) =>
+        chat.send({ press: on.tokenOf(label), on: 'public' }, asker),
+    }
+  }
+  await thread('setup', '01T09:00').say('/slo set checkout 99.9 30d')
+  let asked = 0
+  const verdict = () => thread(`verdict ${asked++}`).say('can we deploy?')
+  return { thread, verdict, spent: async () => Number((await verdict()).answer.spentSeconds) / 60 }
+}
+
+const REPORT = 'checkout was down today 14:02-14:27'
+const AGAIN = 'checkout was down yesterday 14:02-14:27'
+
+describe.each(ENGINES)('on $name', ({ fresh }) => {
+  test('a second thread shares the lines, corrects the outage, and sees it logged', async () => {
+    const { thread, spent } = await open(await fresh())
+    const [live, retro] = [thread('live', LIVE), thread('retro')]
+    await live.say(REPORT)
+    await live.say('cause: a bad deploy')
+
+    expect((await retro.say('checkout was down yesterday 14:00-14:30')).text).toContain('25 → 30 minutes')
+    await retro.say('lesson: canary first')
+    expect(await spent()).toBe(30)
+
+    expect((await thread('live').say('log it')).text).toContain('Logged #1 on checkout: 30 minutes')
+    const { answer } = await retro.say('/slo postmortem')
+    expect(answer.markdown).toMatch(/#1.*a bad deploy.*canary first/s)
+    expect(await spent()).toBe(30)
+  })
+
+  test('two threads of one review can change it at once', async () => {
+    const { thread } = await open(await fresh())
+    await thread('live', LIVE).say(REPORT)
+    await thread('retro').say(AGAIN)
+    await Promise.all([thread('live').say('/slo edit end=14:42'), thread('retro').say('/slo edit share=50%')])
+
+    expect((await thread('retro').say('what did it cost?')).answer.spentSeconds).toBe(20 * 60)
+  })
+
+  test.each([REPORT, '/slo log checkout today 14:02-14:27'])(
+    'after “%s”, deleting leaves nothing but Undo',
+    async (first) => {
+      const { thread, spent } = await open(await fresh())
+      const [live, other] = [thread('live', LIVE), thread('other')]
+      for (const line of [first, 'cause: Ben dropped the orders table', 'action: restore it by tomorrow'])
+        await live.say(line)
+      const shown = async () =>
+        (await Promise.all(['list incidents', '/slo actions', '/slo similar orders table'].map(other.say)))
+          .map(({ text }) => text)
+          .join()
+      expect(await shown()).toMatch(/restore it.*Ben dropped/s)
+
+      expect((await live.say('delete this review')).text).toContain('with its 1 outage and 2 lines?')
+      const deleted = await live.say('yes')
+      expect(await shown()).toMatch(/^(?!.*(?:restore it|Ben dropped))No incidents/s)
+      expect(await spent()).toBe(0)
+
+      await live.press(deleted, 'Undo')
+      expect(await shown()).toMatch(/restore it.*Ben dropped/s)
+      expect(await spent()).toBe(25)
+    },
+  )
+})
+
+describe('a correction of a logged incident', () => {
+  test.each([
+    ['checkout was down yesterday 14:02-14:12', 'End 14:27 → 14:12', 10],
+    ['checkout was down yesterday 14:02-14:27 for 20% of users', '100% → 20%', 5],
+  ])('“%s” waits for a yes', async (report, change, minutes) => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say('/slo log checkout today 14:02-14:27')
+
+    expect((await thread('retro').say(report)).text).toContain(change)
+    expect(await spent()).toBe(25)
+    await thread('retro').say('yes')
+    expect(await spent()).toBe(minutes)
+  })
+
+  test('ends one that was left running, which a verdict names until then', async () => {
+    const { thread, verdict, spent } = await open()
+    await thread('live', '10T14:03').say('checkout is down')
+    const running = await verdict()
+    expect(running.text).toContain('#1 on checkout is still running, since yesterday 14:03')
+    expect((await thread('any').press(running, "It's over")).answer.type).toBe('incident-form')
+
+    await thread('retro').press(await thread('retro').say(AGAIN), 'Yes')
+    expect(await spent()).toBe(25)
+  })
+})
+
+describe('two outages', () => {
+  test('count as two if their times are apart', async () => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('other').say('checkout was down yesterday 14:30-14:40')
+    expect(await spent()).toBe(35)
+  })
+
+  test('count as two after Different incident, which takes back what the report changed', async () => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say('checkout was down today 14:02-14:27')
+    const other = thread('other')
+    await other.say('cause: the cache fell over')
+    const joined = await other.say('checkout was down yesterday 14:20-14:30')
+    expect(await spent()).toBe(10)
+
+    await other.press(joined, 'Different incident')
+    expect(await spent()).toBe(28)
+    expect((await other.say('/slo review cause')).text).toContain('the cache fell over')
+    expect((await thread('live').say('/slo review cause')).text).toContain('Nobody has told me the cause')
+  })
+
+  test('that only share their times of day count once, and the verdict says what else it could be', async () => {
+    const { thread, verdict, spent } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('retro').say('14:02 checkout is down\n14:10 paged\n14:27 recovered')
+
+    const asked = await verdict()
+    expect(asked.text).toMatch(/^That depends.*18 minutes left.*If it's another one, checkout is over budget by 7/s)
+    await thread('any').press(asked, 'Different incident')
+    expect(await spent()).toBe(50)
+  })
+
+  test('Same outage settles that for good', async () => {
+    const { thread, verdict } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('retro').say('14:02 checkout is down\n14:10 paged\n14:27 recovered')
+    await thread('any').press(await verdict(), 'Same outage')
+
+    expect((await verdict()).text).toMatch(/^Yes.*18 minutes left/)
+  })
+
+  test('a typed command logs what it is told', async () => {
+    const { thread } = await open()
+    await thread('live', LIVE).say('/slo log checkout today 14:02-14:27')
+    expect((await thread('other').say('/slo log checkout yesterday 10m')).text).toContain('Logged #2')
+  })
+})
+
+test('a length and a command that logs its day later count once', async () => {
+  const { thread, verdict } = await open()
+  await thread('retro').call(sloCall('facts', { name: 'checkout', day: '2026-12-10', length: '30m', share: '100%' }))
+  await thread('other').say('/slo log checkout yesterday 14:02-14:27')
+
+  expect((await verdict()).text).toMatch(/25 spent.*I took a report \(checkout, 30 minutes, yesterday\)/s)
+})
+
+test('starting over in the second thread leaves the review to the first', async () => {
+  const { thread, spent } = await open()
+  await thread('live', LIVE).say(REPORT)
+  await thread('retro').say(AGAIN)
+
+  expect((await thread('retro').say('start over')).text).toContain('The other thread still has the review')
+  expect(await spent()).toBe(25)
+})
+
+test.each([
+  ['a private thread', { isPrivateThread: true, place: 'P1', channel: 'C1' }],
+  ['another channel', { place: 'C2' }],
+  ['a guest', { isRestricted: async () => true }],
+])('%s continues nothing', async (_, who) => {
+  const { thread, spent } = await open()
+  await thread('live', LIVE).say(REPORT)
+  await thread('live', LIVE).say('cause: a leaked key')
+  const other = thread('other', NEXT_DAY, who)
+  await other.say('checkout was down yesterday 14:00-14:40')
+
+  expect((await other.say('/slo review cause')).text).toMatch(/^(?!.*leaked key).+/s)
+  expect((await thread('live').say('what did it cost?')).text).toContain('14:02 to 14:27')
+  expect(await spent()).toBeGreaterThanOrEqual(25)
+})
+
+test("another subject's outage is only named in other threads", async () => {
+  const { thread, verdict } = await open()
+  const doubts = JSON.stringify([{ service: 'github' }])
+  await thread('live', LIVE).call(sloCall('facts', { start: '10:00', end: '12:00', share: '100%', doubts }))
+  expect((await verdict()).text).toMatch(/^Yes.*43 minutes left.*\(github, 2 hours/s)
+
+  await thread('live', LIVE).call(sloCall('facts', { settled: 'yes' }))
+  expect((await verdict()).text).toContain('120 spent')
+})
+
+test('a drill stays in its thread, whether that is said above its timeline or afterwards', async () => {
+  const { thread, spent } = await open()
+  const drill = await thread('drill', LIVE).say('this is a drill\n10:02 checkout is down\n10:10 paged\n10:59 recovered')
+  expect(drill.text).toMatch(/57 minutes.*won't count it outside this thread/s)
+  await thread('test', LIVE).say(REPORT)
+  await thread('test', LIVE).press(await thread('test', LIVE).say('it was just a test'), "Don't count it")
+  expect(await spent()).toBe(0)
+
+  await thread('drill', LIVE).press(drill, 'Count it')
+  expect(await spent()).toBe(57)
+})
+
+test('a review that is only announced is offered the latest incident', async () => {
+  const { thread } = await open()
+  await thread('live', LIVE).say(REPORT)
+  await thread('live', LIVE).say('cause: a bad deploy')
+
+  expect((await thread('retro').say("let's start the incident review")).text).toMatch(/^Is that about.*yesterday 14:02/)
+  await thread('retro').say('yes')
+  expect((await thread('retro').say('/slo review cause')).text).toContain('a bad deploy')
+})
+
+test('a second long paste is a timeline', async () => {
+  const { thread } = await open()
+  await thread('live', LIVE).say('13:00 checkout is down\n15:30 recovered')
+  const lines = Array.from({ length: 40 }, (_, nth) => `14:${10 + nth} looked at node ${nth} and checked its disks`)
+  await thread('live', LIVE).say(lines.join('\n'))
+
+  expect((await thread('live', LIVE).say('/slo postmortem')).answer.markdown).toMatch(/150 minutes.*node 0 .*node 39 /s)
+})
+
+test('the budget is the same, however many threads tell of an outage, and in whatever order', {
+  tags: 'slow',
+}, async () => {
+  const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`
+  const outage = fc.record({ start: fc.integer({ min: 780, max: 1200 }), length: fc.integer({ min: 5, max: 90 }) })
+  const ways = fc.shuffledSubarray(['sentence', 'paste', 'length', 'log', 'facts'] as const, {
+    minLength: 1,
+    maxLength: 3,
+  })
+  await fc.assert(
+    fc.asyncProperty(outage, ways, async ({ start, length }, told) => {
+      const { thread, spent } = await open()
+      const [from, to] = [clock(start), clock(start + length)]
+      const messages = {
+        sentence: `checkout was down yesterday ${from}-${to}`,
+        paste: `2026-12-10 UTC\n${from} checkout is down\n${clock(start + 2)} paged\n${to} recovered`,
+        length: `checkout was down for ${length} minutes yesterday because the disk filled up`,
+        log: `/slo log checkout yesterday ${from}-${to}`,
+        facts: `yesterday's checkout incident: it went down at ${from} and was back at ${to}`,
+      }
+      for (const way of told) await thread(way).say(messages[way])
+      expect(await spent()).toBe(length)
+    }),
+    { numRuns: 40 },
+  )
+})
