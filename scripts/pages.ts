@@ -170,6 +170,15 @@ const SHARED: z.ZodType[] = [
     message: z.string(),
     example: z.string(),
     asks: z.array(z.string()).optional(),
+    budget: z
+      .strictObject({
+        budgetSeconds: z.number().nullable(),
+        spentSeconds: z.number().nullable(),
+        remainingSeconds: z.number().nullable(),
+        upperBound: z.literal(true).optional(),
+      })
+      .optional(),
+    without: z.strictObject({ spentSeconds: z.number(), remainingSeconds: z.number() }).optional(),
   }),
   z.strictObject({ type: z.literal('numbers-form') }),
   z.strictObject({ type: z.literal('bug'), reference: z.string() }),

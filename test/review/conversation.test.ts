@@ -17,6 +17,12 @@ test('a cost names its day, its times and its share', async () => {
   expect(await chat.spent('checkout')).toBe(0)
 })
 
+test('a report that ends in an offer to log it has its figures in the JSON, beside those of the ledger', async () => {
+  const { reply } = await played(`${SAVED} || a bad config knocked checkout over from 09:30 until 09:41`)
+
+  expect(reply.answer).toMatchObject({ code: 'confirm', budget: { spentSeconds: 660 }, without: { spentSeconds: 0 } })
+})
+
 test('a bare value answers the question for the missing slot', async () => {
   expect((await played(`${OPENED} || 14:05 || 14:41 || 50% || ${COST}`)).reply.answer).toMatchObject({
     spentSeconds: 1080,

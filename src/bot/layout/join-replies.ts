@@ -1,5 +1,6 @@
 // Makes one reply of the replies to one message.
 
+import type { Answer } from '../../declarations/answer.ts'
 import { type Call, homeCall, printJson } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { caveat, type Part, question, type Role, ranked } from '../../declarations/parts.ts'
@@ -92,6 +93,18 @@ function joinedReceipts(all: readonly TurnResult[], context: Context, undo?: But
   return drawReceipts(receipts, { stated, hasWords, hasAnswer, undo: undoesMore ? undefined : undo }, context)
 }
 
+/** A report that ends in "Should I log this?" has stated a cost, and a script needs its figures too. */
+function withBudget(answer: Reply['answer'], replies: readonly Reply[]): Reply['answer'] {
+  const stated = replies.findLast((each) => each.answer.type === 'error-budget')?.answer
+  if (answer.type !== 'refusal' || !stated) return answer
+  const { budgetSeconds, spentSeconds, remainingSeconds, upperBound, without } = stated as Answer &
+    Record<string, unknown>
+  return {
+    ...answer,
+    ...omitUndefined({ budget: omitUndefined({ budgetSeconds, spentSeconds, remainingSeconds, upperBound }), without }),
+  }
+}
+
 /** The buttons are those of the question back and of the last answer, with one Undo for all changes. A draft keeps its own. */
 export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, context: Context): TurnResult {
   const last = all.at(-1) as TurnResult
@@ -124,7 +137,7 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
   const main =
     replies.findLast((each) => 'draft' in each.answer || 'words' in each.answer) ??
     replies.findLast((each) => each.answer.type !== 'review-lines')
-  const { answer } = (asksBack(last) ? undefined : main) ?? last.outcome.reply
+  const answer = asksBack(last) ? withBudget(last.outcome.reply.answer, replies) : (main ?? last.outcome.reply).answer
   const reply = { ...(!isPublic && { private: true }), blocks: [], parts, answer }
   return {
     ...Object.assign({}, ...all.map(omitUndefined)),

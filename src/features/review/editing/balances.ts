@@ -10,6 +10,7 @@ import { balanceText, outsideText } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
 import { objectiveText, pastWindowText, serviceCostText, uncountedText } from '../cost/cost-text.ts'
+import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { asItHappened, unsavedBudget, unsavedObjectiveText } from '../cost/unsaved-budget.ts'
 import { logButton } from '../record/log-choice.ts'
 import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
@@ -68,6 +69,7 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
     return { status, answer: reply.answer, objective: unsavedObjectiveText(status, subject.window !== undefined) }
   }
   const status = (await budgetToday(review, context)) as BudgetStatus
-  const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  const reply = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  const { answer } = review.facts ? withLedgerFigures(reply) : reply
   return { status, answer, objective: objectiveText(status) }
 }

@@ -33,6 +33,7 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
+import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { withBasis } from '../facts/doubts.ts'
 import { threadReview } from '../record/load.ts'
 import { uncountedLabels } from '../record/waiting.ts'
@@ -242,16 +243,4 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
   const review = await threadReview(context)
   const based = await withBasis(review.facts && review.slo ? withLedgerFigures(reply) : reply, review, use, context)
   return withAssumed(based, candidate, context)
-}
-
-/** Gives scripts the ledger's own figures beside those with an outage that was read from sentences. */
-export function withLedgerFigures(reply: Reply): Reply {
-  const status = reply.restsOn?.status
-  if (!status || reply.answer.hypothetical) return reply
-  const incidents = status.incidents.map((each) => (each.number > 0 ? each : { ...each, proposed: { instead: [] } }))
-  const logged = withoutProposals({ ...status, incidents })
-  if (!logged) return reply
-  const { spentSeconds, remainingSeconds } = balanceInSeconds(logged)
-  const answer = { ...reply.answer, without: { spentSeconds, remainingSeconds } }
-  return { ...reply, answer }
 }
