@@ -11,5 +11,5 @@ export const DENIAL_WEIGHTS = join(REVIEW_TRAINING, 'denials/weights.bin')
 
 export function deniesOutage(text: string): boolean {
   const [model] = openModels(DENIAL_WEIGHTS).models as [LinearModel]
-  return (chancesOf(model, gistFeatures(text))[1] ?? 0) >= LIKELY
+  return text.trim() !== '' && (chancesOf(model, gistFeatures(text))[1] ?? 0) >= LIKELY
 }
