@@ -4,6 +4,7 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, readableIn } from './audience.ts'
+import { LINE_GROUPS } from './line-groups.ts'
 import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
 import { storedSlos, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
@@ -189,7 +190,7 @@ export function storedReviews(db: Db, engine: Engine) {
     async between(reader: Reader, from: Ms, to: Ms): Promise<PastLine[]> {
       const { rows } = await sql<PastLine>`
         select l.incident, l.review, l.kind, l.happened_at as "happenedAt", l.role,
-          case when l.kind in ('cause', 'trigger', 'factor', 'detected') then l.text else '' end as text
+          case when l.kind in (${sql.join([...LINE_GROUPS.causes, 'detected'])}) then l.text else '' end as text
         ${readableLines(reader)} and i.starts_at < ${to} and (i.ends_at is null or i.ends_at > ${from})
           and l.kind not in ('title', 'zone') and (l.kind <> 'timeline' or l.role is not null)
         order by l.id`.execute(db.withoutPlugins())
@@ -219,7 +220,7 @@ export function storedReviews(db: Db, engine: Engine) {
       const queries = [
         sql<IncidentText>`select i.place, i.number, 'incident' as kind, i.note as text from incidents i
           where ${isReadable(reader)} ${best('i.note')}`,
-        sql<IncidentText>`select i.place, i.number, l.kind, l.text ${readableLines(reader)} and l.kind not in ('action', 'zone', 'detected', 'guess', 'ruled-out') ${best('l.text')}`,
+        sql<IncidentText>`select i.place, i.number, l.kind, l.text ${readableLines(reader)} and l.kind not in (${sql.join(['action', 'zone', 'detected', ...LINE_GROUPS.suspects])}) ${best('l.text')}`,
       ]
       const found = await Promise.all(queries.map((query) => query.execute(db.withoutPlugins())))
       return found.flatMap(({ rows }) => rows)

@@ -2,6 +2,7 @@
 // are 1 and 0. Every row belongs to a workspace, which comes first in its primary key.
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
+import type { LineKind } from './line-groups.ts'
 
 export type Engine = 'sqlite' | 'postgres'
 
@@ -270,31 +271,7 @@ export interface ReviewLine extends InWorkspace, RevisedRow {
   readonly review: string
   readonly incidentPlace: string | null
   readonly incident: number | null
-  readonly kind:
-    | 'timeline'
-    | 'cause'
-    | 'trigger'
-    | 'factor'
-    // Neither of these two is ever the cause.
-    | 'guess'
-    | 'ruled-out'
-    | 'impact'
-    | 'fix'
-    // An attempt that didn't help, so never the fix.
-    | 'tried'
-    | 'well'
-    | 'badly'
-    | 'lucky'
-    | 'lesson'
-    | 'note'
-    | 'action'
-    // A statement whose kind nobody has picked. Only its own thread may read it.
-    | 'unsorted'
-    // A review's own fields are rows too, so that each is changed, undone and logged like a line.
-    | 'title'
-    | 'zone'
-    | 'detected'
-    | 'facts'
+  readonly kind: LineKind
   /** Counts the review's lines of this kind. It stays the same if others are dropped. */
   readonly number: number
   readonly text: string

@@ -1,11 +1,11 @@
 // The kinds of lines that a review keeps: the labels that teams use for them, and what replies and the postmortem call them.
 
-import type { ReviewLine } from '../../store/schema.ts'
+import { LINE_GROUPS, type LineKind } from '../../store/line-groups.ts'
 
-export type LineKind = ReviewLine['kind']
+export type { LineKind }
 
 interface Naming {
-  /** A pattern. */
+  /** A pattern for what people type before the colon. If two kinds match, the first in `KINDS` wins. */
   readonly labels: string
   /** Completes "Kept as ...". */
   readonly phrase: string
@@ -14,6 +14,10 @@ interface Naming {
   readonly title: string
   /** What one line is called, if `title` is a plural. */
   readonly singular?: string
+  /** For counting lines, as in "2 guesses". Without it, a receipt says "the fix (2 lines)". */
+  readonly noun?: readonly [one: string, many?: string]
+  /** Tells a language model what the kind is for, if its name doesn't. */
+  readonly meaning?: string
 }
 
 export const KINDS: Readonly<Record<LineKind, Naming>> = {
@@ -21,18 +25,23 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     labels: 'time ?line(?: entry| item| event)?|tl|chronology',
     phrase: 'a timeline line',
     title: 'Timeline',
+    noun: ['timeline line'],
+    meaning: 'a change, symptom, alert, finding or recovery',
   },
   factor: {
     labels: 'contributing(?: factors?| causes?)?|contributors?|(?:aggravating )?factors?',
     phrase: 'a contributing factor',
     definite: 'the contributing factor',
     title: 'Contributing factor',
+    noun: ['contributing factor'],
+    meaning: 'made it worse or longer',
   },
   cause: {
     labels:
       '(?:root[ -]?|underlying |main )?causes?|rca?|rfo|culprit|reason|why it (?:happened|broke|failed|went down)|what broke',
     phrase: 'the cause',
     title: 'Cause',
+    meaning: 'only a confirmed one',
   },
   trigger: { labels: 'triggers?|triggered by', phrase: 'the trigger', title: 'Trigger' },
   guess: {
@@ -40,8 +49,15 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     phrase: 'a guess',
     definite: 'the guess',
     title: 'Guess',
+    noun: ['guess', 'guesses'],
+    meaning: 'never confirmed',
   },
-  'ruled-out': { labels: 'ruled[ -]out|red herring|not the cause', phrase: 'something ruled out', title: 'Ruled out' },
+  'ruled-out': {
+    labels: 'ruled[ -]out|red herring|not the cause',
+    phrase: 'something ruled out',
+    title: 'Ruled out',
+    noun: ['ruled-out cause'],
+  },
   impact: { labels: '(?:customer |user |business )?impact|symptoms?', phrase: 'the impact', title: 'Impact' },
   fix: { labels: 'fix|resolution|mitigation|workaround|what fixed it', phrase: 'the fix', title: 'Fix' },
   tried: {
@@ -49,6 +65,8 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     phrase: 'something that was tried',
     title: 'What was tried',
     singular: 'Tried',
+    noun: ['step that was tried', 'steps that were tried'],
+    meaning: "a remedy that didn't help",
   },
   badly: {
     labels:
@@ -72,6 +90,7 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     definite: 'the lesson',
     title: 'Lessons',
     singular: 'Lesson',
+    noun: ['lesson'],
   },
   action: {
     labels:
@@ -79,6 +98,8 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     phrase: 'an action',
     title: 'Actions',
     singular: 'Action',
+    noun: ['action'],
+    meaning: 'work for afterwards, unless it was dropped',
   },
   note: {
     labels:
@@ -87,6 +108,7 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     definite: 'the note',
     title: 'Notes',
     singular: 'Note',
+    noun: ['note'],
   },
   unsorted: { labels: '(?!)', phrase: 'an unsorted note', title: 'Unsorted note' },
   facts: { labels: '(?!)', phrase: 'what I had read of the outage', title: 'Facts' },
@@ -95,8 +117,17 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
   detected: { labels: '(?!)', phrase: 'the detection', title: 'Detected' },
 }
 
-/** A review has one of each, apart from its lines. */
-export const FIELDS: readonly LineKind[] = ['title', 'zone', 'detected', 'facts']
+const GROUPS: Readonly<Record<keyof typeof LINE_GROUPS, readonly LineKind[]>> = LINE_GROUPS
+export const {
+  causes: CAUSES,
+  suspects: SUSPECTS,
+  remedies: REMEDIES,
+  lessons: LESSONS,
+  notes: NOTES,
+  fields: FIELDS,
+} = GROUPS
+
+/** The kinds that people can pick. */
 export const LINE_KINDS = (Object.keys(KINDS) as LineKind[]).filter(
   (kind) => !FIELDS.includes(kind) && kind !== 'unsorted',
 )
@@ -129,8 +160,3 @@ export const BARE_LABELS: ReadonlyMap<string, LineKind> = new Map(
     ] as const
   ).flatMap(([kind, words]) => words.split(' ').map((word) => [word, kind] as const)),
 )
-
-export const CAUSES: readonly LineKind[] = ['cause', 'trigger', 'factor']
-/** What somebody took for the cause. It never counts as one. */
-export const SUSPECTS: readonly LineKind[] = ['guess', 'ruled-out']
-export const LESSONS: readonly LineKind[] = ['well', 'badly', 'lucky', 'lesson']

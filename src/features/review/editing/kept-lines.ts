@@ -48,23 +48,11 @@ function actionName(action: ReviewLine, { clock }: Snapshot): string {
   return `action ${action.number} (${details})`
 }
 
-/** The nouns of the kinds that can be counted. */
-const NOUNS: Partial<Record<LineKind, readonly [one: string, many?: string]>> = {
-  action: ['action'],
-  timeline: ['timeline line'],
-  factor: ['contributing factor'],
-  guess: ['guess', 'guesses'],
-  'ruled-out': ['ruled-out cause'],
-  tried: ['step that was tried', 'steps that were tried'],
-  lesson: ['lesson'],
-  note: ['note'],
-}
-
 /** Names the new lines of one kind for a reply. A few actions are named one by one, and other lines are counted. */
 function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snapshot, after: Snapshot): string[] {
   const { length } = lines
   if (kind === 'action' && length <= MOST_NAMED) return lines.map((line) => actionName(line, after))
-  const noun = NOUNS[kind]
+  const { noun } = KINDS[kind]
   if (noun) {
     const hasTimes = kind === 'timeline' && length <= MOST_NAMED
     const times = hasTimes ? ` (${lines.map((line) => timeText(line, after)).join(', ')})` : ''

@@ -11,7 +11,16 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
 import { printImpact } from '../../../values/outage/print.ts'
-import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
+import {
+  CAUSES,
+  KINDS,
+  LESSONS,
+  type LineKind,
+  lineTitle,
+  NOTES,
+  REMEDIES,
+  SUSPECTS,
+} from '../../../values/review/kinds.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { clockText, incidentToOutage, incidentToOutages } from '../../slo/incident-time.ts'
 import { detectedAt } from '../record/detection.ts'
@@ -193,7 +202,7 @@ function fieldGroups(review: Review): readonly Group[] {
     },
     {
       label: 'Causes, fix and lessons',
-      fields: of(linesOfKind(review, ...CAUSES, ...SUSPECTS, 'impact', 'fix', ...LESSONS, 'note')),
+      fields: of(linesOfKind(review, ...CAUSES, ...SUSPECTS, 'impact', ...REMEDIES, ...LESSONS, ...NOTES)),
     },
     ...linesOfKind(review, 'action').map((line) => ({ label: `Action ${line.number}`, fields: of([line]) })),
     {

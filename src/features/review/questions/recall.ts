@@ -9,7 +9,7 @@ import { compact, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
-import { CAUSES, SUSPECTS } from '../../../values/review/kinds.ts'
+import { CAUSES, REMEDIES, SUSPECTS } from '../../../values/review/kinds.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { WHICH } from '../../slo/edit.ts'
@@ -124,7 +124,7 @@ function recallOwner(question: string, review: Review): Recalled {
 }
 
 const recallTried = (_: string, review: Review): Recalled => {
-  const lines = linesOfKind(review, 'tried', 'fix').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  const lines = linesOfKind(review, ...REMEDIES).toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
   return lines[0] ? { lines: lines.slice(-MOST_STEPS) } : quotesOr("I can't find anything that was tried", [], review)
 }
 
@@ -149,8 +149,8 @@ function recallRuledOut(question: string, review: Review): Recalled {
 /** Where a running outage stands: since when, what's known or guessed of its cause, and the latest step. */
 function recallState(_: string, review: Review): Recalled {
   const cause = linesOfKind(review, 'cause').at(-1)
-  const suspect = review.lines.findLast(({ kind }) => kind === 'guess' || kind === 'ruled-out')
-  const steps = linesOfKind(review, 'timeline', 'tried', 'fix').toSorted(
+  const suspect = review.lines.findLast(({ kind }) => SUSPECTS.includes(kind))
+  const steps = linesOfKind(review, 'timeline', ...REMEDIES).toSorted(
     (a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0),
   )
   return {

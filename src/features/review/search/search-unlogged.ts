@@ -4,6 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { bold, type Reply, text } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
+import { SUSPECTS } from '../../../values/review/kinds.ts'
 import { hasName } from '../../documents/runbooks.ts'
 import { isInPeriod, outageText } from '../../slo/unlogged-reviews.ts'
 import type { PastOutage } from '../record/channel.ts'
@@ -26,7 +27,7 @@ export interface UnloggedMatch {
 }
 
 const MOST_FOUND = 3
-const UNSEARCHED = ['action', 'guess', 'ruled-out']
+const UNSEARCHED = ['action', ...SUSPECTS]
 
 /** The close ones if there are any, the latest first. */
 export async function searchUnlogged(words: string, scope: Scope, context: Context): Promise<UnloggedMatch[]> {

@@ -14,6 +14,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { passage } from '../../../values/literals.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { type Alert, alertInSight, readAlert } from '../../../values/review/alert-names.ts'
+import { NOTES } from '../../../values/review/kinds.ts'
 import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from '../../documents/document.ts'
 import { asksAspect, hasSubject, parseQuery } from '../../documents/query.ts'
 import { type Corpus, documentIn, isEmpty, loadCorpus, STORE_IS_DOWN } from '../../documents/readable.ts'
@@ -82,7 +83,7 @@ function afterQuoting(best: Match, found: HistoryMatches): Pick<Reply, 'thread' 
 /** What to search for if the review has no cause yet. */
 function symptomText(review: Review, { library, thread }: Context): string {
   const term = library.concept(thread.term?.ids[0] ?? '')
-  const lines = linesOfKind(review, 'note', 'impact', 'timeline').filter(
+  const lines = linesOfKind(review, ...NOTES, 'impact', 'timeline').filter(
     ({ kind, role }) => kind !== 'timeline' || role === 'start' || role === 'cause',
   )
   return [...(term?.kind === 'failure' ? [term.title] : []), ...lines.map((line) => line.text)].join('. ')

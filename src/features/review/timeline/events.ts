@@ -4,6 +4,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { keywords } from '../../../values/review/keywords.ts'
+import { REMEDIES } from '../../../values/review/kinds.ts'
 import type { LineRole, TimelineLine } from '../../../values/timeline/roles.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -128,7 +129,7 @@ export function timelineItems(
   const { zone } = review.clock
   const implied = phaseEvents(review).filter((change) => !recorded.some(({ at }) => isSameMinute(at, change.at)))
   // A thread's findings and remedies are whole messages, and its story has gaps without them.
-  const steps = linesOfKind(review, 'impact', 'tried', 'cause', 'fix').flatMap((line) =>
+  const steps = linesOfKind(review, 'impact', 'cause', ...REMEDIES).flatMap((line) =>
     line.author && line.happenedAt !== null ? { at: line.happenedAt, text: line.text, role: undefined, line } : [],
   )
   const events = [...recorded, ...implied, ...steps].sort((a, b) => a.at - b.at)

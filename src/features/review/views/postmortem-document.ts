@@ -2,7 +2,16 @@ import { type Block, bold, heading, type Span, spans, text } from '../../../decl
 import { plural } from '../../../format/numbers.ts'
 import { listText, oneLine, withStop } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
+import {
+  CAUSES,
+  KINDS,
+  LESSONS,
+  type LineKind,
+  lineTitle,
+  NOTES,
+  REMEDIES,
+  SUSPECTS,
+} from '../../../values/review/kinds.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { conditionText } from '../../slo/condition.ts'
 import { tookText } from '../../slo/incident.ts'
@@ -250,10 +259,11 @@ export function buildDocument(postmortem: Postmortem): string {
     ...section('Detection', bullets([...detectionItems(postmortem.review), ...pagingItems(postmortem)])),
     ...section('Causes', causeBlocks(review)),
     ...section('What was suspected', bullets(suspicionItems(review))),
-    ...section(KINDS.tried.title, bullets(listItems(review, 'tried'))),
-    ...section('Fix', linesBlock(listItems(review, 'fix'))),
+    ...REMEDIES.flatMap((kind) =>
+      section(KINDS[kind].title, (kind === 'fix' ? linesBlock : bullets)(listItems(review, kind))),
+    ),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),
-    ...[...LESSONS, 'note' as const].flatMap((kind) =>
+    ...[...LESSONS, ...NOTES].flatMap((kind) =>
       section(
         KINDS[kind].title,
         bullets(linesOfKind(review, kind).map((line) => [...byAuthor(line), ...lineText(line)])),

@@ -23,7 +23,7 @@ import { listText, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import { CAUSES, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
+import { CAUSES, LESSONS, type LineKind, lineTitle, NOTES, REMEDIES } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { precisionFor } from '../../slo/amounts.ts'
 import { overAt } from '../../slo/cost.ts'
@@ -82,7 +82,7 @@ const LISTED: Readonly<Record<string, readonly LineKind[]>> = {
   cause: CAUSES,
   actions: ['action'],
   lessons: LESSONS,
-  notes: ['note'],
+  notes: NOTES,
 }
 export const isPart = (word: string): boolean => PARTS.includes(word.toLowerCase() as Part)
 
@@ -187,7 +187,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   },
   cause: (review, _, { thread }) => keptLines(review, CAUSES, noCauseText(review, thread)),
   lessons: (review) => keptLines(review, LESSONS, 'There are no lessons yet. Say “lesson: …” or “went well: …”.'),
-  notes: (review) => keptLines(review, ['impact', 'tried', 'fix', 'note'], 'There are no notes yet. Say “note: …”.'),
+  notes: (review) => keptLines(review, ['impact', ...REMEDIES, ...NOTES], 'There are no notes yet. Say “note: …”.'),
   actions(review) {
     const open = openActions(review)
     const done = linesOfKind(review, 'action').length - open.length

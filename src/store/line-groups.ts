@@ -1,0 +1,20 @@
+// The kinds of a review's lines, in groups. A kind's group decides where its lines are shown, edited and searched.
+//
+// The compiler asks for a new kind's labels and names in `values/review/kinds.ts`.
+
+export const LINE_GROUPS = {
+  /** Each of these has code of its own. Only its own thread may read an unsorted line, whose kind nobody has picked. */
+  special: ['timeline', 'impact', 'action', 'unsorted'],
+  /** The most telling first. */
+  causes: ['cause', 'trigger', 'factor'],
+  /** What somebody took for the cause. It never counts as one. */
+  suspects: ['guess', 'ruled-out'],
+  /** What people did about the outage. What was tried didn't help, so it's never the fix. */
+  remedies: ['tried', 'fix'],
+  lessons: ['well', 'badly', 'lucky', 'lesson'],
+  notes: ['note'],
+  /** A review has one of each. They're rows too, so that each is changed, undone and logged like a line. */
+  fields: ['title', 'zone', 'detected', 'facts'],
+} as const
+
+export type LineKind = (typeof LINE_GROUPS)[keyof typeof LINE_GROUPS][number]
