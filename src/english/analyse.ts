@@ -4,7 +4,7 @@ import type { ReaderContext } from '../declarations/context.ts'
 import { type Clause, type Message, NAME } from '../declarations/message.ts'
 import type { TextRange } from '../declarations/values.ts'
 import { addressesIn, withoutAddresses } from '../format/text.ts'
-import { CAUSE, clausesIn, noteStart } from '../values/outage/clauses.ts'
+import { CAUSE, clausesIn, indexOfNoteColon } from '../values/outage/clauses.ts'
 import { otherServiceIn } from '../values/outage/extent.ts'
 import { readReport } from '../values/outage/report.ts'
 import { isCommonWord } from '../values/outage/vocabulary.ts'
@@ -98,7 +98,7 @@ export function analyse(
       values: values.filter(isInside),
     }
   }
-  const head = text.slice(0, noteStart(text))
+  const head = text.slice(0, indexOfNoteColon(text))
   const isPolite = POLITE.test(head)
   const parts = clausesIn(head).map((range) => {
     const clause = clauseAt(range)

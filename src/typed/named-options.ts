@@ -83,7 +83,7 @@ function readLabelled(text: string, labels: readonly Label[], grammar: Grammar):
   let line: Line = { lead, parts: values.map((value) => wholePart(value, grammar)) }
   for (const [at, { isQuoted }] of values.entries()) if (!isQuoted) line = withClearEnd(line, at, grammar)
   const unclear = values.flatMap(({ isQuoted }, at) => (isQuoted ? [] : (otherEnd(line, at, grammar) ?? [])))
-  if (unclear[0]) throw whereDoesItEnd(line, unclear, grammar)
+  if (unclear[0]) throw askWhereValueEnds(line, unclear, grammar)
   const call = callOf(line, grammar)
   const misfit = grammar.takesText && lead !== '' ? values.find((value) => isMisfit(value, grammar)) : undefined
   const asText = misfit && partOfText(misfit.label, text, labels, grammar)
@@ -189,7 +189,8 @@ function otherEnd(line: Line, at: number, grammar: Grammar): OtherEnd | undefine
   return undefined
 }
 
-function whereDoesItEnd(line: Line, unclear: readonly OtherEnd[], grammar: Grammar): Refusal {
+/** Asks which option some words belong to, if a value without quotes could end in two places. */
+function askWhereValueEnds(line: Line, unclear: readonly OtherEnd[], grammar: Grammar): Refusal {
   const [{ whole, shorter, call }, second] = unclear as [OtherEnd, ...OtherEnd[]]
   const { example } = grammar.subcommand
   if (second) {

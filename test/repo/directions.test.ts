@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 const ROOT = join(import.meta.dirname, '../..')
 
 const FEATURES = ['concepts', 'availability', 'budget', 'calculators', 'quiz', 'help']
-const ADAPTERS = ['adapters/console', 'adapters/discord', 'adapters/slack']
+const ADAPTERS = readdirSync(join(ROOT, 'adapters')).map((name) => `adapters/${name}`)
 
 /** What features share, from the bottom up. Each may import only those before it. */
 const SHARED = [
@@ -185,6 +185,13 @@ describe('inside the reader', () => {
 
   test('every part has its place in the order', () => {
     expect([...new Set(files.filter(isInside).map(partOf))].toSorted()).toEqual(PARTS.toSorted())
+  })
+
+  test('its README names every part', () => {
+    const readme = readFileSync(join(ROOT, READER, 'README.md'), 'utf8')
+    const named = [...readme.matchAll(/^\| (`.*?) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w.-]+/g) ?? [])
+
+    expect(named).toEqual(PARTS)
   })
 
   test('imports go one way', () => {

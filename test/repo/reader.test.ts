@@ -8,14 +8,14 @@ import { join } from 'node:path'
 import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
-/** The characters of English patterns in the whole source. Names, comments and the templates of plain forms cost nothing. */
-const WHOLE_SOURCE = 154_056
+/** The characters of English patterns in the whole source. Names, comments, options' labels and plain forms' templates cost nothing. */
+const WHOLE_SOURCE = 144_951
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
-  'features/availability': 1333,
-  'features/budget': 687,
-  'features/calculators': 14_612,
+  'features/availability': 35,
+  'features/budget': 271,
+  'features/calculators': 7412,
   'features/concepts': 1611,
   'features/help': 0,
   prometheus: 761,
@@ -35,6 +35,10 @@ interface Node {
   readonly quasi?: Node
   readonly quasis?: readonly { readonly value: { readonly raw: string } }[]
   readonly value?: unknown
+  readonly type?: string
+  readonly name?: string
+  readonly key?: Node
+  readonly id?: Node
 }
 
 /** Without the folders inside it that have a cap of their own. */
@@ -52,16 +56,27 @@ function textOf(node: Node | undefined): string {
 /** A string with alternatives of words becomes a pattern somewhere. */
 const ALTERNATIVES = /[a-z?)*]\|[a-z(]/
 
-/** Regex literals, String.raw templates, the texts given to RegExp, and alternatives in any other string. */
-function patternsIn(tree: unknown, countsStrings: boolean, found: string[] = []): string[] {
-  if (tree === null || typeof tree !== 'object') return found
+const nodesIn = (tree: unknown): Node[] =>
+  tree === null || typeof tree !== 'object' ? [] : [tree, ...Object.values(tree).flatMap(nodesIn)]
+
+/** The words that an option expects `before` or `after` its value, and the constants that they name. Every new option needs some. */
+function labelsIn(tree: unknown): ReadonlySet<unknown> {
+  const nodes = nodesIn(tree)
+  const labels = nodes.filter(({ type, key }) => type === 'Property' && ['before', 'after'].includes(key?.name ?? ''))
+  const named = new Set(labels.flatMap(({ value }) => nodesIn(value).flatMap(({ name }) => name ?? [])))
+  const constants = nodes.filter(({ type, id }) => type === 'VariableDeclarator' && named.has(id?.name ?? ''))
+  return new Set([...labels, ...constants])
+}
+
+/** Regex literals, String.raw templates, the texts given to RegExp, and alternatives in any other string but these `labels`. */
+function patternsIn(tree: unknown, labels: ReadonlySet<unknown>, countsStrings: boolean): string[] {
+  if (tree === null || typeof tree !== 'object') return []
   const node: Node = tree
   const built = node.tag?.property?.name === 'raw' ? node.quasi : node.callee?.name === 'RegExp' && node.arguments?.[0]
-  if (node.regex) found.push(node.regex.pattern)
-  else if (built) found.push(textOf(built))
-  else if (countsStrings && ALTERNATIVES.test(textOf(node))) found.push(textOf(node))
-  for (const inside of Object.values(node)) patternsIn(inside, countsStrings && !built, found)
-  return found
+  const isAlternatives = countsStrings && ALTERNATIVES.test(textOf(node))
+  const own = node.regex?.pattern ?? (built ? textOf(built) : isAlternatives ? textOf(node) : '')
+  const countsInside = countsStrings && !built && !labels.has(node)
+  return [own, ...Object.values(node).flatMap((inside) => patternsIn(inside, labels, countsInside))]
 }
 
 /** Whether three letters in a row are left without escapes, character classes and group names. */
@@ -73,13 +88,21 @@ const isEnglish = (pattern: string): boolean =>
 /** Characters are counted, so joining two patterns gains nothing. */
 const englishIn = (sources: readonly string[], countsStrings = true): number =>
   sources
-    .flatMap((source) => patternsIn(parseAst(source, { lang: 'ts' }), countsStrings))
+    .flatMap((source) => {
+      const tree = parseAst(source, { lang: 'ts' })
+      return patternsIn(tree, /\b(?:before|after):/.test(source) ? labelsIn(tree) : new Set(), countsStrings)
+    })
     .filter(isEnglish)
     .join('').length
 
 test('English patterns are counted however they are written', () => {
   expect(englishIn(['/down/; String.raw`out`; new RegExp("slo"); /\\d+[a-z]\\p{Letter}(?<name>x)/; "text"'])).toBe(10)
   expect(englishIn(['f("up|down", `in|out`); new RegExp("on|off")'])).toBe(19)
+})
+
+test("an option's labels aren't counted, unless they're regular expressions", () => {
+  expect(englishIn(['const CAP = "cap|max"; option({ before: CAP, after: "cap|limit", other: "up|down" })'])).toBe(7)
+  expect(englishIn(['rule({ before: /down/, after: String.raw`out` })'])).toBe(7)
 })
 
 test('the English patterns of the whole source stay under their cap', () => {

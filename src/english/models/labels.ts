@@ -1,3 +1,5 @@
+// The kinds of question that only change the question before them.
+
 import { CHANGES, type QuestionType } from '../../declarations/question.ts'
 
 /** What changes the question before, and means nothing without one. */

@@ -6,7 +6,7 @@ import type { Message } from '../../declarations/message.ts'
 import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
-import { noteStart } from '../../values/outage/clauses.ts'
+import { indexOfNoteColon } from '../../values/outage/clauses.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { LINES } from './weights.ts'
 
@@ -79,7 +79,7 @@ export function ledgerFeatures(text: string): readonly number[] {
 const logsOf = cacheRecent((text) => {
   const [model] = openModels(SLO_WEIGHTS).models as [LinearModel]
   const scores = new Float64Array(LEDGER_WANTS.length)
-  addScores(model, ledgerFeatures(text.endsWith('?') ? text : text.slice(0, noteStart(text))), scores)
+  addScores(model, ledgerFeatures(text.endsWith('?') ? text : text.slice(0, indexOfNoteColon(text))), scores)
   return toLogs(scores)
 })
 

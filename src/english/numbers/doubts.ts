@@ -128,7 +128,7 @@ function outageRivals(followUp: FollowUp): Rivals {
     wordsSayOtherwise(change) ??
     anotherMayBeRemoved(change) ??
     twoMayBeOne(change) ??
-    replacementRivals(change)
+    rivalsOfReplacing(change)
   )
 }
 
@@ -174,8 +174,8 @@ function twoMayBeOne({ text, next, old, outages, lost: [lost], gained: [, second
   return [{ ...next, outages: [{ ...lost, ...second }] }]
 }
 
-/** The reading puts one outage in the place of another, and the message doesn't say which. */
-function replacementRivals(change: OutageChange): Rivals {
+/** The other readings, if this one puts an outage in the place of another and the message doesn't say which. */
+function rivalsOfReplacing(change: OutageChange): Rivals {
   const { text, reading, known, next, isPointed } = change
   const [[lost], [fresh, second]] = [change.lost, change.gained]
   const replacesAll = IN_TOTAL.test(text) || reading.change === 'sum' || reading.change === 'undo'

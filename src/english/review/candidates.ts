@@ -23,7 +23,7 @@ import { LIKELY, SURE } from '../tagger/parts.ts'
 import { OPENS } from './begin.ts'
 import { lineCalls } from './lines.ts'
 import { namedInsteadCall } from './named-instead.ts'
-import { answerOrAsk, isUnsure } from './readings.ts'
+import { answerOrOfferReadings, isUnsure } from './readings.ts'
 import { OF_THE_BUDGET, requestCall } from './requests.ts'
 import { factCalls } from './statements.ts'
 import type { Tagged } from './tagged.ts'
@@ -69,7 +69,7 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
     const call = calls[at]
     // The cost says what's left too.
     if (call?.raw.what === 'left' && calls.some((each) => each?.raw.what === 'cost')) return undefined
-    if (call) return named[at] ? { call } : answerOrAsk(call, part, tagged)
+    if (call) return named[at] ? { call } : answerOrOfferReadings(call, part, tagged)
     if (part.kind !== 'log') return part.chance >= LIKELY ? readAlone(part.text) : undefined
     return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
       ? undefined

@@ -81,7 +81,7 @@ const COVERS: Readonly<Record<string, string>> = {
 }
 
 /** An unsure question gets a choice if it has two readings. Otherwise its answer says what it was taken for. */
-export function answerOrAsk(call: Call, part: MessagePart, tagged: Tagged): Candidate {
+export function answerOrOfferReadings(call: Call, part: MessagePart, tagged: Tagged): Candidate {
   const taken = isUnsure(part) && askedFor(part)
   // These two follow from the question's own words, whatever its kind is.
   if (!taken || call.form === 'no-forecast' || call.raw.what === 'recovery') return { call }

@@ -19,7 +19,7 @@ import {
 import { editValues } from '../../features/slo/calls.ts'
 import type { Incident } from '../../store/slos.ts'
 import { applyChange, changeTo } from '../../values/outage/change.ts'
-import { noteStart } from '../../values/outage/clauses.ts'
+import { indexOfNoteColon } from '../../values/outage/clauses.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { divide, partNamed } from '../../values/outage/partly-planned.ts'
 import { placeValues } from '../../values/outage/place.ts'
@@ -171,7 +171,7 @@ export async function correction(message: Message, readerContext: ReaderContext)
   const reviewed = isPointed ? [] : await reviewedTimes(message, readerContext)
   const rest = reviewed[0] && !reviewed[1] ? unplannedRest(message, reviewed[0], readerContext) : undefined
   if (!isPointed && !rest && tellsFurther(message, reviewed)) return undefined
-  const change = rest ?? (!hasTime(text.slice(noteStart(text))) && changeIn(message, readerContext))
+  const change = rest ?? (!hasTime(text.slice(indexOfNoteColon(text))) && changeIn(message, readerContext))
   const which = change && (await whichIncident(message, change, readerContext))
   return change && which ? sloCall('edit', { ...which, ...changeOptions(change, 'when') }) : undefined
 }

@@ -1,4 +1,4 @@
-// /calc: the list of the calculators. A new one is one file, an import here and a place in the list.
+// /calc: the list of the calculators. CONTRIBUTING.md says how to add one.
 
 import { z } from 'zod'
 import { command } from '../../declarations/command.ts'

@@ -79,6 +79,9 @@ import { publishReview } from './views/publish.ts'
 import { startReview } from './views/start-form.ts'
 import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 
+/** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
+const FOR_OLD_BUTTONS = { settle }
+
 export const sloWithReviews = command({
   ...slo,
   subcommands: withChannelReviews({
@@ -166,8 +169,8 @@ export const sloWithReviews = command({
     prevent,
     'name-it': nameIt,
     ended,
-    settle,
     dismiss,
+    ...FOR_OLD_BUTTONS,
   }),
   checkSentence(call, context): Promise<void> {
     askForShare(call, context)

@@ -8,7 +8,7 @@ import { quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { noPlaceFor, type UnnamedWords } from '../../typed/named-options.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
-import { noteStart } from '../../values/outage/clauses.ts'
+import { indexOfNoteColon } from '../../values/outage/clauses.ts'
 import { refuseBareTime, withDifference } from '../../values/outage/options.ts'
 import { badWhen, doubtText, readReport } from '../../values/outage/report.ts'
 import { unclearNumberIn } from '../../values/outage/unclear-number.ts'
@@ -130,7 +130,7 @@ export function takeWord(words: Words, known: readonly string[]): readonly [word
 /** Splits off a severity that stands by itself. In "not a sev1" and after the colon, it's a part of the note. */
 function takeSeverity(words: Words): readonly [severity: string | undefined, rest: Words] {
   const { text, given, slos } = words
-  const values = text.slice(0, noteStart(text))
+  const values = text.slice(0, indexOfNoteColon(text))
   const [range, other] = [...severitiesIn(values), ...prioritiesIn(values)]
   if (!range || other || given.severity) return [undefined, words]
   const [before, after] = [text.slice(0, range.from), text.slice(range.to)]

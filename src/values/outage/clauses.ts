@@ -28,8 +28,11 @@ function split(text: string, starts: RegExp, values: readonly TextRange[]): read
 export const clausesIn = (text: string): readonly TextRange[] => split(text, CLAUSE_START, valuesIn(text))
 export const phrasesIn = (text: string): readonly TextRange[] => split(text, PHRASE_START, valuesIn(text))
 
-/** The colon after the values of an incident. In "log this: search was down 12 minutes: bad index" it's the second one. */
-export function noteStart(text: string): number {
+/**
+ * The index of the colon between an incident's values and its note, or the text's length if there's none. In
+ * "log this: search was down 12 minutes: bad index" it's the second colon.
+ */
+export function indexOfNoteColon(text: string): number {
   const first = valuesIn(text).find(isTimed)
   const colon = [
     ...text.matchAll(/(?<!:):(?=[\s\p{L}=])(?! [\d.]+% (?:of (?:users|requests)|errors)(?:$|[,.]))/gu),

@@ -15,7 +15,7 @@ import { DAY_MS } from '../time.ts'
 import { blankOut, hasTime, isTimed, valuesIn, withoutDenied } from '../values.ts'
 import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
 import { changeTo } from './change.ts'
-import { noteStart, phrasesIn } from './clauses.ts'
+import { indexOfNoteColon, phrasesIn } from './clauses.ts'
 import { noteOf, valuesInNote } from './note.ts'
 import { divide, findDivision, vaguelyPlanned, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
@@ -142,7 +142,7 @@ export function readReport(
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
   const spelled = withAnsweredPlanned(withPlannedHour(written), taken)
-  const colon = noteStart(spelled)
+  const colon = indexOfNoteColon(spelled)
   const head = blankOut(spelled, taken).slice(0, colon)
   const text = isTyped ? head : withoutDenied(head)
   const found = placeValues(text, isTyped)

@@ -7,7 +7,7 @@ import { replaceRange } from '../spots.ts'
 import { lengthText, withReading } from '../time.ts'
 import { isTimed } from '../values.ts'
 import { isEnd, JOINS } from './build.ts'
-import { CAUSE, noteStart } from './clauses.ts'
+import { CAUSE, indexOfNoteColon } from './clauses.ts'
 import { findDivision, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
 import { doubtText, MOST_OUTAGES } from './report.ts'
@@ -102,7 +102,7 @@ function unclearAside(text: string, time: ScannedValue, placement: Placement): U
 }
 
 export function unclearNumberIn(text: string): UnclearWord | undefined {
-  const placed = placeValues(text.slice(0, noteStart(text)), true)
+  const placed = placeValues(text.slice(0, indexOfNoteColon(text)), true)
   const roles = withDivision(placed, findDivision(placed, text))
   const time = roles.findLast(({ role }) => role === 'time')?.value
   return roles

@@ -14,7 +14,7 @@ import { replaceRange } from '../spots.ts'
 import { isAbsolute, lengthText, readRange, readTime } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
-import { noteStart } from './clauses.ts'
+import { indexOfNoteColon } from './clauses.ts'
 import { type Placement, placeValues } from './place.ts'
 import { AUDIENCE, TROUBLE } from './roles.ts'
 import { WORD_BEFORE_TIME } from './time-or-length.ts'
@@ -293,7 +293,7 @@ const unclearNo: Finder = (text, values) =>
 
 /** The first such word in the values of a typed line, up to the colon that begins its note for sure. */
 export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefined {
-  const colon = noteStart(text)
+  const colon = indexOfNoteColon(text)
   const values = valuesIn(text).filter(({ to }) => to <= colon)
   return [
     unclearPlace,

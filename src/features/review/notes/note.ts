@@ -242,10 +242,11 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
   refuseFutureLines(edits, review)
   const saved = await saveEdits(review, edits, context)
   const timeless = lines.some(isTimeless) && 'A line without a time is a note, and not in the timeline.'
-  return keptReply(saved, compact([remark, timeless]).join(' '), context)
+  return receiptForLines(saved, compact([remark, timeless]).join(' '), context)
 }
 
-function keptReply(saved: SavedReview, remark: string, context: Context): Reply {
+/** The receipt for new lines, with a button that completes an action or confirms a quote. A new cause sets the thread's term. */
+function receiptForLines(saved: SavedReview, remark: string, context: Context): Reply {
   const { review, lines } = saved
   const cause = lines.findLast((line) => CAUSES.includes(line.kind))
   const entry = cause && entryFor(cause.text, context)

@@ -69,7 +69,7 @@ export const earlierEnds = (review: Review): Choice[] =>
   })
 
 /** Offers to move a step, as in "at 14:20 instead of 14:30". All later steps move by the same amount. */
-function movedStep(text: string, review: Review): Choice[] {
+function offerToMoveStep(text: string, review: Review): Choice[] {
   const [all = [], [imagined, other] = []] = [text, withoutDenied(text)].map((each) =>
     valuesIn(each).filter(({ kind }) => kind === 'time'),
   )
@@ -102,7 +102,7 @@ export function inPlaceOfReal(text: string, values: readonly ScannedValue[], rev
   const bare = numberIn(standing) ? undefined : numberIn(text)
   const [inItsUnit] = imagined && bare ? valuesIn(imagined.text.replace(/^[\d.]+/, bare.text)) : []
   const real = lengths[2] || other ? undefined : [...lengths, inItsUnit].find((each) => each?.value !== imagined?.value)
-  if (!imagined || !real) return movedStep(text, review)
+  if (!imagined || !real) return offerToMoveStep(text, review)
   const length = printChange({ endBy: imagined.value - real.value })
   return length ? [whatIf(`What if ${length}?`, { length })] : []
 }

@@ -50,7 +50,7 @@ function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms)
 }
 
 /** Returns the real and the imagined time of the step that a what-if moves, or undefined if no step is moved. */
-function movedStep(
+function realAndImaginedTime(
   { step, at, detected }: WhatIfArguments,
   incident: ReviewedIncident,
   review: Review,
@@ -168,7 +168,7 @@ function imagine(args: WhatIfArguments, incident: ReviewedIncident, review: Revi
   const index = splitIntoPhases(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
   const edits: Edit[] =
     index > 0 ? [{ op: 'set-phases', id: incident.id, phases: splitIntoPhases(edited).slice(0, index) }] : corrections
-  const step = movedStep(args, incident, review, clock)
+  const step = realAndImaginedTime(args, incident, review, clock)
   // If the what-if gives an end or all the phases, those times already include the step's delay.
   if (!step || args.end || args.phases) return { edits, change, shift: 0 }
   const shift = Math.max(step[1], incident.startsAt) - Math.max(step[0], incident.startsAt)
