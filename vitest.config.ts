@@ -5,14 +5,17 @@ import type { Reporter } from 'vitest/node'
 import './src/runtime/temporal.ts'
 
 const LONG = 'test/**/*.long.test.ts'
-const importing = (helper: string): string[] =>
-  globSync('test/**/*.test.ts').filter((file) => readFileSync(file, 'utf8').includes(`support/${helper}`))
+const filesWith = (text: string): string[] =>
+  globSync('test/**/*.test.ts').filter((file) => readFileSync(file, 'utf8').includes(text))
+const importing = (helper: string): string[] => filesWith(`support/${helper}`)
 
 function filesAndSettings(mode: string) {
   // It also runs the files in full of which `npm test` only runs a sample.
   if (mode === 'long') return { include: [LONG, ...importing('sweeps.ts')], env: { THOROUGH: '1' } }
   if (mode === 'timed') return { include: importing('effort.ts'), env: { TIMED: '1' } }
-  return { include: ['test/**/*.test.ts'], exclude: [LONG], env: { QUICK: mode === 'quick' ? '1' : '' } }
+  // A file that is skipped by its tag would still be loaded, and report each of its tests as skipped.
+  const slow = mode === 'quick' ? filesWith('// @module-tag slow') : []
+  return { include: ['test/**/*.test.ts'], exclude: [LONG, ...slow], env: { QUICK: mode === 'quick' ? '1' : '' } }
 }
 
 const PROGRESS_EVERY_MS = 15_000

@@ -287,7 +287,9 @@ describe('in a plain Discord channel', () => {
     const { reviewCards } = await team.store()
     for (const card of await reviewCards.latest(`discord:${THREADS[THREAD]?.guild_id}`, 1))
       await reviewCards.change(card, { at: card.at - 2 * 3_600_000, dueAt: card.at })
-    expect(textOf(await team.mention('cause: a bad config push', EVE))).not.toMatch(/for the review|47 minutes/)
+    const text = textOf(await team.mention('cause: a bad config push', EVE))
+    expect(text).toContain('Cause: a bad config push')
+    expect(text).not.toMatch(/for the review|47 minutes/)
   })
 })
 

@@ -158,6 +158,7 @@ export function adapterContract(
     within('injects nothing that a person wrote', async (driver) => {
       const seen = only(await driver.mention('compare cap with @everyone <!channel> <@U1> *x*'))
 
+      expect(seen.text).toMatch(/CAP|I don't know/)
       expect(seen.text).not.toMatch(/<!channel>|<@/)
     })
 
@@ -176,15 +177,16 @@ export function adapterContract(
     })
 
     within('offers no Share when it found nothing', async (driver) => {
+      expect(labels(only(await driver.explain('we lost the quorum')))).toContain('Share')
       expect(labels(only(await driver.command('/concept qqzzx vwx')))).not.toContain('Share')
       expect(labels(only(await driver.explain('lunch is ready')))).not.toContain('Share')
     })
 
     within('takes a name inside a longer question as that name', async (driver) => {
-      const { text } = only(await driver.mention('what is split brain and how do we prevent it?'))
+      const seen = only(await driver.mention('what is split brain and how do we prevent it?'))
 
-      expect(text).toMatch(/^Split brain/)
-      expect(text).not.toContain('Not what you meant')
+      expect(seen.to).toBe('place')
+      expect(seen.text).toMatch(/^Split brain/)
     })
 
     within('answers the presser alone on a public message', async (driver) => {

@@ -91,7 +91,9 @@ test("a Discord timestamp in a command's option is a time", () =>
     text: 'by 2027-01-08T12:00:00Z',
   }))
 
-test("an embed's timestamp is no second end for an outage that has a time", () =>
-  expect(
-    readTarget({ content: '', components: [], embeds: [{ ...embed, description: 'Resolved at 10:49' }] }),
-  ).not.toContain('2026'))
+test("an embed's timestamp is no second end for an outage that has a time", () => {
+  const text = readTarget({ content: '', components: [], embeds: [{ ...embed, description: 'Resolved at 10:49' }] })
+
+  expect(text).toContain('Resolved at 10:49')
+  expect(text).not.toContain('2026')
+})

@@ -59,6 +59,7 @@ describe('a token', () => {
 
     for (const press of ['1:concept.show?\r\n =x', '1:concept.show?\u001b[31m=x', '1:nines.zone?zone=\u0007\u202e']) {
       const { reply } = await bot.answer({ press, on: 'private' }, asker())
+      expect(reply.blocks[0]?.kind).toBe('text')
       expect(JSON.stringify(reply.blocks)).not.toMatch(/\\r|\\u00|\u202e/)
     }
   })

@@ -47,7 +47,7 @@ describe('a message in a thread', () => {
     await bot.answer({ say: DOWN }, asker({ conversation }))
     for (const more of [{ conversation: { id: 'other' } }, { place: 'C2' }, { workspace: 'W2' }]) {
       const { reply } = await bot.answer({ say: 'and for 99.95?' }, asker({ conversation, ...more }))
-      expect(reply.answer).not.toMatchObject({ spentSeconds: 2820 })
+      expect(reply.answer).toMatchObject({ type: 'error-budget', spentSeconds: 0 })
     }
   })
 
@@ -56,7 +56,10 @@ describe('a message in a thread', () => {
     const now = asker().now
     await bot.answer({ say: DOWN }, asker({ conversation }))
     const later = asker({ conversation, now: now.add({ hours: 31 * 24 }) })
-    expect((await bot.answer({ say: 'and for 99.95?' }, later)).reply.answer).not.toMatchObject({ spentSeconds: 2820 })
+    expect((await bot.answer({ say: 'and for 99.95?' }, later)).reply.answer).toMatchObject({
+      type: 'error-budget',
+      spentSeconds: 0,
+    })
   })
 })
 

@@ -312,6 +312,7 @@ describe('a delivery', () => {
         block.kind === 'buttons' ? block.buttons.map(({ label }) => label) : [],
       )
 
+    expect(await labels({ command: '/concept cap' }, false)).toContain('Share')
     expect(await labels({ command: '/concept cap' }, true)).not.toContain('Share')
     expect(await labels({ command: '/nines zone UTC' }, false)).not.toContain('Share')
   })

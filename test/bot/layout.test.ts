@@ -91,7 +91,9 @@ describe('small print', () => {
   test("is rich text on Slack if a link's label would be formatted", () => {
     const [message] = renderSlack(layOut(withParts(ANSWER, note(link('*a*', 'https://wiki.example')))))
 
-    expect(JSON.stringify(message?.blocks)).not.toContain('mrkdwn')
+    const blocks = JSON.stringify(message?.blocks)
+    expect(blocks).toContain('rich_text')
+    expect(blocks).not.toContain('mrkdwn')
   })
 
   test('is one line of subtext on Discord, and dim in a terminal', () => {

@@ -195,7 +195,7 @@ describe('a second question', () => {
     const chat = openChat()
     await chat.say('our SLO for checkout is 99.9 || our SLO for checkout is 99.5')
 
-    expect((await chat.say('yes')).text).not.toContain('earlier question')
+    expect((await chat.say('yes')).text).toBe('Saved: checkout is 99.5% over 30 days.')
   })
 
   test('is closed with the first by any other message, so that a stray yes changes nothing', async () => {

@@ -207,9 +207,12 @@ describe('a call that is too long for a button', () => {
     await store.close()
   })
 
-  test.each(['1:~short', '1-~aaaaaaaaaaaaaaaaaaaaaa', '1:~aaaaaaaaaaaaaaaaaaaaaaa'])('is not what %s says', (token) => {
-    const read = (): string => decodePress(token).act
-    expect(token.startsWith('1-') ? read() : () => read()).not.toBe('kept')
+  test.each(['1:~short', '1:~aaaaaaaaaaaaaaaaaaaaaaa'])('is not what %s says', (token) => {
+    expect(() => decodePress(token)).toThrow("I can't read this button")
+  })
+
+  test('is not what Take back says, whoever has shared the answer', () => {
+    expect(decodePress('1-~aaaaaaaaaaaaaaaaaaaaaa')).toEqual({ act: 'take-back', person: '~aaaaaaaaaaaaaaaaaaaaaa' })
   })
 
   test('that fits needs no store', async () => {

@@ -181,7 +181,7 @@ describe('no card is better than a wrong one', () => {
   ])('"%s" gets no card', async (say) => {
     const { reply } = await ours.answer({ say }, asker({ conversation: { id: `T${threads++}` } }))
 
-    expect(reply.answer.type).not.toMatch(/concept|comparison|topic|choice/)
+    expect(reply.answer.type).toBeOneOf(['refusal', 'unknown', 'quiet'])
   })
 })
 

@@ -102,7 +102,9 @@ describe('a term', () => {
 
   test('is no answer to a question about its state', async () => {
     await say(FOO)
-    expect((await say('is FOO down?')).text).not.toContain('our order service')
+    const { text } = await say('is FOO down?')
+    expect(text).toMatch(/I can't|I don't know/)
+    expect(text).not.toContain('our order service')
   })
 
   test('is listed, completed, and known after a restart', async () => {

@@ -133,9 +133,10 @@ describe('a content file', () => {
   })
 
   test('with a banned phrase inside other words is taken', () => {
-    const told = faults((source) => source.replace('## Why\n\n', '## Why\n\nA replica system. ')).join('\n')
+    const told = (words: string) => faults((source) => source.replace('## Why\n\n', `## Why\n\n${words} `)).join('\n')
 
-    expect(told).not.toMatch(/may stand only in a trap/)
+    expect(told('A CA system.')).toMatch(/may stand only in a trap/)
+    expect(told('A replica system.')).not.toMatch(/may stand only in a trap/)
   })
 
   test('of a field elsewhere has its own few keys', () => {

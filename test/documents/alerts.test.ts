@@ -176,8 +176,11 @@ test.each(['payments hang, how do I restart it?', 'is there a runbook to restart
     const { chat } = await openArchive(RUNBOOKS)
     const hidden = { ...inThread('hidden'), parent: () => Promise.reject(new Error('not allowed')) }
 
-    for (const who of [{ ...inThread('alert'), ...above(QUEUE) }, hidden])
-      expect((await chat.say(question, who)).text).not.toMatch(/queuectl|message above/)
+    for (const who of [{ ...inThread('alert'), ...above(QUEUE) }, hidden]) {
+      const { text } = await chat.say(question, who)
+      expect(text).toContain('payctl restart')
+      expect(text).not.toMatch(/queuectl|message above/)
+    }
   },
 )
 
@@ -196,7 +199,9 @@ test("another document or another app's message takes the place of the thread's 
 
   await chat.send(search(QUEUE))
   await chat.send(search('restart payments'))
-  expect((await chat.say('how do I fix it?')).text).not.toContain('queuectl')
+  const { text } = await chat.say('how do I fix it?')
+  expect(text).toContain('payctl restart')
+  expect(text).not.toContain('queuectl')
 })
 
 test.each([
@@ -213,7 +218,9 @@ test("a guest learns no file's name from the thread's alert", async () => {
   const { chat } = await openArchive(RUNBOOKS)
   await chat.send(search(`[FIRING:1] Mail piles up\nRunbook (${WIKI}/runbooks/queuebackloggrowing)`))
 
-  expect((await chat.say('seen this before?', { isRestricted: async () => true })).text).not.toMatch(/Queue|Mail is/)
+  const { text } = await chat.say('seen this before?', { isRestricted: async () => true })
+  expect(text).toContain('I only looked in this channel')
+  expect(text).not.toMatch(/Queue|Mail is/)
 })
 
 test("in a review, the same cause comes before the alert's history", async () => {
@@ -230,7 +237,7 @@ test.each([
   `Alertmanager APP 2:02 PM\n${QUEUE}\nDana 2:05 PM\nshop is down\nDana 2:20 PM\nshop is back up`,
   'Incident summary\nAlarm name: shop-5xx\nDetected: 14:05\nResolved: 14:49\nRoot cause: bad deploy',
 ])('%j is for a review', async (paste) => {
-  expect((await openChat().say(paste)).answer.type).not.toBe('documents')
+  expect((await openChat().say(paste)).text).toMatch(/^Should I keep .* as a timeline\?/s)
 })
 
 test('a reply to a resolved notice uses its length', async () => {
@@ -271,7 +278,9 @@ test('a direct conversation moves on from its alert', async () => {
   await chat.send(search(QUEUE), { direct: true })
   await chat.say('/slo set shop 99.9', { direct: true })
 
-  expect((await chat.say('/slo log shop today 10m', { direct: true })).labels).not.toContain("Add the alert's name")
+  const { text, labels } = await chat.say('/slo log shop today 10m', { direct: true })
+  expect(text).toMatch(/^Logged #1 on shop/)
+  expect(labels).not.toContain("Add the alert's name")
 })
 
 test.each(['Alertmanager APP 9:41 AM', 'Alertmanager\nAPP  9:41 AM', 'what do I do?\nAlertmanager\nAPP\n — 09:41'])(
@@ -335,7 +344,9 @@ test.each([{ isRestricted: async () => true }, { hasOutsiders: async () => true 
 test('a question with a subject of its own is not about the message above', async () => {
   const { chat } = await openArchive(RUNBOOKS)
 
-  expect((await chat.say('is there a runbook to restart payments?', above(QUEUE))).text).not.toContain('queuectl')
+  const { text } = await chat.say('is there a runbook to restart payments?', above(QUEUE))
+  expect(text).toContain('payctl restart')
+  expect(text).not.toContain('queuectl')
 })
 
 test.each(['pasted', 'above'])('a model that obeys an alert that is %s writes nothing', async (where) => {

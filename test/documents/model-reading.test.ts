@@ -103,6 +103,7 @@ describe('the model', () => {
     const chat = await open(OUTAGES)
     await chat.ask('slo ask', [calls('documents grep words=cache; documents list'), wrote('No.')], who)
 
+    expect(sent()).toContain('and what about that one?')
     expect(sent()).not.toMatch(/walrus|Outage [A-E]/)
   })
 })

@@ -147,6 +147,7 @@ test.each([
   const { chat } = await openArchive()
   const reply = await chat.say(`/nines search cursors || ${between} || how did we fix it last time?`)
 
+  expect(reply.answer.type).toBe('similar-incidents')
   expect(pathsIn(reply)).not.toContain(CHECKOUT)
 })
 

@@ -340,6 +340,7 @@ describe('dated postmortems', () => {
   test("aren't listed for a guest, or for a question that goes by more than their dates", async () => {
     const { chat } = await openArchive(DATED)
 
+    expect((await chat.say('/slo incidents 2024')).text).toContain('Names fail')
     expect((await chat.say('/slo incidents 2024', { isOutsider: true })).text).not.toContain('Names fail')
     expect((await chat.say('/slo incidents 2024 severity=SEV1')).text).not.toContain('Names fail')
   })

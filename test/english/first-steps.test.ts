@@ -122,7 +122,7 @@ describe('an outage that has just begun, where no SLO is saved', () => {
   )
 
   test('"it\'s back up" is no slip for "backups"', async () => {
-    expect((await openChat().say("it's back up")).answer.type).not.toBe('concept')
+    expect((await openChat().say("it's back up")).text).toMatch(/^Sorry, I don't know that one/)
   })
 })
 
@@ -156,7 +156,7 @@ test('open actions can be asked for after a calculation', async () => {
 })
 
 test('a question about a term gets no calculator for one of its words', async () => {
-  expect((await openChat().say('are random uuids bad as primary keys')).answer.type).not.toBe('ids')
+  expect((await openChat().say('are random uuids bad as primary keys')).text).toMatch(/^Sorry, I don't know that one/)
 })
 
 describe('the hint under a refused value', () => {

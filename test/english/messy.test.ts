@@ -52,7 +52,9 @@ describe('a figure to check', () => {
   })
 
   test('is only a number that somebody asks about', async () => {
-    expect((await say('the alert says 14.4x over 1h, 90% left. when do we run out?')).text).not.toMatch(/right|wrong/)
+    const { text } = await say('the alert says 14.4x over 1h, 90% left. when do we run out?')
+    expect(text).toMatch(/^The remaining 90% lasts about 45 hours/)
+    expect(text).not.toMatch(/right|wrong/)
   })
 })
 
@@ -103,7 +105,9 @@ test.each([
   ['how many writes do we lose if the primary dies with 5 seconds of replication lag at 200 writes/s', 'collisions'],
   ['cpu at 80% with 4 cores, how much headroom', 'amdahl'],
 ])("a rare calculator doesn't answer: %s", async (text, type) => {
-  expect((await say(text)).answer.type).not.toBe(type)
+  const answered = (await say(text)).answer.type
+  expect(answered).toBeOneOf(['refusal', 'unknown'])
+  expect(answered).not.toBe(type)
 })
 
 test('the outage that was asked for is taken, however much it sounds like talk', async () => {

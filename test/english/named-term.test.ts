@@ -36,7 +36,7 @@ describe('a question on one term is never refused', () => {
     'who owns the load balancer?',
     'who broke the load balancer',
   ])('unless the name means something else: %s', async (message) =>
-    expect((await replyTo(message)).answer.type).not.toBe('concept'),
+    expect((await replyTo(message)).answer.type).toBeOneOf(['refusal', 'unknown']),
   )
 })
 
@@ -61,7 +61,7 @@ test.each([
 
 test.each(['tldr of the outage', 'tldr on our failover', 'write the postmortem'])(
   'a summary of an incident is none of a term: %s',
-  async (message) => expect((await replyTo(message)).answer.type).not.toBe('concept'),
+  async (message) => expect((await replyTo(message)).answer.type).toBeOneOf(['refusal', 'cannot']),
 )
 
 test.each(['summarize the incident', 'can you recap the outage?'])(

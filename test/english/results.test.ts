@@ -42,16 +42,16 @@ describe('"that" is the last availability', () => {
   })
 
   test.each([
-    `${SYSTEM} || how much downtime does 99.5 allow per month?`,
-    `${SYSTEM} || what is an error budget?`,
-    `${SYSTEM} || how long will this take?`,
-    `${SYSTEM} || how much downtime is that per working day?`,
-    `${SYSTEM} || /calc quorum 5 || how much downtime is that a month?`,
-    `${SYSTEM} || down 20 minutes, SLO 99.9 || and per week?`,
-    `/slo set shop 99.9 || ${SYSTEM} || how much budget is left?`,
-    `/slo set shop 99.9 || ${SYSTEM} || how much downtime did we have this month?`,
-  ])('but not in: %s', async (messages) => {
-    expect((await replyTo(messages)).answer.type).not.toBe('conversion')
+    [`${SYSTEM} || how much downtime does 99.5 allow per month?`, 'availability'],
+    [`${SYSTEM} || what is an error budget?`, 'concept'],
+    [`${SYSTEM} || how long will this take?`, 'refusal'],
+    [`${SYSTEM} || how much downtime is that per working day?`, 'refusal'],
+    [`${SYSTEM} || /calc quorum 5 || how much downtime is that a month?`, 'refusal'],
+    [`${SYSTEM} || down 20 minutes, SLO 99.9 || and per week?`, 'error-budget'],
+    [`/slo set shop 99.9 || ${SYSTEM} || how much budget is left?`, 'error-budget'],
+    [`/slo set shop 99.9 || ${SYSTEM} || how much downtime did we have this month?`, 'incident-list'],
+  ])('but not in: %s', async (messages, type) => {
+    expect((await replyTo(messages)).answer.type).toBe(type)
   })
 })
 
@@ -141,7 +141,7 @@ describe('a system can be edited', () => {
     'is the db 99.99?',
     'why is the db the weakest?',
   ])('and is left alone by: %s', async (remark) => {
-    expect((await replyTo(`${SYSTEM} || ${remark}`)).answer.type).not.toBe('composition')
+    expect((await replyTo(`${SYSTEM} || ${remark}`)).answer.type).toBeOneOf(['quiet', 'refusal', 'unknown', 'concept'])
   })
 
   test('a system of its own replaces it', async () => {
@@ -249,5 +249,5 @@ test.each([
   '/calc quorum 5 || what happens when quorum is lost?',
   'we have 5 etcd nodes in two DCs plus a witness, can we lose a DC?',
 ])('a question that its numbers do not settle gets no verdict on a quorum: %s', async (messages) => {
-  expect(['quorum', 'majority']).not.toContain((await replyTo(messages)).answer.type)
+  expect((await replyTo(messages)).answer.type).toBeOneOf(['cannot', 'concept', 'refusal'])
 })

@@ -21,7 +21,7 @@ describe('asked for before any number is given', () => {
 test('an outage in a quote is not left out', async () => {
   const quoted =
     '> Nov 19, 13:04 UTC - The API is down.\n> Nov 19, 13:33 UTC - The API is back.\nslo 99.95, what’s left?'
-  expect(await answerTo(quoted)).not.toMatchObject({ spentSeconds: 0 })
+  expect(await answerTo(quoted)).toMatchObject({ spentSeconds: 29 * 60 })
 })
 
 test('half a million and half a dozen are halves', async () => {

@@ -69,7 +69,9 @@ describe('an earlier outage', () => {
   })
 
   test("that was corrected isn't named", async () => {
-    expect((await played(`${DOWN} || sorry, it was 12 minutes`)).reply.text).not.toContain('leaves out')
+    const { text } = (await played(`${DOWN} || sorry, it was 12 minutes`)).reply
+    expect(text).toMatch(/^31 minutes left: 12 down/)
+    expect(text).not.toContain('leaves out')
   })
 })
 

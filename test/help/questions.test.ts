@@ -47,7 +47,12 @@ describe('a question about Nines', () => {
     'how do I delete a pod?',
     'why are webhooks failing?',
   ])("is not one about the team's systems: %s", async (message) => {
-    expect((await openChat().say(message)).answer.type).not.toBe('help')
+    expect((await openChat().say(message)).answer.type).toBeOneOf([
+      'similar-incidents',
+      'concept',
+      'unknown',
+      'refusal',
+    ])
   })
 
   test.each(['how do I install istio?', 'why is docker so slow?', 'can I run kafka on kubernetes?'])(
@@ -156,7 +161,7 @@ describe('a follow-up', () => {
   ])('is no answer to it: %s from %s', async (message, person) => {
     const chat = openChat()
     await chat.say('/quiz practice')
-    expect((await chat.say(message, { person })).answer.type).not.toBe('quiz-mark')
+    expect((await chat.say(message, { person })).answer.type).toBeOneOf(['quiet', 'refusal'])
   })
 
   test('has all four letters to press, also in a review', async () => {

@@ -85,5 +85,7 @@ test('a clock that jumps ahead skips no post, and one that jumps back repeats no
 })
 
 test("no control character reaches the operator's terminal", () => {
-  expect(reportText({ ...REPORT, id: '1', at: 0, person: '\x1b[31mU7', text: '\x1b[2J' })).not.toContain('\x1b')
+  const text = reportText({ ...REPORT, id: '1', at: 0, person: '\x1b[31mU7', text: '\x1b[2J' })
+  expect(text).toContain('U7')
+  expect(text).not.toContain('\x1b')
 })

@@ -251,7 +251,7 @@ describe('under the daily post', () => {
       const { say } = await channel()
       await say('down 47m, slo 99.9')
 
-      expect((await say(text)).reply.answer.type).not.toMatch(/^quiz/)
+      expect((await say(text)).reply.answer.type).toBeOneOf(['quiet', 'refusal', 'unknown'])
     },
   )
 
@@ -269,7 +269,7 @@ describe('under the daily post', () => {
     await say('/quiz off')
     await nextDay()
 
-    expect((await say('no idea', 'U2')).reply.answer.type).not.toMatch(/^quiz/)
+    expect((await say('no idea', 'U2')).reply.answer.type).toBeOneOf(['quiet', 'refusal', 'unknown'])
   })
 
   test('"who\'s winning?" names the leaders, but nobody who has left the board', async () => {

@@ -245,8 +245,9 @@ test.each([
 })
 
 test('news of a logged incident that is running begins no second one', async () => {
-  const { reply } = await played(`${SAVED} || /slo log checkout since 16:20 || ^checkout is still not back`)
+  const { chat, reply } = await played(`${SAVED} || /slo log checkout since 16:20 || ^checkout is still not back`)
 
+  expect((await chat.say('/slo incidents')).text).toMatch(/^One incident logged/)
   expect(reply.text).not.toContain('since 17:00')
 })
 

@@ -149,7 +149,9 @@ describe('the answer to "What\'s your SLO?"', () => {
   test.each(['99.9, down for 2 days', 'what is 99.9 over 7 days?', '99.9 over 7 days, down 5 minutes'])(
     'is not %j',
     async (message) => {
-      expect((await played(`/slo set shop || ${message}`)).reply.text).not.toContain('Saved')
+      const { text } = (await played(`/slo set shop || ${message}`)).reply
+      expect(text).toMatch(/43 minutes allowed|allows 10 minutes|10 allowed/)
+      expect(text).not.toContain('Saved')
     },
   )
 })

@@ -133,5 +133,7 @@ test.each([
   'how long was the replica lag?',
   'what did the new cluster cost?',
 ])('%j gets no number of the review', async (asked) => {
-  expect((await openChat().say(`${REVIEWS.logged} || ${asked}`)).text).not.toMatch(/47|99\.9|109%/)
+  const { text } = await openChat().say(`${REVIEWS.logged} || ${asked}`)
+  expect(text).toMatch(/I don't know|I can't tell|I took that as asking for/)
+  expect(text).not.toMatch(/47|99\.9|109%/)
 })

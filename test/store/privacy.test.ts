@@ -98,6 +98,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
     const text = `[FIRING:1] checkout quorum, ${LONG}`
     for (const item of MESSAGE_MENU)
       await bot.answer(item.input({ text, whole: text, sent: NOW, author: 'Grafana', link: undefined }), WHO)
+    expect(await storedAfter(0)).toContain('checkout')
     expect(await storedAfter(0)).not.toContain('zebra')
   })
 
@@ -120,6 +121,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
       '/slo import day,minutes,note\n2026-11-20,5,zebra',
     ]
     for (const line of lines) await say(line)
+    expect(await storedAfter(0)).toContain('zebra')
     await store.places.remove('W1', 'C1')
     expect(await storedAfter(0)).not.toMatch(/zebra|checkout/)
   })

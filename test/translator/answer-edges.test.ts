@@ -85,7 +85,9 @@ test('an edit replaces a message even if its reply is personal', async () => {
   model.says(calls('quiz me'))
   await chat.send({ say: 'so am I any good at those riddles', edited: true }, { messageId: 'm1' })
 
-  expect(await nextMaterial(chat)).not.toContain('Zanzibar')
+  const material = await nextMaterial(chat)
+  expect(material).toContain('anything else?')
+  expect(material).not.toContain('Zanzibar')
 })
 
 test("a typed yes settles neither question if a slow answer's proposal arrives after another question", async () => {
@@ -174,7 +176,9 @@ test('a proposal only takes its text from the messages that the model saw', asyn
   const chat = await openReview({ recent: async () => ({ messages }) }, bot)
   model.says(ASK, wrote('Here.', { also: 'slo note kind=action text="cap the retry spool"' }))
 
-  expect((await chat.say('keep that please')).labels).not.toContain('Yes')
+  const { text, labels } = await chat.say('keep that please')
+  expect(text).toContain('I left out a change that it proposed')
+  expect(labels).not.toContain('Yes')
 })
 
 describe("the words of somebody who may not write don't reach the next translation", () => {
@@ -192,6 +196,7 @@ describe("the words of somebody who may not write don't reach the next translati
     model.says(calls(''))
     await chat.say('ok, and now what')
 
+    expect(model.requests[0]?.[1]).toContain('ok, and now what')
     expect(model.requests[0]?.[1]).not.toMatch(/zanzibar/i)
   })
 })

@@ -69,7 +69,7 @@ describe('a failure', () => {
       const { failed } = await failedOn(message)
 
       expect(failed.text).not.toContain('language model')
-      expect(failed.answer.type).not.toBe('refusal')
+      expect(failed.answer.type).toBeOneOf(['error-budget', 'concept', 'incident', 'quiet'])
     },
   )
 

@@ -22,7 +22,9 @@ test.each([
 test.each(['``` a `` ![x](//evil.xyz) ```', 'a_b`` `![x](//evil.xyz) ``'])(
   'no image comes out of the code in %s',
   (text) => {
-    expect(JSON.stringify(fromMarkdown(shown(text)))).not.toContain('"image"')
+    const tree = JSON.stringify(fromMarkdown(shown(text)))
+    expect(tree).toMatch(/"(?:inlineCode|code|text)"/)
+    expect(tree).not.toContain('"image"')
   },
 )
 
@@ -32,7 +34,9 @@ test.each([
   '| https://`evil.xyz` |\n|-|\n| a |',
   'www.**evil.xyz**',
 ])('the pieces of %s make no address', (text) => {
-  expect(shown(text)).not.toContain('evil')
+  const answer = shown(`${text}\n\nThat was all.`)
+  expect(answer).toContain('That was all.')
+  expect(answer).not.toContain('evil')
 })
 
 test.each(['`https://wiki.example/a`', '“https://wiki.example/a”'])(

@@ -222,6 +222,7 @@ describe('an incident of two weeks ago', () => {
     model.says(calls(''))
     await chat.say('hmm, about that fencing thing', { ...LATER, place: 'C2' })
 
+    expect(model.requests[0]?.[1]).toContain('that fencing thing')
     expect(model.requests[0]?.[1]).not.toContain('primary')
   })
 })

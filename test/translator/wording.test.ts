@@ -74,7 +74,9 @@ describe('a worded line', () => {
   test.each(['https://other.example/x', '@everyone'])("can't bring in %s", async (extra) => {
     const { reply, postmortem } = await told(POOL[0], `slo note kind=cause text="The pool was too small, ${extra}"`)
 
-    expect(reply.text + (await postmortem())).not.toContain(extra)
+    const shown = reply.text + (await postmortem())
+    expect(shown).toContain('Postmortem:')
+    expect(shown).not.toContain(extra)
   })
 })
 

@@ -71,7 +71,9 @@ describe('budget that was spent earlier', () => {
   ])("isn't read into %s", async (message, outages) => {
     const chat = await afterOutage('/slo set mail 99.9')
 
-    expect((await chat.tell(message, `budget left target=99.9 ${outages}`)).text).not.toContain("haven't logged")
+    const { text } = await chat.tell(message, `budget left target=99.9 ${outages}`)
+    expect(text).toMatch(/^\d+ minutes left: 2[09] down/)
+    expect(text).not.toContain("haven't logged")
   })
 
   test.each([
@@ -124,7 +126,9 @@ describe('an answer', () => {
       wrote('No.'),
     )
 
-    expect((await chat.say('it ran to 10:25, and 30 min were gone before. are we ok?')).text).not.toMatch(/^Yes\./m)
+    const { text } = await chat.say('it ran to 10:25, and 30 min were gone before. are we ok?')
+    expect(text).toMatch(/^No\.\n+Corrected: 25 minutes/)
+    expect(text).not.toMatch(/^Yes\./m)
   })
 
   test.each(['undo', 'undo the note'])('names a kept observation only on its button: %s', async (typed) => {

@@ -15,8 +15,11 @@ test.each([
 test('a dash between a name and its availability is no minus', async () =>
   expect((await replyTo('/availability compose lb -99.9 > db -99.95')).answer.type).toBe('composition'))
 
-test.each(['92% good for 50m', '8% errors over 50m'])('"%s" has no window of 50 minutes', async (values) =>
-  expect((await replyTo(`/budget burn 99.9 ${values}`)).answer).not.toMatchObject({ windowSeconds: 3000 }),
+test.each([
+  ['92% good for 50m', { type: 'refusal', code: 'left-over' }],
+  ['8% errors over 50m', { type: 'burn-rate', windowSeconds: 30 * 86_400 }],
+])('"%s" has no window of 50 minutes', async (values, answer) =>
+  expect((await replyTo(`/budget burn 99.9 ${values}`)).answer).toMatchObject(answer),
 )
 
 test.each(['14.4x going 2h', '14.4x over 2h', '14.4x in 2h', 'alert #3 says 14.4x and it has been going 2h'])(
@@ -32,5 +35,6 @@ test.each(['14.4x going 2h', '14.4x over 2h', '14.4x in 2h', 'alert #3 says 14.4
 test('the age of the last backup is not how long a backup takes', async () => {
   const reply = await replyTo('last backup was 5 hours before the crash, RPO 4h')
 
+  expect(reply.answer).toMatchObject({ type: 'refusal', code: 'unplaced-number' })
   expect(commandOf(reply) ?? '').not.toMatch(/taking/)
 })

@@ -52,7 +52,9 @@ describe('a word that changes the value beside it', () => {
   test.each(['from this quarter to 3 nines', 'from a quarter to 5%', 'from a quarter to 10 minutes'])(
     '%s has no time of day',
     (text) => {
-      expect(valuesIn(text).map(({ kind }) => kind)).not.toContain('time')
+      const kinds = valuesIn(text).map(({ kind }) => kind)
+      expect(kinds).not.toEqual([])
+      expect(kinds).not.toContain('time')
     },
   )
 
@@ -121,7 +123,9 @@ describe('a word that changes the value beside it', () => {
   test.each(['20 percent', '1/3 of users', '1 in 10', '2 of 3 zones', '7-day windows'])(
     'from a quarter to %s has no time of day',
     (words) => {
-      expect(valuesIn(`from a quarter to ${words}`).map(({ kind }) => kind)).not.toContain('time')
+      const kinds = valuesIn(`from a quarter to ${words}`).map(({ kind }) => kind)
+      expect(kinds).not.toEqual([])
+      expect(kinds).not.toContain('time')
     },
   )
 
@@ -190,7 +194,7 @@ describe('a word that only looks like a value', () => {
 
   test('a sentence may name "the half past 2 deploy"', async () => {
     const { reply } = await played(`${SET} || api was down for 20 minutes after the half past 2 deploy`)
-    expect(reply.text).not.toContain('What should I count?')
+    expect(reply.text).toMatch(/\(20 minutes\).*Should I log this on api\?/s)
   })
 })
 

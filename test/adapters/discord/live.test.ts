@@ -155,7 +155,9 @@ describe('a private answer', () => {
 
     const [secret] = await interact(program, command('/tiny secret'))
 
-    expect(JSON.stringify(messageOf(secret).data)).not.toContain('Share')
+    const sent = JSON.stringify(messageOf(secret).data)
+    expect(sent).toContain('Between us.')
+    expect(sent).not.toContain('Share')
   })
 
   test('to a mention stands behind a button, which shows everybody their own', async () => {

@@ -42,6 +42,7 @@ async function reviewed(messages = `${SLO} || ${REVIEW}`, chat = openChat()): Pr
 async function allViews(chat: Chat, who?: Partial<Asker>): Promise<string> {
   const replies = []
   for (const view of VIEWS) replies.push(await chat.say(`^${view}`, who))
+  expect(replies.filter(({ text }) => text !== '')).toHaveLength(VIEWS.length)
   return JSON.stringify(replies)
 }
 

@@ -67,7 +67,9 @@ describe('without a share', () => {
   })
 
   test('a length needs no hedge', async () => {
-    expect((await played(`${ERRORS} || how long was it?`)).reply.text).not.toMatch(/failed|at most/i)
+    const { text } = (await played(`${ERRORS} || how long was it?`)).reply
+    expect(text).toMatch(/^60 minutes, from 13:00 to 14:00/)
+    expect(text).not.toMatch(/failed|at most/i)
   })
 
   test('it stays open through a correction of the times', async () => {
@@ -143,6 +145,7 @@ test.each(['what did that cost us?', 'can we deploy?', 'write the postmortem'])(
   'a plain outage gets no hedge: %s',
   async (question) => {
     const { reply } = await played(`${timeline('site is down')} || ${question}`)
+    expect(reply.text).toMatch(/over budget by 1[67]/i)
     expect(reply.text).not.toMatch(/at most|up to|at least|depends|had an incident|how many/i)
   },
 )

@@ -29,7 +29,9 @@ describe('logging without an SLO', () => {
 
   test.each(['nevermind', 'dunno', "it's complicated"])('takes %j for no name', async (said) => {
     const { chat } = await played(`${TIMELINE} || our SLO is 99.9 || log it || ${said}`)
-    expect((await chat.send({ command: '/slo' })).text).not.toContain('99.9% over')
+    expect((await chat.send({ command: '/slo' })).text).toMatch(
+      /^Nothing is logged in this channel yet\. Save an SLO first/,
+    )
   })
 
   test('logs the outage as it is when the answer comes', async () => {

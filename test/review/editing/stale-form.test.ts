@@ -74,6 +74,6 @@ describe.each([
   ])('after "%s", %j needs no question', async (meanwhile, changes) => {
     const { reply } = await sendStale(meanwhile, () => changes)
 
-    expect(reply.answer.type).not.toBe('refusal')
+    expect(reply.answer.type).toBeOneOf(['incident', 'timeline', 'review-lines'])
   })
 })

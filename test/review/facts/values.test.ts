@@ -255,6 +255,7 @@ test.each([
 
 test("a timeline that stays behind on another day doesn't give the detection", async () => {
   const { reply } = await played(`${REVIEW} || it was yesterday || yes || write the postmortem`)
+  expect(reply.answer.markdown).toContain('19 November')
   expect(reply.answer.markdown).not.toContain('24 hours')
 })
 

@@ -19,8 +19,8 @@ test("an action doesn't go to whoever is ruled out", async () => {
   const { chat } = await played(
     `${REVIEW} || action: add a lint rule || give action 1 to Mia instead of ${mention('raj')}`,
   )
-  expect((await chat.send({ command: '/slo review' })).answer.lines).not.toContainEqual(
-    expect.objectContaining({ owner: expect.stringContaining('raj') }),
+  expect((await chat.send({ command: '/slo review' })).answer.lines).toContainEqual(
+    expect.objectContaining({ kind: 'action', owner: 'Mia' }),
   )
 })
 

@@ -32,7 +32,9 @@ describe('a message with several parts', () => {
     const likely = [{ label: 'Yes', call: { command: 'quiz', form: 'privacy', raw: { choice: 'delete' } } }]
     const offer = JSON.stringify({ question: 'Is that right?', steps: [], likely, others: [] })
     const calls = JSON.stringify([{ command: 'slo', form: 'suggestion', raw: { offer } }])
-    expect((await played(`${REVIEW} || /nines ${form} ${calls}`)).reply.labels).not.toContain('Yes')
+    const { answer, labels } = (await played(`${REVIEW} || /nines ${form} ${calls}`)).reply
+    expect(answer.type).toBeOneOf(['cannot', 'concept', 'refusal', 'unknown'])
+    expect(labels).not.toContain('Yes')
   })
 
   test('keeps its times of day if the incident has moved to another day since', async () => {

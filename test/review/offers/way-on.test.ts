@@ -48,7 +48,9 @@ describe('a story in prose', () => {
 
   test('keeps no polite question as its cause', async () => {
     const { postmortem } = await played(`${SET} || checkout was down yesterday 14:02-14:49 || Record that, would you?`)
-    expect(await postmortem()).not.toContain('would you')
+    const text = await postmortem()
+    expect(text).toMatch(/Not recorded yet:.* the root cause/)
+    expect(text).not.toContain('would you')
   })
 })
 
@@ -113,7 +115,7 @@ test.each([
 })
 
 test('a count is no time', async () => {
-  expect((await played(`${REVIEW} || we lost 1420 orders`)).reply.text).not.toContain('14:20')
+  expect((await played(`${REVIEW} || we lost 1420 orders`)).reply.text).toBe('Impact: we lost 1420 orders')
 })
 
 test('an action that begins with a word for one stays whole', async () => {

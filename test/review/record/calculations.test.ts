@@ -70,7 +70,9 @@ describe("an outage in place of the review's own", () => {
   test("isn't offered for the same outage, once its SLO is saved", async () => {
     const { chat } = await reviewed('down 47 minutes, slo 99.9 || cause: a bad deploy || /slo set api 99.9')
 
-    expect((await chat.say("what's left for api?")).row).not.toContain('Change the review')
+    const { text, row } = await chat.say("what's left for api?")
+    expect(text).toContain('47 spent, 43 allowed')
+    expect(row).not.toContain('Change the review')
   })
 
   test('is refused to somebody who may not write', async () => {

@@ -146,6 +146,7 @@ describe.each(['log', 'tell'])('an incident from /slo %s', (form) => {
   test('loses its lead when that person deletes their data, also in what Undo brings back', async () => {
     const chat = await opened(form, { when: '14:02-14:49', lead: 'me' })
     const changed = await call(chat, 'edit', { share: '50%' })
+    expect((await incidentsOf(chat))[0]).toHaveProperty('lead')
     await chat.say('/nines privacy delete')
 
     expect((await incidentsOf(chat))[0]).not.toHaveProperty('lead')
