@@ -45,6 +45,8 @@ export interface ModelRequest<T> {
   readonly signal?: AbortSignal
   /** Something else can stand in for it, so a reply that doesn't fit its schema doesn't stop the input's other requests. */
   readonly isOptional?: boolean
+  /** All that its reply depends on. For a while, the workspace's requests with the same key get that reply again. */
+  readonly reuseKey?: string
 }
 
 /** Something for the model to write from all that it may see: the review, the thread, the budgets and the other incidents. */

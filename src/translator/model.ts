@@ -1,6 +1,6 @@
 // Decides whether an input may use the language model (its workspace, the daily limit, load, recent failures), and makes its requests.
 
-import { randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { Event } from '../declarations/adapter.ts'
@@ -47,6 +47,8 @@ const BAD_REQUEST = /^HTTP (?:400|413|422)$/
 const RETRY = { reason: /^HTTP (?:429|5\d\d)$/, pausesMs: [500, 1500] }
 /** The calls for a long message may take this many tokens. */
 const LONG_REPLY = { aCharacter: 3, most: 8000 }
+/** A reply may quote people, so it's only kept in memory, and not for long. */
+const REUSE = { ms: 15 * 60_000, most: 200 }
 
 interface Deadline {
   readonly signal: AbortSignal
@@ -107,6 +109,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   let waiting = 0
   /** The day on which a workspace reached its limit. */
   const usedUp = new Map<string, string>()
+  const reusable = new Map<string, unknown>()
 
   /**
    * Whether the workspace is within its daily limit. Each request stores a claim before it counts the day's claims, so
@@ -207,6 +210,18 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       return undefined
     }
 
+    async function askOnce<T>(request: ModelRequest<T>): Promise<T | undefined> {
+      if (!request.reuseKey) return ask(request)
+      const key = hash('sha256', `${asker.workspace}\n${request.reuseKey}`)
+      if (reusable.has(key)) return reusable.get(key) as T
+      const reply = await ask(request)
+      if (reply && reusable.size < REUSE.most) {
+        reusable.set(key, reply)
+        setTimeout(() => reusable.delete(key), REUSE.ms).unref()
+      }
+      return reply
+    }
+
     /** The requests that read one message share a deadline. A request with `limits` has its own. */
     function deadlineFor({ limits, signal }: ModelRequest<unknown>): Deadline {
       if (limits) return deadlineIn(Math.max(config.timeoutMs, limits.timeoutMs), signal)
@@ -219,7 +234,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       mayWrite: config.mayWrite,
       keepsMessages: config.keepsMessages,
       contextTokens: config.contextTokens,
-      ask,
+      ask: askOnce,
       async pick(picking) {
         const picked = await ask(pickRequest(picking))
         const indexes = ([role, given]: [string, number[] | string]) => [

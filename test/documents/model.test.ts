@@ -125,6 +125,24 @@ test('an answer is only used again while its document may be read', async () => 
   expect((await chat.press(share)).text).toContain('a document that has changed')
 })
 
+test('only an answer gets a long runbook whole, and is told to give commands', async () => {
+  const steps = Array.from({ length: 14 }, (_, nth) => `## Step ${nth}\n\n${`Turn valve${nth} slowly. `.repeat(40)}`)
+  const runbook = ['# Out of cursors\n\nIf checkout is out of cursors, do this.', ...steps].join('\n\n')
+  const { chat } = await open({ 'cursors.md': runbook }, { NINES_MODEL_CONTEXT: '32000' })
+  await chat.say(REVIEW)
+  const has = () => ['cursors.md', 'valve9', 'ready to run'].map((words) => sent(-1)?.includes(words))
+  model.says(calls('slo ask search="out of cursors"'), wrote('Turn them.', { entries: ['D1'] }))
+  await chat.say('what do I do if we are out of cursors?')
+  const answer = has()
+  model.says(wrote('# Draft'))
+  await chat.say('/slo write postmortem')
+
+  expect([answer, has()]).toEqual([
+    [true, true, true],
+    [true, false, false],
+  ])
+})
+
 test('a postmortem cites earlier ones, and a text for customers gets none', async () => {
   const { chat } = await open()
   await chat.say(REVIEW)

@@ -53,7 +53,7 @@ describe('a command', () => {
     ['queuectl pool create pool-2026-11-17 --cluster heron', '“--cluster heron”'],
     ['queuectl pool create pool-2026-11-17 --cluster tern -X', '“-X”'],
     ['queuectl pool create --skip-checks=all\nqueuectl pool create --skip-checks', '“--skip-checks”'],
-    ['queuectl pool create --cluster tern | jq length', '“jq length”'],
+    ['queuectl pool create --cluster tern | tee pools', '“tee pools”'],
     [`wget ${FILLED}`, '“wget”'],
   ])('gets one warning that names only what is new, and no retry: %s', (command, name) => {
     const result = checked(fenced(command), material)
@@ -208,6 +208,45 @@ test.each([
 })
 
 test.each([
+  "kubectl get pods -A -o wide | grep -E 'ingress|delete'",
+  'kubectl config current-context',
+  'etcdctl alarm list',
+  'kubectl logs <pod name> --previous | tail -n 50',
+])('a command that only reads gets no warning: %s', (command) => {
+  expect(checked(fenced(command), material)).toMatchObject({ warnings: [], isAdapted: false })
+})
+
+test.each([
+  'kubectl uncordon <node>',
+  'kubectl get pods -o name | xargs kubectl delete',
+  'kubectl get pods|sh',
+  'kubectl delete list',
+  'cat new.conf > /etc/app/conf',
+  'cat <new >old',
+  'grep "$(reboot)" log',
+  'docker stop status',
+  'mv logs old',
+])('a command that may change something is still marked: %s', (command) => {
+  expect(checked(fenced(command), material).warnings).not.toEqual([])
+})
+
+test.each([
+  ['It failed two minutes after the push.', []],
+  ['The fix followed within about half an hour.', []],
+  ['The mail went out at 11:00.', []],
+  ['It failed nine minutes after the push.', ['nine minutes']],
+  ['It lasted half an hour.', ['half an hour']],
+  ['It was back after two minutes.', ['two minutes']],
+  ['It was back 28 minutes later.', ['28 minutes']],
+  ['It began at 16:00.', ['16:00']],
+])('times imply their distances in words, and no cost: %s', (text, unchecked) => {
+  const facts = '10:42 found\n11:10 fixed\n14:00 push\n14:02 failing\nthe mail went at 11, and we were at 16 pods'
+
+  expect(checked(text, { facts }).unchecked).toEqual(unchecked)
+})
+
+test.each([
+  ['after 30 seconds we saw 1380 errors', 'It lasted 23 minutes.'],
   ['a TTL of 30 minutes', 'It takes 30 seconds.'],
   ['the disk was at 95%', 'About 5% of requests failed.'],
 ])('"%s" implies no other figure', (facts, invented) => expect(checked(invented, { facts }).unchecked).toHaveLength(1))

@@ -169,6 +169,29 @@ describe('an answer', () => {
   })
 
   test.each([
+    ['mail went down, according to Pingdom', false],
+    ['pingdom has it down', false],
+    ['Pingdom paged us as mail went down', true],
+  ])('takes no detection from a monitor that only dates the start: %s', async (line, isDetection) => {
+    const chat = await afterOutage()
+    const note = `slo note kind=timeline text="${line}" time=09:52<09:52>`
+    const { text } = await chat.tell(`correction, 09:52: ${line}`, `slo facts start=09:52<09:52>; ${note}`)
+
+    expect([text.includes('09:52'), text.includes('Detected')]).toEqual([true, isDetection])
+  })
+
+  test('has no arrows under it if the message corrects one outage and adds another', async () => {
+    const chat = await afterOutage()
+    model.says(
+      calls('slo edit when=10:02-10:25<10:02-10:25>; slo tell when=13:00-13:10<13:00-13:10>; slo ask'),
+      wrote('No.'),
+    )
+    const { text } = await chat.say('it was really 10:02-10:25, and down again 13:00-13:10. seen this before?')
+
+    expect(text).toMatch(/^No\.[^→]*10:02 to 10:25[^→]*13:00[^→]*$/)
+  })
+
+  test.each([
     ['cloud.google.com/gke-nodepool=blue', true],
     ['topology.kubernetes.io/zone=a,app.kubernetes.io/name=mail', true],
     ['kubernetes.io.example.com/pool=blue', false],

@@ -14,6 +14,7 @@ import { hasDoubts } from '../../values/outage/extent.ts'
 import { printChange, printImpact, printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
+import { ASKS_DEPLOY } from '../../values/review/words.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { PARTIAL } from '../../values/timeline/words.ts'
@@ -27,7 +28,6 @@ import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { SUPPOSES_ANEW, standsAlone } from '../topic/question.ts'
 import {
   ANOTHER,
-  ASKS_DEPLOY,
   hasOwnTarget,
   inZoneOf,
   isSameSlo,

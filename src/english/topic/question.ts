@@ -4,9 +4,9 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { FELL_BY } from '../../values/outage/share.ts'
+import { ASKS_DEPLOY } from '../../values/review/words.ts'
 import { words } from '../../values/scan/words.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
-import { ASKS_DEPLOY } from './subject.ts'
 
 /** The question as it was before a reading that nobody confirmed. Undefined if the guess was all that the thread knew. */
 export function withoutGuess(question: Question): Question | undefined {

@@ -52,7 +52,6 @@ export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean 
 
 export const ENDED =
   /\b(?:back(?! down)|recovered|resolved|restored|fixed|ended|all clear|(?:outage|incident) over|(?:is|'s|are|'re|was|came|theservice) (?:up|over(?! budget| by| the)|healthy|stable|online)|(?:up|works|working|green|fine|good|ok|okay|online|running|reachable|available) (?:again|since)|(?:end|close) (?:the|it|that|theservice))\b/i
-export const ASKS_DEPLOY = /\b(?:can|should|ok to|safe to) (?:we |i )?(?:still )?(?:deploy|ship|release)\b/i
 export const CORRECTS =
   /\b(?:no|nope|nah|sorry|soz|oops|actually|in (?:fact|truth|reality)|wait|hang on|scratch|correct(?:ion)?|wrong|typo|my (?:bad|mistake)|to be exact|meant?|make (?:that|it)|change|edit|update|amend|adjust|fix|set|mark|should (?:be|have)|not|instead|turns out|more like|closer to)\b/i
 export const ANOTHER =

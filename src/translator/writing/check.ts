@@ -9,7 +9,7 @@ import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
 import { knownFigures } from './figures.ts'
-import { byDeleting, commandName, commandsIn, type Evidence, findOrigins } from './origins.ts'
+import { byDeleting, commandName, commandsIn, type Evidence, findOrigins, onlyReads } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
@@ -70,7 +70,9 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
   const steps = own.map(byDeleting)
   const deleting = namesText(steps.flatMap((each) => each.deleting ?? []).map(commandName))
   const news = steps.map(({ others = [] }) => others.flatMap(origins.newIn))
-  const { named, isOne } = namesText(news.flat())
+  const { named, isOne } = namesText(
+    steps.flatMap(({ others = [] }) => others.filter((step) => !onlyReads(step)).flatMap(origins.newIn)),
+  )
   return {
     isAdapted: adapted.length > 0 || news.some((parts, at) => parts.length === 0 && !steps[at]?.deleting),
     warnings: compact([

@@ -17,9 +17,11 @@ import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { grep } from './grep.ts'
 import type { PrintedResult } from './results.ts'
 
-export const DOCUMENTS_TITLE = `
-THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. Put the keys of all that your text rests on or counts, such as D1, into entries. In the text, name a document by its date or title.
-Give commands ready to run, as code, with this thread's names filled in, after the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.
+const FOR_ANSWERS = `
+Give commands ready to run, as code, with this thread's names filled in, after the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.`
+
+export const documentsTitle = (isDraft: boolean): string => `
+THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. In the text, name a document by its date or title.${isDraft ? '' : FOR_ANSWERS}
 For more, call "documents grep" (words: whole words or literal strings with ";" between them, also in front matter), "documents search" (words), "documents read" (key, part) or "documents list" (words in a title or path, from).`
 
 /** Shares of the documents' room. */
@@ -37,6 +39,8 @@ export interface Found {
   readonly cited?: readonly DocumentHit[]
   /** The searches' hits are only named, and no other documents are listed. */
   readonly titlesOnly?: boolean
+  /** Nobody will follow a runbook's steps, so only a postmortem is worth its whole length. */
+  readonly isDraft?: boolean
 }
 
 export interface Archive {
@@ -90,7 +94,12 @@ const latestFirst = (a: Document, b: Document): number => (b.date ?? '').localeC
  * postmortem and what the thread has cited come whole if they fit. But the parts that match come first, and a long
  * document that only shares some words never comes whole.
  */
-function choosePassages(strong: readonly DocumentHit[], cited: readonly DocumentHit[], room: number): Set<Passage> {
+function choosePassages(
+  strong: readonly DocumentHit[],
+  cited: readonly DocumentHit[],
+  room: number,
+  isDraft = false,
+): Set<Passage> {
   const chosen = new Set<Passage>()
   let left = room
   function take(passages: readonly Passage[], limit = left): boolean {
@@ -109,7 +118,9 @@ function choosePassages(strong: readonly DocumentHit[], cited: readonly Document
   const main = oneForEach([...bestOfKind.flatMap((hits) => hits.slice(0, 1)), ...cited])
   const others = strong.filter((each) => !main.includes(each)).slice(0, MOST.excerpted)
   const { matching = [], loose = [] } = Object.groupBy(main, (hit) =>
-    hasMatchingPart(hit) || cited.some(({ item }) => item.id === hit.item.id) ? 'matching' : 'loose',
+    (hit.item.date || !isDraft) && (hasMatchingPart(hit) || cited.some(({ item }) => item.id === hit.item.id))
+      ? 'matching'
+      : 'loose',
   )
   const takeWhole = (hit: DocumentHit, share: number): boolean => take(hit.passages, Math.min(left, room * share))
   for (const hit of [...matching, ...others.filter(hasMatchingPart)]) takeBest(hit, 1)
@@ -162,7 +173,7 @@ export function openArchive(
     return [head, ...fields.map((each) => indented(each.slice(0, 600)))].join('\n')
   }
 
-  function printHits({ searches, cited = [], titlesOnly }: Found, room: number): string[] {
+  function printHits({ searches, cited = [], titlesOnly, isDraft }: Found, room: number): string[] {
     const hits = interleaveHits(searches)
     const strong = titlesOnly ? [] : strongestFirst(hits)
     const listed = oneForEach([...strong.slice(0, 2), ...cited, ...strong, ...hits]).slice(0, MOST_HITS + cited.length)
@@ -177,6 +188,7 @@ export function openArchive(
       strong.filter((hit) => fitting.includes(hit)),
       fitting.filter(({ item }) => cited.some((hit) => hit.item.id === item.id)),
       room - estimateLinesTokens(titles),
+      isDraft,
     )
     const lines = fitting.flatMap((hit, at) => {
       const passages = hit.passages.filter((each) => chosen.has(each)).sort((a, b) => a.number - b.number)

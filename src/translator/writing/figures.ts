@@ -6,6 +6,7 @@
 import type { ScannedValue } from '../../declarations/values.ts'
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
 import { calendarDay, MONTH_IN, monthOf, DAYS as WEEKDAYS } from '../../values/day.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
 
@@ -144,7 +145,13 @@ const withoutNames = (text: string): string => withIsoDays(text).replace(NAME, (
 const IN_SECONDS =
   /(?:ttl|max-age|\Bseconds|_secs?)\b["'`:= ]{1,4}(?:(?:of|is|was|to|at|set) ){0,3}(\d{1,7})(?![\w%]|[.,:]\d| (?:m|h|d[a ]))|\b(\d{1,7}) ttl\b/gi
 
-/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, and five minutes in a TTL of 300. */
+/** Only the scanner for chat takes "at 11" for a time. Most lines have no such number, and are spared a second scan. */
+const bareHours = (line: string): Figure[] =>
+  (/[a-z] \d\d?(?![\d:])/i.test(line) ? chatValuesIn(line) : []).flatMap(({ kind, text }) =>
+    kind === 'time' && /^\d\d?$/.test(text) ? timeFigure(`${text}:00`) : [],
+  )
+
+/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, five minutes in a TTL of 300, and 11:00 in "at 11". */
 function impliedFigures(figures: readonly Figure[], material: string): Figure[] {
   const targets = figures.flatMap(({ unit, value }) => {
     // A lower percentage is more often a full disk than a target.
@@ -154,7 +161,24 @@ function impliedFigures(figures: readonly Figure[], material: string): Figure[] 
   return [
     ...targets.map((target) => figure('percent', 1 - target)),
     ...[...material.matchAll(IN_SECONDS)].map(([, after, before]) => figure('length', Number(after ?? before))),
+    ...material.split('\n').flatMap(bareHours),
   ]
+}
+
+/**
+ * Whether a length is the rough distance of two times, as in "two minutes later" or "within half an hour". A long thread has
+ * nearly every distance, so a length in digits or one that stands by itself, which may be a cost, still needs its sum.
+ */
+function isDistance({ kind, text, value, from, to }: ScannedValue, words: string, figures: readonly Figure[]): boolean {
+  if (kind !== 'length' || /\d/.test(text)) return false
+  const lead = words.slice(Math.max(0, from - 16), from).toLowerCase()
+  const isRelative = chatValuesIn(lead + words.slice(from, to + 12)).some(
+    (each) => each.kind === 'length' && (each.relation === 'later' || each.relation === 'earlier'),
+  )
+  // "Back after ten minutes" is the outage's length.
+  if (lead.includes('after ') || !(isRelative || lead.includes('within '))) return false
+  const times = [...new Set(figures.flatMap((each) => (each.unit === 'time' ? each.value * 60 : [])))]
+  return times.some((first) => times.some((second) => Math.abs(second - first - value) <= value / 10))
 }
 
 export interface KnownFigures {
@@ -191,7 +215,8 @@ export function knownFigures(material: string): KnownFigures {
     if (amount.text.match(NUMERAL)?.length !== 1 || ['time', 'range', 'day'].includes(amount.kind)) return false
     if (bare.includes(numeral)) return true
     if (amount.kind === 'number') return numeral === amount.value && isWritten(numeral, roundingMargin(amount))
-    const withoutUnit = amount.kind === 'percent' ? numeral : amount.value
+    // A length's value is in seconds, and 1,380 errors aren't 23 minutes.
+    const withoutUnit = ['percent', 'length'].includes(amount.kind) ? numeral : amount.value
     const isCounted = (value: number): boolean => all.some((known) => known.unit === 'number' && known.value === value)
     return numeral > SMALL && (isCounted(numeral) || isCounted(withoutUnit))
   }
@@ -212,7 +237,8 @@ export function knownFigures(material: string): KnownFigures {
     const isBacked = (amount: ScannedValue): boolean =>
       splitIntoFigures(amount).every((each) => backing.some((known) => backs(known, each))) ||
       isKnownWithOtherUnit(amount, amount.kind === 'number' ? numbers : bare) ||
-      isCopied(amount)
+      isCopied(amount) ||
+      isDistance(amount, words, all)
     const words = withoutNames(text)
     return scan(words).flatMap((amount) => (isChecked(amount, words) && !isBacked(amount) ? amount.text : []))
   }

@@ -25,7 +25,7 @@ import { linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { clockLines, peopleLines, withTitle } from '../state.ts'
 import { budgetLines, costLines, lengthLines } from './costs.ts'
-import { type Archive, DOCUMENTS_TITLE, openArchive, unmatchedLines } from './documents.ts'
+import { type Archive, documentsTitle, openArchive, unmatchedLines } from './documents.ts'
 import { type History, loadHistory } from './history.ts'
 import { lookUp, type PrintedResult, printedText, printResult } from './results.ts'
 import { conversationWithin, indentLaterLines, textWithin } from './thread-text.ts'
@@ -167,6 +167,7 @@ export async function loadMaterial(
   const hits = {
     searches: found.map(({ documents }) => documents),
     titlesOnly,
+    isDraft: task.kind !== 'answer',
     cited: inSight
       .filter((document) => !titlesOnly && isInScope(document, scope))
       .flatMap((document) => searchWithin(document, query)),
@@ -234,7 +235,7 @@ export async function loadMaterial(
       SHARE.budgets,
     )
     const past = take('\nOTHER INCIDENTS', (limit) => historyWithin(history, limit), task.isPublic ? 0 : SHARE.history)
-    const documents = take(DOCUMENTS_TITLE, (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
+    const documents = take(documentsTitle(hits.isDraft), (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
     const thread = conversationWithin(conversation, clock.zone, room)
     const facts = [...start, ...record, ...lines, ...today, ...past, ...documents]
     const rest = [...asked, ...results.map((result) => result.facts)]

@@ -32,6 +32,15 @@ const DELETING = new Set(
     ' ',
   ),
 )
+/** Programs that only read. */
+const READERS = new Set('grep egrep rg jq head tail wc cat less ls ps df du dig nslookup'.split(' '))
+/** Programs with subcommands, beside those that end in "ctl". After any other, "logs" may be a folder. */
+const TOOLS = new Set('git docker helm aws gcloud az oc velero'.split(' '))
+/** Subcommands that only read. In second place, as in "docker stop status", some may be a name. */
+const READING = {
+  anywhere: ['get', 'list', 'describe', 'show', 'current-context'],
+  first: ['status', 'logs', 'top', 'version'],
+}
 /** What people still have to fill in. */
 const BLANK = /<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|\$\{?[A-Z_]+\}?/g
 /** A platform would link it. */
@@ -101,9 +110,19 @@ export function commandName(command: string): string {
 
 const deletes = (step: string): boolean => wordsIn(step).some((word) => DELETING.has(word))
 
+/** Whether a step can't change anything, so that it doesn't matter where it's from. */
+export function onlyReads(step: string): boolean {
+  const bare = step.replace(/<[\w -]{0,59}\w>|'[^']*'|"[^"$`]*"/g, '_')
+  if (/[>|;&`(]/.test(bare)) return false
+  const [program = '', first = '', second = ''] = bare.split(' ')
+  const hasReadingVerb =
+    READING.first.includes(first) || [first, second].some((each) => READING.anywhere.includes(each))
+  return READERS.has(program) || ((TOOLS.has(program) || program.endsWith('ctl')) && hasReadingVerb && !deletes(step))
+}
+
 /** A command's steps that delete something, and its others. */
 export const byDeleting = (command: string): Partial<Record<'deleting' | 'others', string[]>> =>
-  Object.groupBy(stepsOf(command), (step) => (deletes(step) ? 'deleting' : 'others'))
+  Object.groupBy(stepsOf(command), (step) => (deletes(step) && !onlyReads(step) ? 'deleting' : 'others'))
 
 /** These override a safeguard. A document may well name one to warn of it, or have it for another command. */
 const isForcing = (flag: string): boolean => flag.startsWith('--force') || ['--hard', '--all', '-f'].includes(flag)

@@ -4,7 +4,7 @@ import { words } from '../scan/words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'
-import { ALERT, CHANGE, NAME, PEOPLE } from './words.ts'
+import { ALERT, CHANGE, MONITOR_NAME, NAME, PEOPLE } from './words.ts'
 
 export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
 
@@ -154,6 +154,12 @@ export function roleOf(line: string): LineRole | null {
   const [verb = '', ...rest] = words(line)
   if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
   return noticed || /\bdeclar/i.test(line) ? 'detected' : responded ? 'responded' : null
+}
+
+/** Whether a line only names a monitor as its source, as in "down, according to Pingdom". Nobody need have seen that then. */
+export function citesMonitor(line: string): boolean {
+  const { noticed, start } = cuesOf(line.replace(MONITOR_NAME, ''))
+  return MONITOR_NAME.test(line) && !noticed && start >= START.fault
 }
 
 /**

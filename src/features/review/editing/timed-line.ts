@@ -18,7 +18,7 @@ import { placeInTime, type TimedLine } from '../../../values/timeline/instants.t
 import { AWAITS_TIME } from '../../../values/timeline/layout.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { openQuestions } from '../../../values/timeline/questions.ts'
-import { type LineRole, roleOf } from '../../../values/timeline/roles.ts'
+import { citesMonitor, type LineRole, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { onToldDay } from '../facts/plan.ts'
@@ -184,7 +184,9 @@ export function lineToDrafts(
   if (timed.text === '')
     throw new Refusal('missing', 'What happened at that time?', '/slo note timeline: 14:22 rollback started')
   const role = roleOf(timed.text)
-  return [timelineDraft(timed, timed.zone, role === 'detected' && wasKnownBefore(timed.at, review) ? null : role)]
+  const datesStart = citesMonitor(timed.text) && review.incidents.some(({ startsAt }) => timed.at <= startsAt)
+  const isNoDetection = role === 'detected' && (datesStart || wasKnownBefore(timed.at, review))
+  return [timelineDraft(timed, timed.zone, isNoDetection ? null : role)]
 }
 
 /** How far ahead of the clock a line may be. If nobody has set a zone, the writer's may be 14 hours ahead. */

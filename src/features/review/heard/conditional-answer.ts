@@ -5,6 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
+import { listText, uncapitalized } from '../../../format/text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
@@ -16,9 +17,11 @@ import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
 import { type Copy, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
-import { hasOwnTime, heardText, quoteLines, sourceItems, timeText } from './quotes.ts'
+import { hasOwnTime, heardText, quoteLines, sourceItems, sourcesOf, timeText } from './quotes.ts'
+import { type Reliance, relianceOf } from './under-words.ts'
 
 const CONDITION = "I've read this thread right"
+const WHEN_BACK = "If it's over, when was it back?"
 /** An end with less of a chance isn't worth a button. */
 const MAY_BE_END = 0.04
 const MOST_ENDS = 2
@@ -34,12 +37,14 @@ interface Question {
   readonly sentence: string
   readonly quotes: Copy['items']
   readonly choices: readonly Choice[]
+  readonly isOfEnd?: true
 }
 
 function endQuestion({ heard, review }: Copy, call: Call): Question {
   const likely = heard.ends.filter(({ chance }) => chance >= MAY_BE_END).slice(0, MOST_ENDS)
   return {
-    sentence: "I can't find its end in this thread. If it's over, when was it back?",
+    sentence: `I can't find its end in this thread. ${WHEN_BACK}`,
+    isOfEnd: true,
     quotes: likely.map(({ source }) => source),
     choices: likely.map(({ at }) =>
       tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
@@ -125,11 +130,10 @@ const needsOutage = ({ form, raw }: Call): boolean =>
 const OF_FIGURES = ['start', 'end', 'detected', 'day', 'share', 'state', 'summary', 'timeline']
 
 /** Whether a reply states any of the outage's values, and not only lines. */
-const statesFigures = (call: Call, { answer }: Reply): boolean =>
+const statesFigures = (call: Call): boolean =>
   needsOutage(call) ||
   ['measure', 'why'].includes(call.form) ||
-  OF_FIGURES.includes(call.raw.what ?? call.raw.part ?? (call.form === 'review' ? 'summary' : '')) ||
-  (answer.words !== undefined && [...answer.words].some(Number))
+  OF_FIGURES.includes(call.raw.what ?? call.raw.part ?? (call.form === 'review' ? 'summary' : ''))
 
 async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy, context: Context): Promise<Reply> {
   if (context.asker.readOnly) return reply
@@ -163,20 +167,21 @@ function askBack({ sentence, quotes, choices }: Question, copy: Copy, context: C
   return withButtons(doubted({ blocks, answer: { type: 'review-offer' } }, [sentence]), choices, copy, context)
 }
 
+const toldDoubts = ({ review, record }: Copy): string[] =>
+  (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, toldOutageOf(review))?.text ?? [])
+
 /** Puts the condition before a reply's first line, and what it rests on after it. */
 function withBasis(reply: Reply, call: Call, question: Question | undefined, copy: Copy): Reply {
   const { review, record, supposesRunning } = copy
-  const outage = toldOutageOf(review)
   const condition = `${CONDITION}${supposesRunning ? " and it's still down" : ''}`
   const isStory = call.raw.part === 'summary' || call.raw.what === 'state' || call.raw.what === 'extent'
   // A length comes with its times, so only a message's own time needs a word.
   const isSaid = isStory || (call.raw.what === 'length' && !hasOwnTime(copy))
   const basis = isSaid ? '' : heardText(copy, !OF_TIMES.includes(call.raw.what ?? '') && call.form !== 'recall')
-  const told = (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, outage)?.text ?? [])
+  const told = toldDoubts(copy)
   const [first, ...rest] = reply.blocks
   const isOwnSentence =
     first?.kind === 'text' &&
-    !('words' in reply.answer) &&
     !['postmortem', 'write'].includes(call.form) &&
     !['timeline', 'customers'].includes(call.raw.part ?? '')
   const blocks = isOwnSentence
@@ -189,6 +194,27 @@ function withBasis(reply: Reply, call: Call, question: Question | undefined, cop
     ...told,
   ])
   return withParts(whole, caveat(sentences, ...(sentences ? quotes : quotes.slice(1))))
+}
+
+/** A model's answer takes the place of the message's earlier replies, so it rests on whatever they did. */
+function relianceOfWords(words: string, call: Call, copy: Copy, { exchange }: Context): Reliance | undefined {
+  const replaced = exchange?.results.filter(({ reply }) =>
+    reply.answer.doubts?.some((doubt) => 'slot' in doubt && doubt.slot === 'thread'),
+  )
+  if (replaced?.some((each) => needsBudget(each.call))) return 'budget'
+  return relianceOf(words, exchange?.message ?? call.raw.question ?? '', copy) ?? (replaced?.[0] && 'times')
+}
+
+/** Under a model's answer, the condition and its basis are one sentence. The form behind Change has the quotes. */
+function withShortBasis(reply: Reply, reliance: Reliance, question: Question | undefined, copy: Copy): Reply {
+  const [needsShare, hasShare] = [reliance !== 'times', sourcesOf(copy).percent !== undefined]
+  const supposed = compact([copy.supposesRunning && "it's still down", needsShare && !hasShare && 'it hit everybody'])
+  const condition = `That's if ${listText([CONDITION, ...supposed])}`
+  const basis = uncapitalized(heardText(copy, needsShare && hasShare))
+  const told = toldDoubts(copy)
+  const asked = question?.isOfEnd ? WHEN_BACK : question?.sentence
+  const sentences = compact([basis ? `${condition}: ${basis}` : `${condition}.`, asked, ...told])
+  return withParts(doubted(reply, [`${condition}.`, ...told]), caveat(sentences.join(' ')))
 }
 
 /** Whether a reply may show a line that the record doesn't have. */
@@ -208,12 +234,18 @@ export async function answerFromCopy(
   const isHeard = copy.filled.length > 0 || copy.supposesRunning || question !== undefined
   const reply = await run(isHeard)
   const choices = [...(question?.choices ?? []), ...(context.model ? [] : runnerUp(copy, call))].slice(0, MOST_ENDS)
-  if (isHeard && statesFigures(call, reply))
+  const { words } = reply.answer
+  const reliance = isHeard && words !== undefined && relianceOfWords(words, call, copy, context)
+  if (reliance) {
+    const open = question?.isOfEnd && reliance !== 'budget' ? undefined : question
+    return withButtons(withShortBasis(reply, reliance, open, copy), open ? choices : [], copy, context)
+  }
+  if (isHeard && words === undefined && statesFigures(call))
     return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const source = `That's from ${copy.isPart ? 'the part of this thread that I could read' : 'this thread'}, and isn't kept yet.`
-  return withButtons(withParts(reply, reply.answer.words === undefined && note(source)), [], copy, context)
+  return withButtons(withParts(reply, words === undefined && note(source)), [], copy, context)
 }
 
 /** Asks to keep the review before a call that needs it stored, such as logging it. */

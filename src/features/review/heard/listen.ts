@@ -58,13 +58,10 @@ export async function withModelReading(found: Findings, review: Review, { model 
   const reading =
     model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model, true))
   if (!reading) return found
-  const phases = reading.facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
-  const [first, ...later] = slotsOfPhases(phases, review)
-  // The model gives 100% if nobody says, so that only counts if the picker has found somebody who does.
+  const times = reading.facts.find((fact) => fact.what === 'times')
+  const [first, ...later] = slotsOfPhases(times?.phases ?? [], review)
   const isUntold =
-    first?.share?.startsWith('100%') &&
-    !later[0] &&
-    !heard.shares.some(({ percent, source }) => percent === 100 && source)
+    times?.isShareUntold && !later[0] && !heard.shares.some(({ percent, source }) => percent === 100 && source)
   const slots = isUntold ? { ...first, share: undefined } : first
   const outage: readonly IncidentFact[] = slots ? [{ what: 'heard', slots, later }] : (offer.facts ?? [])
   const facts = [...outage, ...reading.facts.filter(({ what }) => what !== 'times')]

@@ -37,7 +37,7 @@ function sourceOf(at: Ms | undefined, picked: readonly HeardTime[], items: reado
   return picked.find((each) => isSameMinute(each.at, at)) ?? (written && { source: written, isTyped: false })
 }
 
-function sourcesOf({ review, heard, items, filled }: Copy) {
+export function sourcesOf({ review, heard, items, filled }: Copy) {
   const { facts } = toldOutageOf(review)
   const spells = placeSpells(facts)
   const [from, to] = [spells[0].from, spells.at(-1)?.to]

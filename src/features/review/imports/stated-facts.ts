@@ -17,7 +17,7 @@ import { dateOf, type Facts, placeSpells } from '../record/facts.ts'
 import { loggedIncidents, nearestIncident, type Review } from '../record/review.ts'
 
 export type IncidentFact = (
-  | { readonly what: 'times'; readonly phases: readonly Phase[] }
+  | { readonly what: 'times'; readonly phases: readonly Phase[]; readonly isShareUntold?: boolean }
   /**
    * What people said to each other, which only fills gaps. `later` has the phases after the first, and `told` what somebody has
    * typed to correct it.

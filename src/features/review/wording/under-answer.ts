@@ -3,14 +3,14 @@
 import type { Button, Receipt } from '../../../declarations/reply.ts'
 import { pairedIncidents, type ReviewChange } from '../record/changes.ts'
 
-/** If a receipt only corrects incidents, returns one that gives their new figures without the old ones or a balance. */
+/** Gives corrected incidents their new figures without the old ones. If nothing else has changed, there's no balance either. */
 export function asCorrection(receipt: Receipt): Receipt {
   const pairs = pairedIncidents(receipt.before, receipt.after)
-  const isCorrection = pairs.length > 0 && pairs.every(({ old, next }) => old && old.number === next?.number)
+  const onlyCorrects = pairs.every(({ old, next }) => old && old.number === next?.number)
   // Slots without an arrow have replaced nothing, and may tell of values that no incident has yet.
   const hasOnlyNewSlots = receipt.slots && !receipt.slots.news.includes('→')
-  if (!isCorrection || receipt.lead || hasOnlyNewSlots) return receipt
-  return { ...receipt, isBrief: true, slots: undefined, balances: new Map() }
+  if (!pairs.some(({ old, next }) => old && next) || receipt.lead || hasOnlyNewSlots) return receipt
+  return { ...receipt, isBrief: true, slots: undefined, ...(onlyCorrects && { balances: new Map() }) }
 }
 
 /** Labels Undo with the new lines that it takes back, such as "Undo the note". Undefined if there are none. */
