@@ -4,6 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Concept } from '../../src/content/entry.ts'
 import { LINES } from '../../src/english/models/weights.ts'
+import { denialClauses } from '../../src/english/tagger/denials.ts'
 import { gistFeatures } from '../../src/english/tagger/gist.ts'
 import { isOf } from '../../src/english/tagger/kinds.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
@@ -173,7 +174,7 @@ export function attemptData(): TrainingData {
 }
 
 /** There are few denials among all that people say in a review, so each of their lines counts several times. */
-const DENIAL_WEIGHT = 5
+const DENIAL_WEIGHT = 8
 
 export function denialData(): TrainingData {
   const labelled = linesIn('denials').flatMap((line) => {
@@ -183,8 +184,9 @@ export function denialData(): TrainingData {
   const said = linesIn('said')
     .filter(oneIn(2))
     .map(readMarked)
-    .flatMap(({ text, marks }) => (marks[0] ? { text, label: 0 } : []))
+    .flatMap(({ text, marks }) => (marks[0] ? denialClauses(text) : []))
+    .map((text) => ({ text, label: 0 }))
   const examples = [...labelled, ...said].map(({ text, label }) => ({ features: gistFeatures(text), label }))
-  const training = { classes: 2, least: 3, most: 4000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  const training = { classes: 2, least: 4, most: 12_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
   return { datasets: [{ examples, training }] }
 }

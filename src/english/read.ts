@@ -18,6 +18,7 @@ import { knownIn } from './numbers/thread.ts'
 import { askIfGuest, offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
 import { isLookAlike, tellsMore, tellsOfOutage } from './review/begin.ts'
+import { askedOfBudget } from './review/budget-question.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover, keepLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
@@ -246,5 +247,10 @@ export async function readMessage(
     const decision = await step({ message, readerContext, isPasted, review })
     if (decision) return decision
   }
-  return readByIntents(message, readerContext, await review(), isPasted)
+  const going = await review()
+  const read = await readByIntents(message, readerContext, going, isPasted)
+  const asked = !going && askedOfBudget(read, message, readerContext)
+  return asked
+    ? { call: asked, steps: [...read.steps, { name: BY_TAGGER, candidate: { call: asked } }], isPlain: true }
+    : read
 }

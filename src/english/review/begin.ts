@@ -74,7 +74,8 @@ export const isLookAlike = (text: string): boolean => gistOf(text).isLookAlike >
 /** Whether a report says that its outage is a further one. */
 export const tellsOfAnother = (text: string): boolean =>
   partsOf(text).some(
-    (part) => isOf('fact', part) && (part.detail === 'new' || part.kind === 'relapse' || ANOTHER.test(part.text)),
+    ({ kind, detail, text: said }) =>
+      detail === 'new' || kind === 'relapse' || (['open', 'start', 'outage'].includes(kind) && ANOTHER.test(said)),
   )
 
 /** Whether the outage is going on now. A part that says so tips the gist. */

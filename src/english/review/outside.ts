@@ -20,6 +20,7 @@ import { valuesIn } from '../../values/values.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { offerWrite, writesOf } from '../offer.ts'
 import { hasRunningIncident, NOT_OVER, ORDERS_LOG } from '../slo/log.ts'
+import { deniesOutage } from '../tagger/denials.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
@@ -195,6 +196,9 @@ export async function readOutsideReview(
     chatValuesIn(message.text).some((value) => value.kind === 'length' && value.seconds < 1) &&
     !message.values.some(({ kind }) => kind === 'time' || kind === 'range')
   if (isForLedger || isPastedLog || isLatency) return undefined
+  // The outage was only asked about, and this is the answer.
+  if (thread.waiting?.[0] && !message.asks && !message.values[0] && deniesOutage(message.masked))
+    return { call: sloCall('dismiss', { until: `${context.asker.now.epochMilliseconds}` }), isCommand: true }
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
   if (context.asker.conversation && !needsArithmetic(parts, message) && !isSum(parts, message, thread)) {

@@ -37,7 +37,7 @@ import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { tellsFurther } from '../topic/subject.ts'
-import { existingReview, isAnotherIncident } from './begin.ts'
+import { existingReview, isAnotherIncident, tellsMore } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { lineCorrection } from './line-corrections.ts'
 import { endOfLogged, readOpening, readOutsideReview } from './outside.ts'
@@ -103,8 +103,8 @@ function readLongPaste(text: string): Candidate {
 }
 
 /** "That was only a test" takes the whole outage back, but is too easily misread to do that unasked. */
-function denial({ message, review }: Tagged): Candidate | undefined {
-  const isOnlyDenial = !message.asks && !message.values[0] && deniesOutage(message.masked)
+function denial({ message, review, parts }: Tagged): Candidate | undefined {
+  const isOnlyDenial = !message.asks && !message.values[0] && !tellsMore(parts, message) && deniesOutage(message.masked)
   if (!isOnlyDenial || !review.incidents[0] || loggedIncidents(review)[0]) return undefined
   const call = sloCall('count-listed', { review: review.key.review, counts: 'no' })
   const ask = new Refusal('confirm', "Should I leave this outage out, so that it doesn't count against your budget?")

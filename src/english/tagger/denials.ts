@@ -5,11 +5,20 @@ import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { gistFeatures } from './gist.ts'
-import { LIKELY } from './parts.ts'
 
 export const DENIAL_WEIGHTS = join(REVIEW_TRAINING, 'denials/weights.bin')
 
+/** Leaving a real outage out does more harm than counting a drill. */
+const LEAST_CHANCE = 0.7
+
+/** A denial is a few words beside a report, so each clause is learned and judged by itself. */
+export const denialClauses = (text: string): string[] =>
+  text
+    .toLowerCase()
+    .split(/[,.:;!?] /)
+    .filter((clause) => clause.trim())
+
 export function deniesOutage(text: string): boolean {
   const [model] = openModels(DENIAL_WEIGHTS).models as [LinearModel]
-  return text.trim() !== '' && (chancesOf(model, gistFeatures(text))[1] ?? 0) >= LIKELY
+  return denialClauses(text).some((clause) => (chancesOf(model, gistFeatures(clause))[1] ?? 0) >= LEAST_CHANCE)
 }

@@ -13,7 +13,7 @@ import { type BudgetStatus, incidentLength, type SloStatus, timeToRecover } from
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
 import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
-import { sameness } from './same-outage.ts'
+import { isSameDay, sameness } from './same-outage.ts'
 import { isInPeriod, isOnSlo, isOverheardAgain, outageText, type UnloggedOutage } from './unlogged-reviews.ts'
 
 declare module '../../declarations/context.ts' {
@@ -79,7 +79,7 @@ function isAssumedSame(
 
 /** Those with times of day come first, so that they win over a rough length. */
 const exactFirst = (outages: readonly UnloggedOutage[]): UnloggedOutage[] =>
-  outages.toSorted((a, b) => (b.incident?.clocked ?? 0) - (a.incident?.clocked ?? 0))
+  outages.toSorted((a, b) => (b.incident?.clocked ?? -1) - (a.incident?.clocked ?? -1))
 
 /**
  * Sorts the outages that matter to a status. If times overlap, Prometheus wins, then the known incidents, then the outage that comes
@@ -108,6 +108,14 @@ function sortOutages(
     const { incident: told, subject } = outage
     // Even outages that somebody has told apart can't spend the same minutes twice.
     const rivals = known.filter((each) => (each.clocked && told?.clocked) || !(subject.isApart || apart.has(each)))
+    // A review that only has its day is of that day's outage, if there is one.
+    if (
+      !told &&
+      !outage.overheard &&
+      outage.slo &&
+      rivals.some((each) => isSameDay(each.startsAt, outage.startsAt, clock))
+    )
+      continue
     const part = told && uncoveredPart(told, rivals, clock)
     if (told && !part) {
       // A report that nobody has confirmed mustn't hide the review in the figure without it.

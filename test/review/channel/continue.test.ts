@@ -214,6 +214,22 @@ test('a drill stays in its thread, whether that is said above its timeline or af
   expect(await spent()).toBe(57)
 })
 
+test('a review that tells of no outage leaves the verdict alone', async () => {
+  const { thread, verdict } = await open()
+  await thread('retro').call(sloCall('facts', { name: 'checkout' }))
+
+  expect((await verdict()).text).toMatch(/^Yes(?!.*unlogged)/s)
+})
+
+test('an end in another thread ends the outage that is running', async () => {
+  const { thread, spent } = await open()
+  await thread('alert', '10T14:05').say('checkout has been failing for everybody since 14:02')
+  const ended = await thread('live', '10T14:30').say('checkout has been working again since 14:27')
+
+  expect(ended.text).toContain('after 25 minutes')
+  expect(await spent()).toBe(25)
+})
+
 test('a review that is only announced is offered the latest incident', async () => {
   const { thread } = await open()
   await thread('live', LIVE).say(REPORT)

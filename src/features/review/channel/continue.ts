@@ -72,13 +72,14 @@ function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOuta
 /** The edits for whatever a report says differently, or says first. */
 function corrections(report: ToldOutage, known: ToldOutage): Edit[] {
   const { share, origins, detected, failed, severity } = report.facts
+  const old = known.facts.share
   const detectedAt = detected && placeMoment(detected, report.facts)
   const isSameDay = detectedAt && Math.abs(detectedAt - (known.incident?.startsAt ?? 0)) < 12 * 3_600_000
   const facts: Facts = {
     ...known.facts,
     ...correctedTimes(report, known),
     // "It was down" doesn't outweigh a share that somebody has stated.
-    ...(share && (!origins?.share || !known.facts.share) && { share }),
+    ...(share && (!old || (!origins?.share && share.percent !== old.percent)) && { share }),
     ...(isSameDay && { detected: { at: detectedAt } }),
     ...(failed && { failed }),
     ...(severity && { severity }),

@@ -106,7 +106,8 @@ export async function afterReport(reported: Reported, context: Context): Promise
 
   const found = await findMatch(own, reported.text, context)
   if (!found || (found.match === 'offered' && !isNew)) return undefined
-  const isSure = found.match === 'same' && incident?.clocked
+  const [{ from, to }] = placeSpells(toldOutageOf(own).facts)
+  const isSure = found.match === 'same' && (from ?? to) !== undefined
   if (!isSure && reported.isAnother()) return sloCall('separate', { review })
   const { number, startsAt } = found.incident
   const which = found.review ? { review: found.review, start: `${startsAt}` } : { number: `${number}` }

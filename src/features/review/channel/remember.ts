@@ -11,7 +11,7 @@ import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { Listing } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { placeMoment, placeSpells } from '../record/facts.ts'
+import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
 import { tellOtherThreads } from './other-threads.ts'
@@ -42,9 +42,13 @@ function withdrawalOf(
   return removed || isWithdrawn ? { isWithdrawn: true, about: removed?.startsAt ?? about } : {}
 }
 
+/** "Starting the retro" begins a review, but tells of no outage. */
+const tellsOfOutage = ({ start, end, seconds, share, detected, failed, day }: Facts): boolean =>
+  (start ?? end ?? seconds ?? share ?? detected ?? failed ?? day) !== undefined
+
 /** A sum has an outage too, but no facts, no lines and no form behind it. */
-const isMoreThanSum = ({ facts, lines, incidents }: Review, form: string | undefined): boolean =>
-  facts !== undefined ||
+const isMoreThanSum = ({ facts = [], lines, incidents }: Review, form: string | undefined): boolean =>
+  facts.some((each) => incidents[0] || tellsOfOutage(each)) ||
   lines.some(({ kind }) => kind !== 'unsorted') ||
   (['tell', 'recorded', 'would', 'separate'].includes(form ?? '') && incidents.some(({ clocked }) => clocked))
 

@@ -85,7 +85,8 @@ function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, cont
     async answer(call, known, run) {
       if (takes(call)) throw await unseenIncident(why, call, record, context)
       const reply = await run(known, false)
-      const mayDiffer = isWorthSaying && (isRunning(record) || !isKnown)
+      const hasEnded = reply.receipts?.some(({ before, after }) => isRunning(before) && !isRunning(after))
+      const mayDiffer = isWorthSaying && !hasEnded && (isRunning(record) || !isKnown)
       return mayDiffer ? withUnseen(reply, why, call, isRunning(record), context) : reply
     },
   }
