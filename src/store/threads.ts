@@ -35,10 +35,8 @@ export function storedThreads(db: Db) {
       return row && row.at >= at - THREAD_RETENTION_MS ? row.question : undefined
     },
     /** The threads of a channel that may work on a review. Their subject has to be checked. */
-    async naming({ workspace, place }: InPlace, review: string): Promise<string[]> {
-      const found = threads.select({ workspace, place }).where('question', 'like', `%"review":"${review}"%`)
-      return (await found.execute()).map(({ thread }) => thread)
-    },
+    naming: ({ workspace, place }: InPlace, review: string): Promise<{ thread: string; question: string }[]> =>
+      threads.select({ workspace, place }).where('question', 'like', `%"review":"${review}"%`).execute(),
     /** Replaces the question of the thread. */
     async keep({ workspace, place, thread }: ThreadKey, question: string, at: Ms): Promise<void> {
       await threads.put({ workspace, place, thread, question, at }, { question, at })

@@ -29,12 +29,13 @@ export async function withReportPlaced(
   const thread = { ...context.thread, ...answered.changes }
   const text = progress?.message ?? ''
   // What a paste is stands above it.
-  const [lead = ''] = text.split('\n')
+  const [lead = ''] = text.trim().split('\n')
   const reported = {
     before: context.thread.subject,
     text,
     isAnother: () => tellsOfAnother(lead),
-    isDenied: () => deniesOutage(lead),
+    // A press has no words to judge.
+    isDenied: () => lead !== '' && deniesOutage(lead),
   }
   const { afterReport } = context.commands.find((each) => each.afterReport) ?? {}
   const call = await afterReport?.(reported, { ...context, thread }).catch(unlessBug)

@@ -57,8 +57,9 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   if (
     review === undefined ||
     !leaves(review, answered) ||
-    // Its lines are still in the channel's review of that incident.
-    answered.request?.call.form === 'separate' ||
+    // Another thread still has its lines.
+    scope.isContinued ||
+    answered.changes?.undo?.raw.review === review ||
     (answered.changes?.earlier && answered.request?.call.form !== 'go-back')
   )
     return answered

@@ -3,7 +3,9 @@
 import type { Clock } from '../../declarations/values.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
+import { incidentLength } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
+import { phasesBetween, splitIntoPhases } from './phases.ts'
 
 /** It's only `assumed` if a second outage would have been told in the same way. */
 export type Sameness = 'same' | 'assumed'
@@ -29,8 +31,15 @@ export function sameness(report: Incident, known: Incident, clock: Clock): Samen
     return isEarlier || Math.abs(later) > DAY_MS ? undefined : startsTogether ? 'same' : 'assumed'
   }
   if (report.endsAt === null) return startsTogether && report.startsAt < known.endsAt ? 'same' : undefined
-  const overlap = Math.min(report.endsAt, known.endsAt) - Math.max(report.startsAt, known.startsAt)
-  return 2 * overlap >= Math.min(report.endsAt - report.startsAt, known.endsAt - known.startsAt) ? 'same' : undefined
+  const now = clock.now.epochMilliseconds
+  const phases = splitIntoPhases(known)
+  const overlap = splitIntoPhases(report)
+    .flatMap(({ startsAt, endsAt }) => phasesBetween(phases, startsAt, endsAt ?? now))
+    .reduce((total, { startsAt, endsAt }) => total + (endsAt ?? now) - startsAt, 0)
+  const [length, knownLength] = [incidentLength(report, now), incidentLength(known, now)]
+  // A few bad minutes in the middle of a long outage don't correct its times.
+  const isEpisode = 2 * length < knownLength && phases.every(({ startsAt }) => report.startsAt - startsAt > LEEWAY_MS)
+  return !isEpisode && 2 * overlap >= Math.min(length, knownLength) ? 'same' : undefined
 }
 
 /** Whether they start and end at the same times of day, on whatever days. */

@@ -1,6 +1,8 @@
 // Loads the outages of a channel's reviews that nobody has logged, and decides who sees them.
 
+import type { Raw } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import type { Subject } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { ListedOutage } from '../../store/channel-reviews.ts'
@@ -37,7 +39,14 @@ export interface Listing {
   /** What its report names in place of an SLO, such as "GitHub", until somebody says whether that counts. */
   readonly stranger?: string | undefined
   /** Its thread has gone on with another incident, which was only assumed to be the same. */
-  readonly isJoined?: true
+  readonly joined?: {
+    /** The review of that incident. */
+    readonly review: string
+    /** The options of the call that parts the two. */
+    readonly apart: Raw
+    /** What that incident was before this report corrected it. It's the one that a budget would miss. */
+    readonly replaced?: readonly Outage[] | undefined
+  }
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -56,7 +65,7 @@ export interface UnloggedOutage {
   /** Somebody has pressed "Don't count it", or has removed its outage. */
   readonly isDismissed: boolean
   readonly toldBy: ListedOutage['toldBy']
-  readonly isJoined?: true | undefined
+  readonly isJoined?: boolean
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
   /** Its people have only talked to each other, and nobody has kept its review. */
@@ -99,14 +108,14 @@ export async function readUnloggedOutages(
   return rows.flatMap((row) => {
     const { review, thread, service, outages, listedAt } = row
     const listing: Listing = JSON.parse(row.subject)
-    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, isJoined } = listing
+    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, joined } = listing
     if (earlier ? !earlier.includes(review) : isDirect) return []
     const isFirst = isOfSubject(row, subject)
     const stranger = isFirst ? listing.stranger : undefined
     const slo = isFirst && !stranger ? findSubjectSlo(subject, slos, place) : findName(stranger ?? service ?? '', slos)
     // An outage without a day happened when it was told.
     const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
-    const [incident] = incidentsOfOutages(JSON.parse(outages ?? '[]'), then)
+    const [incident] = incidentsOfOutages(joined?.replaced ?? JSON.parse(outages ?? '[]'), then)
     return {
       review,
       thread,
@@ -117,7 +126,7 @@ export async function readUnloggedOutages(
       startsAt: incident?.startsAt ?? about,
       isDismissed: !row.isCounted || isWithdrawn,
       toldBy: row.toldBy,
-      isJoined,
+      isJoined: joined !== undefined,
       doubt: doubtAbout(row, incident, slo, now),
       overheard: row.toldBy === 'overheard' ? listing : undefined,
     }

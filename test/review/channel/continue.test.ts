@@ -11,10 +11,10 @@ import { openBot, remembering } from '../../support/world.ts'
 const at = (time: string) => Temporal.Instant.from(`2026-12-${time}:00Z`)
 const [LIVE, NEXT_DAY] = ['10T16:00', '11T16:00']
 
-async function open(store?: StoreConfig) {
+async function open(store?: StoreConfig, options = {}) {
   const parts = remembering(store && { store })
   onTestFinished(parts.close)
-  const chat = openChat({ workspace: 'W1', zone: async () => 'UTC' }, await openBot(parts))
+  const chat = openChat({ workspace: 'W1', zone: async () => 'UTC' }, await openBot({ ...parts, ...options }))
   const thread = (id: string, time = NEXT_DAY, more = {}) => {
     const asker = { conversation: { id }, now: at(time), ...more }
     return {
@@ -32,6 +32,7 @@ async function open(store?: StoreConfig) {
 
 const REPORT = 'checkout was down today 14:02-14:27'
 const AGAIN = 'checkout was down yesterday 14:02-14:27'
+const RELAPSE = 'it went down again 17:00-17:05'
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('a second thread shares the lines, corrects the outage, and sees it logged', async () => {
@@ -143,6 +144,57 @@ describe('two outages', () => {
     expect(await spent()).toBe(50)
   })
 
+  test("Different incident under a verdict gives the report's thread its own review back", async () => {
+    const { thread, verdict } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('retro').say('14:02 checkout is down\n14:10 paged Mia\n14:27 recovered')
+    await thread('any').press(await verdict(), 'Different incident')
+
+    expect((await thread('retro').say('/slo postmortem')).answer.markdown).toMatch(/On 11 December.*paged Mia/s)
+    expect((await thread('live').say('/slo postmortem')).answer.markdown).toMatch(/^(?!.*Mia).*On 10 December/s)
+  })
+
+  test('a length that an assumed match has replaced is still named in a verdict that it would turn', async () => {
+    const { thread, verdict, spent } = await open()
+    await thread('live', LIVE).say('checkout was down for 30 minutes today because the disk filled up')
+    await thread('retro').say('checkout was down yesterday 17:10-17:30')
+
+    const asked = await verdict()
+    expect(asked.text).toMatch(/^That depends.*20 spent.*If it's another one, checkout is over budget by 7/s)
+    await thread('any').press(asked, 'Different incident')
+    expect(await spent()).toBe(50)
+  })
+
+  test.each([
+    [REPORT, 'lesson: canary first', true],
+    ['/slo log checkout today 14:02-14:27', 'yes', true],
+    [REPORT, 'what did it cost?', false],
+  ])('after “%s” and “%s”, Different incident says whether something stays behind', async (first, next, stays) => {
+    const { thread } = await open()
+    await thread('live', LIVE).say(first)
+    const joined = await thread('retro').say('checkout was down yesterday 14:00-14:40')
+    await thread('retro').say(next)
+
+    const { text } = await thread('retro').press(joined, 'Different incident')
+    expect(text).toContain('a separate incident')
+    expect(text.includes('The other review has changed since')).toBe(stays)
+  })
+
+  test('one between the phases of another is its own', async () => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('live', '10T18:00').say(RELAPSE)
+    await thread('other').say('checkout was down yesterday 15:30-16:00')
+    expect(await spent()).toBe(60)
+  })
+
+  test("a few minutes in the middle of a long one don't replace it", async () => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say('checkout was down today 13:00-14:30 for 10% of users')
+    await thread('other').say('checkout was down yesterday 14:10-14:15')
+    expect(await spent()).toBe(5 + 8.5)
+  })
+
   test('Same outage settles that for good', async () => {
     const { thread, verdict } = await open()
     await thread('live', LIVE).say(REPORT)
@@ -167,13 +219,70 @@ test('a length and a command that logs its day later count once', async () => {
   expect((await verdict()).text).toMatch(/25 spent.*I took a report \(checkout, 30 minutes, yesterday\)/s)
 })
 
-test('starting over in the second thread leaves the review to the first', async () => {
+test.each(['17:00-17:08', '14:02-14:27 for 50% of users'])(
+  'a report of %s leaves the phases of an outage alone, and says so',
+  async (report) => {
+    const { thread, spent } = await open()
+    await thread('live', LIVE).say(REPORT)
+    await thread('live', '10T18:00').say(RELAPSE)
+
+    expect((await thread('retro').say(`checkout was down yesterday ${report}`)).text).toContain('I kept those figures')
+    expect(await spent()).toBe(30)
+  },
+)
+
+test('a timeline without a day moves to the day of the outage that it continues', async () => {
+  const { thread } = await open()
+  await thread('live', LIVE).say(REPORT)
+  await thread('retro').say('14:02 checkout is down\n14:10 paged\n14:27 recovered')
+
+  expect((await thread('retro').say('/slo postmortem')).answer.markdown).toMatch(/^(?!.*11 Dec).*14:10: paged/s)
+})
+
+describe('Keep this review', () => {
+  async function keep(thread: Awaited<ReturnType<typeof open>>['thread']) {
+    const lines = ['checkout was down from 14:00 today', 'it was back at 14:30', 'the root cause was an expired cert']
+    const messages = lines.map((text, nth) => ({ at: at(`10T15:5${nth}`).epochMilliseconds, author: 'Raj', text }))
+    const heard = thread('heard', LIVE, { parent: async () => messages[0], recent: async () => ({ messages }) })
+    return heard.press(await heard.say('what did that cost us?'), 'Keep this review')
+  }
+
+  test('counts in other threads', async () => {
+    const { thread, spent } = await open(undefined, { readsThreads: true, overhears: true })
+    await keep(thread)
+    expect(await spent()).toBe(30)
+  })
+
+  test('continues the incident of another thread', async () => {
+    const { thread, spent } = await open(undefined, { readsThreads: true, overhears: true })
+    await thread('live', LIVE).say(REPORT)
+    expect((await keep(thread)).text).toContain('25 → 30 minutes')
+    expect((await thread('live').say('/slo review cause')).text).toContain('an expired cert')
+    expect(await spent()).toBe(30)
+  })
+})
+
+test.each(['live', 'retro'])('starting over in the %s thread leaves the review to the other', async (id) => {
+  const { thread, spent } = await open()
+  await thread('live', LIVE).say(REPORT)
+  await thread('retro').say(AGAIN)
+  await thread('retro').say('cause: a bad deploy')
+
+  const left = await thread(id).say('start over')
+  expect(left.text).toMatch(/Another thread still has the review\.$/)
+  expect(await spent()).toBe(25)
+  await thread(id).press(left, 'Undo')
+  expect((await thread(id).say('/slo review cause')).text).toContain('a bad deploy')
+})
+
+test.each(['live', 'retro'])('deleting in the %s thread deletes it for both', async (id) => {
   const { thread, spent } = await open()
   await thread('live', LIVE).say(REPORT)
   await thread('retro').say(AGAIN)
 
-  expect((await thread('retro').say('start over')).text).toContain('The other thread still has the review')
-  expect(await spent()).toBe(25)
+  expect((await thread(id).say('delete this review')).text).toContain('Another thread would lose it too.')
+  await thread(id).say('yes')
+  expect(await spent()).toBe(0)
 })
 
 test.each([

@@ -1,6 +1,15 @@
 // Makes a thread continue an incident that the channel already has, and parts the two again if that was wrong.
 
-import { type Call, callSchema, defined, parseJsonAs, printJson, sloCall } from '../../../declarations/call.ts'
+import { createHash } from 'node:crypto'
+import {
+  type Call,
+  callSchema,
+  defined,
+  parseJsonAs,
+  printJson,
+  type Raw,
+  sloCall,
+} from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, question, ranked, withParts } from '../../../declarations/parts.ts'
@@ -11,6 +20,7 @@ import type { Subject } from '../../../declarations/thread.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { sloName } from '../../slo/options.ts'
 import { haveSameClockTimes } from '../../slo/same-outage.ts'
 import type { Listing } from '../../slo/unlogged-reviews.ts'
@@ -25,7 +35,8 @@ import { type Facts, factsOfIncident, placeMoment, placeSpells } from '../record
 import { findReview } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { loggedIncidents, type Review } from '../record/review.ts'
+import { overwrittenValues } from '../record/overwritten.ts'
+import { loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { writeInOwnThread } from './other-threads.ts'
 import { listingOf } from './remember.ts'
@@ -52,10 +63,10 @@ async function loadKnown({ name, number, review: key, start }: Record<string, st
   return toldOutageOf(review, incident.service, incident)
 }
 
-/** The times of a report that correct the known ones. A length never replaces times of day, nor one range several phases. */
+/** The times of a report that correct the known ones. A length never replaces times of day. */
 function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOutage): Partial<Facts> {
   const old = known.incident
-  if (!old || (old.phases && !incident?.phases)) return {}
+  if (!old) return {}
   if (incident?.clocked) {
     if (haveSameClockTimes(incident, old, review.clock) && !incident.phases) return {}
     // A live report has only the time of its message, which says nothing against a known start.
@@ -75,11 +86,13 @@ function corrections(report: ToldOutage, known: ToldOutage): Edit[] {
   const old = known.facts.share
   const detectedAt = detected && placeMoment(detected, report.facts)
   const isSameDay = detectedAt && Math.abs(detectedAt - (known.incident?.startsAt ?? 0)) < 12 * 3_600_000
+  // One range or one share doesn't say which of several phases it's about.
+  const isWhole = !known.incident?.phases || report.incident?.phases
   const facts: Facts = {
     ...known.facts,
-    ...correctedTimes(report, known),
+    ...(isWhole && correctedTimes(report, known)),
     // "It was down" doesn't outweigh a share that somebody has stated.
-    ...(share && (!old || (!origins?.share && share.percent !== old.percent)) && { share }),
+    ...(isWhole && share && (!old || (!origins?.share && share.percent !== old.percent)) && { share }),
     ...(isSameDay && { detected: { at: detectedAt } }),
     ...(failed && { failed }),
     ...(severity && { severity }),
@@ -91,30 +104,47 @@ function corrections(report: ToldOutage, known: ToldOutage): Edit[] {
 const knownText = ({ incident, review }: ToldOutage, name: string): string =>
   `${incident?.number ? `#${incident.number}` : 'the outage from another thread'} (${name}, ${incident && incidentText(incident, review.clock)})`
 
-/**
- * Removes the thread's own review, whose lines have been copied. If the match is only assumed, its outage stays on the channel's list, so
- * that a verdict can say what a second outage would make. Returns the options that bring it back.
- */
-async function putAside(own: Review, isAssumed: boolean, context: Context): Promise<Record<string, string>> {
-  const { asker } = context
-  const { lines, unlogged, undo } = await planRemoval(context, isAssumed)
-  const now = asker.now.epochMilliseconds
-  await withStore(context, async ({ reviews, channelReviews }) => {
-    await reviews.commit({ lines, unlogged })
-    if (!isAssumed) return
-    const subject = JSON.stringify({ ...listingOf(own), isJoined: true } satisfies Listing)
-    const thread = asker.conversation?.id ?? ''
-    await channelReviews.put({
+/** A timeline without a day was placed on the day when it was told, so it moves to the outage's. */
+function movedLines({ review, incident }: ToldOutage, { incident: old }: ToldOutage): Edit[] {
+  const by = incident && old && haveSameClockTimes(incident, old, review.clock) ? old.startsAt - incident.startsAt : 0
+  const lines = review.lines.map((line) => ({ ...line, happenedAt: line.happenedAt && line.happenedAt + by }))
+  return copiedLines({ ...review, lines })
+}
+
+/** Says that a report is the known incident, and what became of its figures. */
+function joinedTexts(report: ToldOutage, known: ToldOutage, what: string, isAssumed: boolean, edits: readonly Edit[]) {
+  const thats = isAssumed ? "I assume that's" : "That's"
+  if (edits[0] && !known.incident?.number) return { remark: `${thats} ${what}, so it counts once.` }
+  const now = known.review.clock.now.epochMilliseconds
+  const [told, old] = [report.incident, known.incident]
+  const differs = told?.endsAt && old && (old.phases || incidentLength(told, now) !== incidentLength(old, now))
+  const remark =
+    differs && !edits[0]
+      ? "It counts once. I kept those figures, so tell me if they're wrong."
+      : 'It counts once, and what you add here goes into its review.'
+  return { lead: `${thats} the same outage`, remark }
+}
+
+const digestOf = (review: Review): string =>
+  createHash('sha256')
+    .update(JSON.stringify(overwrittenValues({ ...review, subject: NO_SUBJECT }, undefined)))
+    .digest('base64url')
+    .slice(0, 10)
+
+/** A report that is only assumed to be the same stays on the channel's list, so that a verdict can say what a second outage would make. */
+function listAsJoined(own: Review, joined: NonNullable<Listing['joined']>, context: Context): Promise<unknown> {
+  const { now, conversation } = context.asker
+  return withStore(context, ({ channelReviews }) =>
+    channelReviews.put({
       ...own.key,
-      thread,
-      subject,
+      thread: conversation?.id ?? '',
+      subject: JSON.stringify({ ...listingOf(own), joined } satisfies Listing),
       toldBy: 'members',
       isCounted: 1,
-      listedAt: now,
-      changedAt: now,
-    })
-  })
-  return undo?.raw ?? {}
+      listedAt: now.epochMilliseconds,
+      changedAt: now.epochMilliseconds,
+    }),
+  )
 }
 
 export const continueIncident = subcommand({
@@ -140,20 +170,22 @@ export const continueIncident = subcommand({
     const asked = loggedCorrection(known, edits)
     const there = { ...context, thread: { subject: known.review.subject } }
     const isAssumed = match === 'assumed'
-    const isCorrected = !asked && edits[0]
-    const reply = await editReply(known.review, [...(asked ? [] : edits), ...copiedLines(own)], there, {
-      lead: isCorrected
-        ? undefined
-        : isAssumed
-          ? "I take that for the channel's outage"
-          : "That's the channel's outage",
-      remark: isCorrected
-        ? `${isAssumed ? 'I take that for' : "That's"} ${what}, so it counts once.`
-        : 'It counts once, and this thread goes on with its review.',
+    const applied = asked ? [] : edits
+    const title: Edit[] = own.title && !known.review.title ? [{ op: 'set', set: { title: own.title } }] : []
+    const reply = await editReply(known.review, [...applied, ...title, ...movedLines(report, known)], there, {
+      ...joinedTexts(report, known, what, isAssumed, edits),
       hasBalance: true,
     })
+    const removal = await planRemoval(context, { keepsOutages: isAssumed })
+    await withStore(context, ({ reviews }) => reviews.commit(removal))
     const { undo } = reply.thread ?? {}
-    const apart = sloCall('separate', { ...(await putAside(own, isAssumed, context)), undo: undo && printJson(undo) })
+    const apart = sloCall('separate', {
+      ...removal.undo?.raw,
+      undo: undo && printJson(undo),
+      was: digestOf(known.review),
+    })
+    const replaced = applied[0] && !known.incident?.clocked ? known.incident?.reported : undefined
+    if (isAssumed) await listAsJoined(own, { review: known.review.key.review, apart: apart.raw, replaced }, context)
     const { after } = reply.receipts?.[0] ?? {}
     const review = { ...known.review, ...after }
     const subject = { ...review.subject, isContinued: true } as const
@@ -175,30 +207,47 @@ export const continueIncident = subcommand({
   },
 })
 
-/** Whether the changes to the other incident could be taken back. Somebody may have built on them by now. */
-async function takeBack(undo: Call | undefined, context: Context): Promise<boolean> {
-  if (undo?.command !== 'slo' || !['undo', 'undo-lines'].includes(undo.form)) return true
-  return delegateTo({ ...undo, raw: { ...undo.raw, sure: 'yes' } }, context).then(
-    () => true,
-    (error: unknown) => {
-      if (!(error instanceof Refusal)) throw error
-      return false
-    },
-  )
+/** Takes back the changes to the other incident, unless somebody has built on them. */
+async function takeBack(undo: Call | undefined, context: Context): Promise<void> {
+  if (undo?.command !== 'slo' || !['undo', 'undo-lines'].includes(undo.form)) return
+  await delegateTo({ ...undo, raw: { ...undo.raw, sure: 'yes' } }, context).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error
+  })
 }
 
-/** Marks the review of another thread as an incident of its own. */
-async function separateListed(review: string, context: Context): Promise<void> {
-  const key = { ...placeKey(context.asker), review }
-  const outage = await findListed(review, context, true)
+/** Gives the thread its own review back. Returns that, and whether the other one is as it was before. */
+async function part({ review = '', lines, unlogged, subject: scope, undo, was }: Raw, context: Context) {
+  const current = context.thread.subject
+  const given = current?.review === review ? current : parseJsonAs(subjectSchema, scope ?? '')
+  if (!given) throw changedSince()
+  const subject = { told: [], ...given, review, round: current?.round, isApart: true }
+  await takeBack(parseJsonAs(callSchema, undo ?? ''), context)
+  if (lines || unlogged) await bringBack.call(defined({ review, lines, unlogged }), { ...context, thread: { subject } })
+  const isClean = !was || !current?.isContinued || was === digestOf(await loadReview(current, context))
+  return { own: await loadReview(subject, context), isClean }
+}
+
+/** Does the same for the review of another thread, as that thread, since only it may read its unsorted notes. */
+async function partListed(review: string, context: Context): Promise<boolean> {
+  const { asker } = context
+  const { thread } = await findListed(review, context, true)
+  const row = await withStore(context, ({ channelReviews }) => channelReviews.find({ ...placeKey(asker), review }))
+  if (!row) throw changedSince()
+  const { joined, ...listing }: Listing = JSON.parse(row.subject)
+  const there = { ...asker, conversation: { id: thread } }
+  const stored = await withStore(context, ({ threads }) =>
+    threads.find({ ...placeKey(asker), thread }, asker.now.epochMilliseconds),
+  )
+  const { subject: current }: { subject?: Subject } = JSON.parse(stored ?? '{}')
+  const parted =
+    joined && (await part(joined.apart, { ...context, asker: there, thread: current ? { subject: current } : {} }))
+  const subject = { ...listing.subject, isApart: true }
+  const back = { ...subject, review, isContinued: undefined, hasOthers: undefined, loggedElsewhere: undefined }
   await withStore(context, async ({ channelReviews, reviews }) => {
-    const row = await channelReviews.find(key)
-    if (!row) throw changedSince()
-    const { isJoined, ...listing }: Listing = JSON.parse(row.subject)
-    const subject = { ...listing.subject, isApart: true }
     await channelReviews.put({ ...row, subject: JSON.stringify({ ...listing, subject } satisfies Listing) })
-    await reviews.commit({ thread: writeInOwnThread(outage, subject, context) })
+    await reviews.commit({ thread: writeInOwnThread({ review: joined?.review ?? review, thread }, back, context) })
   })
+  return parted?.isClean ?? true
 }
 
 export const separate = subcommand({
@@ -208,21 +257,17 @@ export const separate = subcommand({
   options: {
     ...bringBack.options,
     undo: optional(freeText, 'The call that takes back what it changed in the other one'),
+    was: optional(freeText, 'A digest of the other one before that'),
   },
-  async run({ review, lines, unlogged, subject: scope, undo }, context): Promise<Reply> {
-    const message = "That's an incident of its own, so I count it besides the other one."
-    const current = context.thread.subject
-    const given = current?.review === review ? current : parseJsonAs(subjectSchema, scope ?? '')
-    if (!given) {
-      await separateListed(review, context)
-      return { ...linesReply(message, 'none', [], {}, context), hasOtherReviews: true }
-    }
-    const subject = { told: [], ...given, review, round: current?.round, isApart: true }
-    const isTakenBack = await takeBack(parseJsonAs(callSchema, undo ?? ''), context)
-    if (lines || unlogged)
-      await bringBack.call(defined({ review, lines, unlogged }), { ...context, thread: { subject } })
-    const thread = { ...threadAboutReview(await loadReview(subject, context)), waiting: undefined }
-    const left = !isTakenBack && 'The other review has changed since, so it still has what this thread added.'
-    return withParts(linesReply(message, 'none', [], thread, context), caveat(...compact([left])))
+  async run({ review, subject }, context, raw): Promise<Reply> {
+    const isOwn = subject !== undefined || context.thread.subject?.review === review
+    const { own, isClean } = isOwn
+      ? await part(raw, context)
+      : { own: undefined, isClean: await partListed(review, context) }
+    const thread = own ? { ...threadAboutReview(own), waiting: undefined } : {}
+    const reply = linesReply("OK, I'll keep that as a separate incident.", 'none', [], thread, context)
+    const left =
+      !isClean && 'The other review has changed since, so check it for lines or figures that belong to this one.'
+    return withParts({ ...reply, ...(!own && { hasOtherReviews: true }) }, caveat(...compact([left])))
   },
 })

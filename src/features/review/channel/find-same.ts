@@ -95,7 +95,8 @@ async function findMatch(own: Review, text: string, context: Context): Promise<M
 export async function afterReport(reported: Reported, context: Context): Promise<Call | undefined> {
   const { before } = reported
   const { subject } = context.thread
-  if (subject?.review === undefined || subject.incidents[0] || subject.isApart || subject.hasOthers) return undefined
+  if (subject?.review === undefined || subject.incidents[0] || subject.hasOthers) return undefined
+  if (subject.isApart || subject.isContinued) return undefined
   const { review, told } = subject
   const isNew = review !== before?.review
   if (!isNew && told[0] && outagesFingerprint(told) === outagesFingerprint(before.told)) return undefined

@@ -26,7 +26,7 @@ export const writeInOwnThread = (
 export function tellOtherThreads({ review = '', slo, incidents }: Subject, context: Context): Promise<void> {
   const { asker } = context
   return withStore(context, async ({ threads, reviews }) => {
-    for (const thread of await threads.naming(placeKey(asker), review))
+    for (const { thread } of await threads.naming(placeKey(asker), review))
       if (thread !== asker.conversation?.id)
         await reviews.commit({ thread: writeInOwnThread({ review, thread }, { slo, incidents }, context) })
   })

@@ -45,6 +45,7 @@ export const subjectSchema = scopeSchema.extend({
   firstZone: z.string().optional(),
   hasOthers: z.literal(true).optional(),
   isApart: z.boolean().optional(),
+  isContinued: z.literal(true).optional(),
   loggedElsewhere: z.array(z.number()).optional(),
 })
 

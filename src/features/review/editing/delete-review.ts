@@ -11,7 +11,7 @@ import { threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { editReply, linesReply } from './save-and-reply.ts'
-import { countsText, startOver } from './start-over.ts'
+import { clearThread, countsText, isShared } from './start-over.ts'
 
 async function loadToDelete(context: Context): Promise<{ review: Review; what: string; question: string }> {
   const review = await threadReview(context)
@@ -19,7 +19,12 @@ async function loadToDelete(context: Context): Promise<{ review: Review; what: s
   if (!counts && !review.facts) throw new Refusal('no-incident', 'This thread has no review.', '/slo incidents')
   const what = `this review${counts && ` with its ${counts}`}`
   const logged = listText(loggedIncidents(review).map(({ number }) => `#${number}`))
-  return { review, what, question: `Should I delete ${what}?${logged && ` That takes ${logged} out of the log too.`}` }
+  const sentences = compact([
+    `Should I delete ${what}?`,
+    logged && `That takes ${logged} out of the log too.`,
+    (await isShared(context)) && 'Another thread would lose it too.',
+  ])
+  return { review, what, question: sentences.join(' ') }
 }
 
 export const deleteReview = subcommand({
@@ -38,9 +43,9 @@ export const deleteReview = subcommand({
     const { review, what } = await loadToDelete(context)
     const drops = loggedIncidents(review).map(({ id }) => ({ op: 'drop-incident', id }) as const)
     const ofLedger = drops[0] && (await editReply(review, drops, context))
-    const { thread } = await startOver.call(
-      {},
-      { ...context, thread: { ...context.thread, subject: { ...review.subject, isContinued: undefined } } },
+    const { thread } = await clearThread(
+      { ...context, thread: { ...context.thread, subject: review.subject } },
+      { isForAll: true },
     )
     // They're undone last first, so the thread has its review again before that gets its logged incidents back.
     const undos = compact([ofLedger?.thread?.undo, thread?.undo])

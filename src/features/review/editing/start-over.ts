@@ -5,7 +5,7 @@ import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import type { Thread } from '../../../declarations/thread.ts'
+import type { Subject, Thread } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
@@ -35,13 +35,34 @@ export interface Removal extends Required<Pick<Writes, 'lines' | 'unlogged'>> {
   readonly undo?: Call
 }
 
+/** Whether the thread's review goes on in another thread too. */
+export async function isShared(context: Context): Promise<boolean> {
+  const { review, isContinued = false } = context.thread.subject ?? {}
+  if (review === undefined || isContinued) return isContinued
+  const rows = await withStore(context, ({ threads }) => threads.naming(placeKey(context.asker), review))
+  // Each message of a chain of replies has a row, so another row alone isn't another thread.
+  return rows.some(({ question }) => {
+    const { subject }: { subject?: Subject } = JSON.parse(question)
+    return subject?.review === review && subject.isContinued
+  })
+}
+
+interface Reach {
+  readonly keepsOutages?: boolean
+  /** It goes even if another thread has it too. */
+  readonly isForAll?: boolean
+}
+
 /** Works out the rows that remove the thread's review, apart from what is logged. */
-export async function planRemoval(context: Context, keepsOutages = false): Promise<Removal> {
+export async function planRemoval(context: Context, { keepsOutages, isForAll }: Reach = {}): Promise<Removal> {
   const { asker } = context
   const { subject } = context.thread
   if (subject?.review === undefined) return { lines: [], unlogged: [], said: '' }
-  if (subject.isContinued) return { lines: [], unlogged: [], said: 'The other thread still has the review.' }
-  const key = { ...placeKey(asker), review: subject.review }
+  const { told, toldOfOthers, round, review, ...scope } = subject
+  const back = { review, subject: printJson(scope) }
+  if (!isForAll && (await isShared(context)))
+    return { lines: [], unlogged: [], said: 'Another thread still has the review.', undo: sloCall('bring-back', back) }
+  const key = { ...placeKey(asker), review }
   const [storedLines, storedOutages] = await withStore(context, async (store) => {
     // Undo gets its full 30 days.
     await asUpkeep(() => store.reviews.touch(key, asker.now.epochMilliseconds))
@@ -61,12 +82,11 @@ export async function planRemoval(context: Context, keepsOutages = false): Promi
     counts && `I removed this review's ${counts}.`,
     logged && `The log still has ${logged}, with any lines.`,
   ]
-  const { told, toldOfOthers, round, review, ...scope } = subject
   return {
     lines,
     unlogged: unloggedWrites(outages, asker.now),
     said: compact(sentences).join(' '),
-    undo: sloCall('bring-back', { review, ...printRevisions(lines, outages), subject: printJson(scope) }),
+    undo: sloCall('bring-back', { ...back, ...printRevisions(lines, outages) }),
   }
 }
 
@@ -84,6 +104,26 @@ export function lossText(review: Review): string {
 
 const questionFor = (review: Review): string => `Should I start over? ${lossText(review)}`.trim()
 
+export async function clearThread(context: Context, reach?: Reach): Promise<Reply> {
+  const { thread, asker, model } = context
+  const { review, round = 0 } = thread.subject ?? {}
+  // The next review must not find the rows of an earlier one.
+  const next = { ...NO_SUBJECT, round: Math.max(asker.now.epochMilliseconds, round + 1) }
+  const subject = review === undefined && round === 0 ? undefined : next
+  const { said, undo, lines } = await untilWritten(async () => {
+    const removal = await planRemoval(context, reach)
+    if (review === undefined) return removal
+    const writes = { ...removal, thread: context.subjectWrite(next) }
+    return (await withStore(context, ({ reviews }) => reviews.commit(writes))) ? removal : undefined
+  })
+  const message = compact([
+    said ? `OK, I've started over. ${said}` : "OK, I've forgotten this thread's numbers.",
+    model?.keepsMessages && 'The messages that I kept here are gone for good.',
+  ]).join(' ')
+  const changes = { ...clearedThread(thread), subject, undo }
+  return linesReply(message, lines.length > 0 ? 'dropped' : 'none', lines, changes, context)
+}
+
 export const startOver = subcommand({
   about: "Forget this thread's numbers and its review. What's logged stays",
   hidden: 'askable',
@@ -92,30 +132,12 @@ export const startOver = subcommand({
   options: {},
   async effect(_, context): Promise<Effect | undefined> {
     const review = context.thread.subject?.review === undefined ? undefined : await threadReview(context)
-    if (!review?.lines[0] || review.subject.isContinued || loggedIncidents(review).length > 0) return undefined
+    if (!review?.lines[0] || loggedIncidents(review).length > 0 || (await isShared(context))) return undefined
     return { question: questionFor(review), call: sloCall('start-over'), removes: true }
   },
   async overwrites(_, context): Promise<Overwrite> {
     const review = await threadReview(context)
     return { values: overwrittenValues(review, undefined), question: questionFor(review) }
   },
-  async run(_, context): Promise<Reply> {
-    const { thread, asker, model } = context
-    const { review, round = 0 } = thread.subject ?? {}
-    // The next review must not find the rows of an earlier one.
-    const next = { ...NO_SUBJECT, round: Math.max(asker.now.epochMilliseconds, round + 1) }
-    const subject = review === undefined && round === 0 ? undefined : next
-    const { said, undo, lines } = await untilWritten(async () => {
-      const removal = await planRemoval(context)
-      if (review === undefined) return removal
-      const writes = { ...removal, thread: context.subjectWrite(next) }
-      return (await withStore(context, ({ reviews }) => reviews.commit(writes))) ? removal : undefined
-    })
-    const message = compact([
-      said ? `OK, I've started over. ${said}` : "OK, I've forgotten this thread's numbers.",
-      model?.keepsMessages && 'The messages that I kept here are gone for good.',
-    ]).join(' ')
-    const changes = { ...clearedThread(thread), subject, undo }
-    return linesReply(message, lines.length > 0 ? 'dropped' : 'none', lines, changes, context)
-  },
+  run: (_, context): Promise<Reply> => clearThread(context),
 })
