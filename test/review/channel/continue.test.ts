@@ -231,6 +231,12 @@ test.each(['17:00-17:08', '14:02-14:27 for 50% of users'])(
   },
 )
 
+test('a report without a share keeps the known one, and says so', async () => {
+  const { thread } = await open()
+  await thread('live', LIVE).say(`${REPORT} for 20% of users`)
+  expect((await thread('retro').say(AGAIN)).text).toMatch(/^That's the outage from another thread.*20%.*I kept those/s)
+})
+
 test('a timeline without a day moves to the day of the outage that it continues', async () => {
   const { thread } = await open()
   await thread('live', LIVE).say(REPORT)

@@ -18,6 +18,7 @@ import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -117,12 +118,13 @@ function joinedTexts(report: ToldOutage, known: ToldOutage, what: string, isAssu
   if (edits[0] && !known.incident?.number) return { remark: `${thats} ${what}, so it counts once.` }
   const now = known.review.clock.now.epochMilliseconds
   const [told, old] = [report.incident, known.incident]
-  const differs = told?.endsAt && old && (old.phases || incidentLength(told, now) !== incidentLength(old, now))
+  const figures = (each: Incident): string => `${incidentLength(each, now)} ${each.share}`
+  const differs = told?.endsAt && old && (old.phases || figures(told) !== figures(old))
   const remark =
     differs && !edits[0]
       ? "It counts once. I kept those figures, so tell me if they're wrong."
       : 'It counts once, and what you add here goes into its review.'
-  return { lead: `${thats} the same outage`, remark }
+  return { lead: old?.number ? thats : `${thats} the outage from another thread`, remark }
 }
 
 const digestOf = (review: Review): string =>
