@@ -21,10 +21,12 @@ import { clean, LONGEST_PASTE } from '../format/text.ts'
 import { layOut, layOutInReview } from '../replies/layout.ts'
 import { createStoreBreaker } from '../store/lazy-store.ts'
 import { createTermCache } from '../store/terms.ts'
+import { readingRowsOnce } from '../store/turn-reads.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { targetsIn } from '../values/values.ts'
 import { withPlacing } from './deliver/calm.ts'
 import { type CardDescription, type CardOptions, createCards } from './deliver/cards.ts'
+import { followWrites, type TurnWrites } from './deliver/stale-cards.ts'
 import { exchange } from './exchange.ts'
 import { answerInReview } from './join-review.ts'
 import { withOtherSources } from './layout/alternatives.ts'
@@ -184,13 +186,15 @@ export function createBot(options: BotOptions): Bot {
     return createTurn(input, asker, await loadThread(lookups, asker), lookups)
   }
 
-  async function render(call: Call, asker: Asker, finish?: (reply: Reply, context: Context) => Reply): Promise<Reply> {
-    const { context, buttons, lookups } = await loadTurn({ call }, asker)
-    if (lookups.failure) throw storeIsDown()
-    const reply = await dispatch(call, context)
-    // If the zone couldn't be loaded, the card and its reminders would be in UTC.
-    if (lookups.failure) throw storeIsDown()
-    return buttons.keep(layOut(finish?.(reply, context) ?? reply))
+  function render(call: Call, asker: Asker, finish?: (reply: Reply, context: Context) => Reply): Promise<Reply> {
+    return readingRowsOnce(async () => {
+      const { context, buttons, lookups } = await loadTurn({ call }, asker)
+      if (lookups.failure) throw storeIsDown()
+      const reply = await dispatch(call, context)
+      // If the zone couldn't be loaded, the card and its reminders would be in UTC.
+      if (lookups.failure) throw storeIsDown()
+      return buttons.keep(layOut(finish?.(reply, context) ?? reply))
+    })
   }
   const cards = options.cards && createCards({ ...options.cards, store, render, onProblem: onStoreProblem })
 
@@ -223,7 +227,19 @@ export function createBot(options: BotOptions): Bot {
   }
 
   /** Loads an input's thread, makes its calls and saves what they changed. */
-  async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<TurnResult> {
+  function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<TurnResult> {
+    const written = followWrites(store, asker)
+    const answer = () => readingRowsOnce(() => answerAndSave(input, asker, model, letPass, written))
+    return cards ? written.trace.run(answer) : answer()
+  }
+
+  async function answerAndSave(
+    input: Input,
+    asker: Asker,
+    model: Model | undefined,
+    letPass: () => void,
+    written: TurnWrites,
+  ): Promise<TurnResult> {
     await termCache.load(asker.workspace)
     const loaded = await loadTurn(input, asker, model)
     const { lookups, context } = loaded
@@ -267,7 +283,8 @@ export function createBot(options: BotOptions): Bot {
     const meaning = progress.meaning && meaningAfter(progress.meaning, answered.outcome.reply)
     const outcome = await withPlacing(answered, input, asker, kept)
     answered = { ...answered, outcome: meaning ? { ...outcome, meaning } : outcome }
-    return cards ? { ...answered, outcome: await cards.follow(answered, input, progress.keeper) } : answered
+    written.noteThread(thread, kept)
+    return cards ? { ...answered, outcome: await cards.follow(answered, input, progress.keeper, written) } : answered
   }
 
   /**

@@ -24,6 +24,7 @@ import { nameKey, placeOf } from '../values/slo-names.ts'
 import { questionId } from './deliver/calm.ts'
 import type { Cards } from './deliver/cards.ts'
 import { isLastChangeBy } from './deliver/last-change.ts'
+import { callOf } from './deliver/stale-cards.ts'
 import { checkLength, parsePress, readInput } from './read/input.ts'
 import { readMentioning } from './read/mentions.ts'
 import { buttonsAfter, typedPress } from './read/typed-buttons.ts'
@@ -226,7 +227,7 @@ async function chooseAmong(
 async function loadConversation(card: ReviewCard, asker: Asker, parts: JoinParts) {
   const id = card.thread ?? asker.conversation?.id ?? ''
   const member = inConversation(asker, id)
-  const call = withArguments(JSON.parse(card.call) as Call, { again: 'yes' })
+  const call = withArguments(callOf(card), { again: 'yes' })
   const stored = card.thread === null ? {} : await loadThread(parts.createTurn({ call }, member).lookups, member)
   if (isReview(stored)) return { id, member, thread: stored, isStored: true }
   return { id, member, thread: (await parts.render(call, member)).thread ?? {}, isStored: false }

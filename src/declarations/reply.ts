@@ -63,6 +63,8 @@ export interface Card {
   readonly title: string
   /** The labels of its buttons. */
   readonly labels: readonly string[]
+  /** Prometheus gave no figure for it, so it's drawn again after any outage in its channel changes. */
+  readonly lacksFigures?: true
   /** This reply is the card itself. Asked for in a message, it's posted at the bottom and takes the place of the old one. */
   readonly again?: true
 }

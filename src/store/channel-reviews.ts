@@ -6,6 +6,7 @@ import type { ChannelReviewRow, Db, InPlace, Ms, ReviewLine } from './schema.ts'
 import { HAS_THE_APP } from './schema.ts'
 import { table } from './table.ts'
 import { THREAD_RETENTION_MS } from './threads.ts'
+import { readOnce } from './turn-reads.ts'
 
 /** One unlogged incident of a listed review. `outages` is null for a review that has none. */
 export interface ListedOutage extends Omit<ChannelReviewRow, keyof InPlace> {
@@ -28,9 +29,10 @@ export function storedChannelReviews(db: Db) {
     count: (key: ReviewKey, isCounted: boolean): Promise<unknown> =>
       reviews.update(key, { isCounted: isCounted ? 1 : 0 }),
     /** What is neither logged, removed nor expired, the last changed first. Every budget reads this, so it's one query. */
-    async outages({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> {
+    outages({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> {
       const oldest = now - THREAD_RETENTION_MS
-      const { rows } = await sql<ListedOutage>`
+      const query = () =>
+        sql<ListedOutage>`
         select r.review, r.thread, r.subject, r.told_by as "toldBy", r.is_counted as "isCounted",
           r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages
         from channel_reviews r left join unlogged_incidents u
@@ -39,7 +41,8 @@ export function storedChannelReviews(db: Db) {
           or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
           or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
         order by r.changed_at desc, r.review, u.number desc`.execute(db.withoutPlugins())
-      return rows
+      const tables = ['channel_reviews', 'unlogged_incidents', 'review_lines'] as const
+      return readOnce(db, tables, ['listed', workspace, place, now], async () => (await query()).rows)
     },
     /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
     lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>

@@ -7,6 +7,7 @@ import { type Db, HAS_THE_APP, type Ms, type ReviewCard } from './schema.ts'
 import { table } from './table.ts'
 
 export type CardKey = Pick<ReviewCard, 'workspace' | 'place' | 'id'>
+export type WatchingCard = Pick<ReviewCard, 'place' | 'id' | 'call' | 'claimedAt'>
 type CardChange = Partial<Omit<ReviewCard, keyof CardKey | 'revision' | 'claimedAt'>>
 
 export const incidentName = ({ place, number }: IncidentKey): string => `${place}#${number}`
@@ -16,6 +17,9 @@ export const cardNames = ({ review, incidents }: { review: string; incidents: re
   review,
   ...incidents.map(incidentName),
 ]
+
+/** The `place` of a row that is no card, but a turn's note. */
+export const NOWHERE = ''
 
 /** As long as an open action keeps its review. After that, a change posts a new card. */
 export const CARD_RETENTION_MS = 365 * DAY_MS
@@ -70,9 +74,43 @@ export function storedReviewCards(db: Db) {
     },
     /** Does nothing if it's there already. */
     add: (card: ReviewCard): Promise<unknown> => cards.add(card),
-    /** Something has changed that any card of the channel may show. */
-    async changeAll(workspace: string, place: string, dueAt: Ms): Promise<void> {
-      await cards.updating({ workspace, place }).set({ dueAt, revision }).where('ref', 'is not', null).execute()
+    /** Leaves a row in no channel, which is due if a turn never marks the cards that it has changed. */
+    async addNote(workspace: string, id: string, dueAt: Ms): Promise<CardKey> {
+      const key = { workspace, place: NOWHERE, id }
+      const blank = {
+        names: '',
+        room: '',
+        thread: null,
+        zone: 'UTC',
+        call: '{}',
+        ref: null,
+        shown: '',
+        claimedAt: null,
+      }
+      await cards.add({ ...key, ...blank, revision: 0, dueAt, at: dueAt })
+      return key
+    },
+    remove: (key: CardKey): Promise<boolean> => cards.remove(key),
+    /** The cards that a change in these channels, or in all, may show on. Those that were changed last come first. */
+    async watching(workspace: string, places: readonly string[] | undefined): Promise<WatchingCard[]> {
+      const isNear = places ? sql`place in (${sql.join(places)}) or call like '%"elsewhere"%'` : sql`true`
+      // Without the plugin that renames columns: it's slow for thousands of rows.
+      const { rows } = await sql<WatchingCard>`
+        select place, id, call, claimed_at as "claimedAt" from review_cards
+        where workspace = ${workspace} and (claimed_at is not null or (ref is not null and (${isNear})))
+        order by at desc`.execute(db.withoutPlugins())
+      return rows
+    },
+    /** Something has changed that these cards of one workspace may show. */
+    async changeEach(keys: readonly CardKey[], dueAt: Ms): Promise<void> {
+      for (const [place, ofPlace] of Map.groupBy(keys, (key) => key.place)) {
+        const [{ workspace }, ids] = [ofPlace[0] as CardKey, ofPlace.map(({ id }) => id)]
+        await cards.updating({ workspace, place }).set({ dueAt, revision }).where('id', 'in', ids).execute()
+      }
+    },
+    /** Something may have changed that any card shows. */
+    async changeAll(workspace: string, dueAt: Ms): Promise<void> {
+      await cards.updating({ workspace }).set({ dueAt, revision }).where('ref', 'is not', null).execute()
     },
     due: (now: Ms, limit: number): Promise<CardKey[]> =>
       db

@@ -9,6 +9,7 @@ import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } fr
 import { storedSlos, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
 import { type ThreadWrite, writeThread } from './threads.ts'
+import { forgetReads, readOnce } from './turn-reads.ts'
 
 /** A review in the channel that writes it. */
 export type ReviewKey = Pick<ReviewLine, 'workspace' | 'place' | 'review'>
@@ -39,13 +40,14 @@ export interface Writes {
   readonly thread?: ThreadWrite | undefined
 }
 
-/** A line whose incident was removed counts as having none. */
-async function attach(db: Db, { workspace, place, review }: ReviewKey, to: IncidentKey | Ms): Promise<void> {
+/** A line whose incident was removed counts as having none. Resolves to how many lines it changed. */
+async function attach(db: Db, { workspace, place, review }: ReviewKey, to: IncidentKey | Ms): Promise<number> {
   const set =
     typeof to === 'number'
       ? { incidentPlace: null, incident: null, at: to }
       : { incidentPlace: to.place, incident: to.number, at: null }
-  await table(db, 'reviewLines').updating({ workspace, place, review }).set(set).where(hasNoIncident).execute()
+  const update = table(db, 'reviewLines').updating({ workspace, place, review }).set(set).where(hasNoIncident)
+  return Number((await update.executeTakeFirst()).numUpdatedRows)
 }
 
 /** An incident that is removed, or without a number all those of an SLO that is forgotten. */
@@ -137,8 +139,14 @@ export function storedReviews(db: Db, engine: Engine) {
     /** The lines of these incidents from all channels, and the review's lines that have no incident. Removed ones too, the oldest first. Show only what `mayRead` allows. */
     async lines({ workspace, place, review }: ReviewKey, incidents: readonly IncidentKey[]): Promise<ReviewLine[]> {
       const found = await Promise.all([
-        all.select({ workspace, place, review }).where(hasNoIncident).execute(),
-        ...incidents.map((it) => all.select({ workspace, incidentPlace: it.place, incident: it.number }).execute()),
+        readOnce(db, ['review_lines', 'incidents'], ['lines', workspace, place, review], () =>
+          all.select({ workspace, place, review }).where(hasNoIncident).execute(),
+        ),
+        ...incidents.map((it) =>
+          readOnce(db, ['review_lines', 'incidents'], ['lines', workspace, it.place, it.number], () =>
+            all.select({ workspace, incidentPlace: it.place, incident: it.number }).execute(),
+          ),
+        ),
       ])
       // A line that is attached right now may be found twice.
       return [...new Map(found.flat().map((line) => [line.id, line])).values()].sort((a, b) => a.id - b.id)
@@ -161,14 +169,19 @@ export function storedReviews(db: Db, engine: Engine) {
         where i.workspace = ${workspace} and i.place = ${place} and i.removed = 0 and ${isMeant}`.execute(db)
       return rows[0]?.numbers ? Object.values(rows[0]).map(Number) : []
     },
-    /** The highest id of a line, or 0. */
-    lastId: async (workspace: string): Promise<number> =>
-      (await all.select({ workspace }).orderBy('id', 'desc').limit(1).executeTakeFirst())?.id ?? 0,
+    /** The highest id of a line, or 0. What is read of a review afterwards is at least as new. */
+    async lastId(workspace: string): Promise<number> {
+      const last = await all.select({ workspace }).orderBy('id', 'desc').limit(1).executeTakeFirst()
+      forgetReads(['review_lines', 'unlogged_incidents', 'incidents'])
+      return last?.id ?? 0
+    },
     /** Writes all of these rows. False, and nothing is written, if somebody has changed one or added a line since they were read. */
     commit: (writes: Writes): Promise<boolean> => allOrNothing(db, (step) => write(step, writes)),
     /** The review's incidents that aren't logged, in the order in which they were told. Removed ones too. */
     unlogged: ({ workspace, place, review }: ReviewKey): Promise<UnloggedRow[]> =>
-      table(db, 'unloggedIncidents').select({ workspace, place, review }).orderBy('number', 'desc').execute(),
+      readOnce(db, ['unlogged_incidents'], ['unlogged', workspace, place, review], () =>
+        table(db, 'unloggedIncidents').select({ workspace, place, review }).orderBy('number', 'desc').execute(),
+      ),
     /** Lets a channel read these lines too, under their numbers there. Their earlier versions go, or Undo would show those. */
     share: (lines: readonly ReviewLine[], sharedWith: string): Promise<boolean> =>
       allOrNothing(db, async (step) => {
@@ -178,7 +191,7 @@ export function storedReviews(db: Db, engine: Engine) {
         }
       }),
     /** See `Writes.attach`. */
-    attach: (review: ReviewKey, to: IncidentKey | Ms): Promise<void> => attach(db, review, to),
+    attach: (review: ReviewKey, to: IncidentKey | Ms): Promise<number> => attach(db, review, to),
     /** Call it before an SLO is forgotten. */
     handOver: (leaving: Leaving): Promise<void> => handOver(db, leaving),
     /** Restarts the retention of what the review has that isn't logged. */

@@ -315,7 +315,7 @@ export interface ReviewCard extends InPlace {
   /** The id of its conversation. Null for a review that is run by commands. */
   readonly thread: string | null
   readonly zone: string
-  /** JSON of the call that renders it. */
+  /** JSON of the call that renders it, and of the times whose incidents that read. */
   readonly call: string
   /** The adapter's reference to the message. */
   readonly ref: string | null

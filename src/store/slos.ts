@@ -18,6 +18,7 @@ import {
   type StoredIncident,
 } from './schema.ts'
 import { table } from './table.ts'
+import { forgetReads, readOnce } from './turn-reads.ts'
 
 /** What answers need of an incident. Reading thousands of them takes time for each column. */
 export type Incident = Pick<
@@ -50,33 +51,44 @@ export function storedSlos(db: Db) {
   const incidents = table(db, 'incidents', 'place', 'number')
   const policies = table(db, 'policies', 'place')
 
-  /** The highest number of an incident there, or 0. */
-  const lastNumber = async ({ workspace, place }: InPlace): Promise<number> =>
-    (await incidents.select({ workspace, place }).orderBy('number', 'desc').limit(1).executeTakeFirst())?.number ?? 0
+  /** The highest number of an incident there, or 0. What is read afterwards has every incident up to it. */
+  async function lastNumber({ workspace, place }: InPlace): Promise<number> {
+    const last = await incidents.select({ workspace, place }).orderBy('number', 'desc').limit(1).executeTakeFirst()
+    forgetReads(['incidents'])
+    return last?.number ?? 0
+  }
 
   return {
     lastNumber,
     /** Those of a place and those that other places of the workspace share; removed ones too. */
     list: (workspace: string, place: string): Promise<SloRow[]> =>
-      slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').execute(),
+      readOnce(db, ['slos'], ['slos', workspace, place], () =>
+        slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').execute(),
+      ),
     /** Inserts revision 1, or replaces the revision before. False if somebody else was faster. */
     put: async (row: SloRow): Promise<boolean> => (row.revision === 1 ? (await slos.add(row)) > 0 : slos.revise(row)),
     /** Incidents of an SLO of a place, or of all of them, that touch the time from `from` to `to`, the earliest first. */
     async incidents(workspace: string, place: string, slo: string | undefined, from: Ms, to: Ms): Promise<Incident[]> {
       // Without the plugin that renames columns: it's slow for thousands of rows.
-      const { rows } = await sql<StoredIncident>`
+      const query = () =>
+        sql<StoredIncident>`
         select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
           outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
         where workspace = ${workspace} and place = ${place} ${slo === undefined ? sql`` : sql`and slo = ${slo}`}
           and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`.execute(db.withoutPlugins())
+      const key = ['incidents', workspace, place, slo, `${from} ${to}`]
+      const rows = await readOnce(db, ['incidents'], key, async () => (await query()).rows)
       return rows.map(withParsedPhases).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
     },
-    incident: (workspace: string, place: string, number: number): Promise<IncidentRow | undefined> =>
-      incidents.find({ workspace, place, number }).then((row) => row && withParsedPhases(row)),
+    async incident(workspace: string, place: string, number: number): Promise<IncidentRow | undefined> {
+      const query = () => incidents.select({ workspace, place, number }).execute()
+      const [row] = await readOnce(db, ['incidents'], ['incident', workspace, place, number], query)
+      return row && withParsedPhases(row)
+    },
     /** The incidents of these outages (at least one), in all channels. */
     async ofOutages(workspace: string, outages: readonly string[]): Promise<IncidentRow[]> {
-      const rows = await incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages).execute()
-      return rows.map(withParsedPhases)
+      const query = () => incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages).execute()
+      return (await readOnce(db, ['incidents'], ['outages', workspace, outages], query)).map(withParsedPhases)
     },
     /** The incident that was logged last, of the SLOs with these keys (at least one). */
     async lastLogged(workspace: string, place: string, keys: readonly string[]): Promise<IncidentRow | undefined> {

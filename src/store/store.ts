@@ -3,10 +3,12 @@
 // Nothing outside this folder knows Kysely, SQL or which database it is; if the database fails, the others see a StoreUnavailable.
 
 import { existsSync } from 'node:fs'
-import { CamelCasePlugin, type Dialect, Kysely } from 'kysely'
+import { type Dialect, Kysely } from 'kysely'
 import { within } from '../runtime/timeout.ts'
 import { RENEW_AFTER_MS, storedActions } from './actions.ts'
+import { withTraces } from './card-inputs.ts'
 import { storedChannelReviews } from './channel-reviews.ts'
+import { ColumnNames } from './column-names.ts'
 import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
 import { storedDeletion } from './deletion.ts'
 import { storedDocuments } from './documents.ts'
@@ -67,7 +69,11 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   }
   const actions = withStoreErrors(storedActions(db))
   const documents = withStoreErrors(storedDocuments(db, engine))
-  const channelReviews = withStoreErrors(storedChannelReviews(db))
+  const { slos, reviews, channelReviews } = withTraces({
+    slos: withStoreErrors(storedSlos(db)),
+    reviews: withStoreErrors(storedReviews(db, engine)),
+    channelReviews: withStoreErrors(storedChannelReviews(db)),
+  })
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
     ...storedDeletion(db, engine, keepRemovedMs),
@@ -86,8 +92,8 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     cards: withStoreErrors(storedCards(db)),
     people: withStoreErrors(storedPeople(db)),
     reports: withStoreErrors(storedReports(db)),
-    slos: withStoreErrors(storedSlos(db)),
-    reviews: withStoreErrors(storedReviews(db, engine)),
+    slos,
+    reviews,
     channelReviews,
     reviewExpiry: withStoreErrors(storedReviewExpiry(db)),
     reviewCards: withStoreErrors(storedReviewCards(db)),
@@ -151,7 +157,7 @@ async function dialectOf(config: StoreConfig, onConnectionLost: (error: Error) =
   return sqliteDialect(await openMigrated(':memory:'), () => openMigrated(config.file))
 }
 
-const kyselyOver = (dialect: Dialect): Db => new Kysely<Tables>({ dialect, plugins: [new CamelCasePlugin()] })
+const kyselyOver = (dialect: Dialect): Db => new Kysely<Tables>({ dialect, plugins: [new ColumnNames()] })
 
 const waitsForAChange = (config: StoreConfig): boolean =>
   config.engine === 'sqlite' && config.whenWritten === true && !existsSync(config.file)

@@ -3,6 +3,7 @@
 import { sql } from 'kysely'
 import type { Db, InPlace, Ms } from './schema.ts'
 import { table } from './table.ts'
+import { readOnce } from './turn-reads.ts'
 
 /** Thirty days after the last message that changed it. */
 export const THREAD_RETENTION_MS = 30 * 86_400_000
@@ -31,7 +32,8 @@ export function storedThreads(db: Db) {
   return {
     /** JSON of the last question; undefined if there is none, or it has expired. */
     async find({ workspace, place, thread }: ThreadKey, at: Ms): Promise<string | undefined> {
-      const row = await threads.find({ workspace, place, thread })
+      const query = () => threads.select({ workspace, place, thread }).execute()
+      const [row] = await readOnce(db, ['threads'], ['thread', workspace, place, thread], query)
       return row && row.at >= at - THREAD_RETENTION_MS ? row.question : undefined
     },
     /** The threads of a channel that may work on a review. Their subject has to be checked. */

@@ -12,6 +12,7 @@ import { isListed } from '../runtime/config.ts'
 import { within } from '../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
+import { forgetReads } from '../store/turn-reads.ts'
 import { type Completion, createClient, OUTPUT_TOKENS } from './client.ts'
 import { type ModelConfig, readingTimeMs } from './config.ts'
 import { watchDeletions } from './deletions.ts'
@@ -204,6 +205,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       const turns = request.turns.map(people.hide)
       await deletions.add([...people.ids, ...authors])
       const done = await send({ ...request, limits, turns }, deadlineFor(request))
+      // The model may have taken minutes, in which the thread and the ledger went on.
+      forgetReads()
       await deletions.check()
       if (done.outcome === 'answered') return people.restore(done.value)
       if (!request.isOptional || !('tokens' in done)) fallback = done.outcome

@@ -13,7 +13,8 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { type Card, type Reply, text } from '../../declarations/reply.ts'
 import { layOut } from '../../replies/layout.ts'
 import { audienceOf, privateTo } from '../../store/audience.ts'
-import { type CardKey, cardNames } from '../../store/review-cards.ts'
+import { Trace } from '../../store/card-inputs.ts'
+import { type CardKey, cardNames, NOWHERE } from '../../store/review-cards.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
@@ -22,6 +23,7 @@ import type { Outcome } from '../turn/outcome.ts'
 import type { TurnResult } from '../turn/turn.ts'
 import { cardFor, isInSight, isUnder, movesToThread, platformThreadId, shownByCard, wantedCard } from './card-place.ts'
 import { describeLastChange, withLastChange } from './last-change.ts'
+import { callColumn, callOf, markStale, type TurnWrites } from './stale-cards.ts'
 
 export interface CardOptions {
   readonly poster: Poster
@@ -47,7 +49,7 @@ export interface Cards {
   /** The reviews that were changed last, of those in places that the asker can read. */
   readableBy(asker: Asker): Promise<readonly CardDescription[]>
   /** Marks the cards that a turn may have changed. Never rejects, because the turn's own reply has to go out. */
-  follow(answered: TurnResult, input: Input, asker: Asker): Promise<Outcome>
+  follow(answered: TurnResult, input: Input, asker: Asker, written: TurnWrites): Promise<Outcome>
   /** Updates the cards that a restart or a failure has left out of date. */
   tick(now: Temporal.Instant): Promise<void>
 }
@@ -107,12 +109,10 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     }
     try {
-      const reply = await render(JSON.parse(row.call) as Call, nobody, (card, context) =>
-        withLastChange(card, row.lastChange, context),
-      )
+      const reply = await render(callOf(row), nobody, (card, context) => withLastChange(card, row.lastChange, context))
       return reply.card && cardNames(reply.card).some((name) => row.names.includes(`\n${name}\n`)) ? reply : undefined
     } catch (error) {
-      if (!(error instanceof Refusal) || error.code === 'not-now') throw error
+      if (!(error instanceof Refusal) || ['not-now', 'no-data'].includes(error.code)) throw error
       return row.ref === null ? undefined : cardNotice('This review was removed, or it has expired.')
     }
   }
@@ -137,15 +137,21 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
 
   /** Renders a card and sends it if it looks different now. Returns the columns to update in the card's row. */
   async function show(row: ReviewCard, now: Temporal.Instant): Promise<Partial<ReviewCard>> {
-    const reply = await renderCard(row, now)
-    if (!reply) return {}
+    const trace = new Trace()
+    const reply = await trace.run(() => renderCard(row, now))
+    // A review whose outage was logged elsewhere gives its lines to that incident, which may have a card too.
+    await markStale(await store(), row, trace, now.epochMilliseconds, row)
+    const next = reply?.card?.call ?? callOf(row)
+    const call = reply?.card?.lacksFigures ? JSON.stringify(next) : callColumn(next, row, trace, now.epochMilliseconds)
+    if (!reply) return { call }
     const shown = hash('sha256', JSON.stringify(reply.blocks), 'base64url')
-    const known = reply.card && columnsFor(reply.card, row.names)
+    const known = { ...(reply.card && columnsFor(reply.card, row.names)), call }
     if (shown === row.shown) return { ...known, isWanted: 0 }
     const sent = await send(row, { blocks: reply.blocks, answer: reply.answer, ...(reply.card && { look: 'card' }) })
     if (sent.outcome === 'posted') return { ...known, shown, ref: sent.reference, isWanted: 0 }
     // If the card can't be posted again, the reply is sent in its place, and the old card is still kept up to date.
-    if (sent.outcome === 'refused') return { shown: '' }
+    // A card that is still there is tried again with the channel's next outage.
+    if (sent.outcome === 'refused') return { shown: '', ...(sent.gone ? known : { call: JSON.stringify(callOf(row)) }) }
     return { dueAt: now.epochMilliseconds + (sent.outcome === 'later' ? sent.seconds * 1000 : RETRY_MS) }
   }
 
@@ -218,35 +224,18 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     return { ...outcome, reply: layOut(withParts(outcome.reply, inline)) }
   }
 
-  /** Marks the cards whose budget a write may have changed. Returns those that are edited at once: the review's, and the latest others. */
-  async function markOthers(answered: TurnResult, ofReview: readonly ReviewCard[], onlyLines: boolean, asker: Asker) {
-    const { reviewCards } = await store()
-    const { workspace } = asker
-    const dueAt = dueTime(asker)
-    const places = answered.writes ? [...new Set([placeOf(asker), answered.copyTo ?? []].flat())] : []
-    // A line shows only on its own review's card.
-    if (!onlyLines) for (const place of places) await reviewCards.changeAll(workspace, place, dueAt)
-    const recent = await Promise.all(places.map((place) => reviewCards.recent(workspace, place, RECENT)))
-    const others = [...ofReview, ...recent.flat()].filter(({ ref }) => ref !== null)
-    for (const each of others) await reviewCards.change(each, { dueAt })
-    return others
-  }
-
-  async function follow(answered: TurnResult, input: Input, asker: Asker): Promise<Outcome> {
+  async function follow(answered: TurnResult, input: Input, asker: Asker, written: TurnWrites): Promise<Outcome> {
     const { outcome, writes } = answered
     const isMessage = 'say' in input
     const card = wantedCard(answered, isMessage, asker)
-    if (!card && !writes) return outcome
-    const { reviewCards } = await store()
-    const ofReview = card ? await reviewCards.named(asker.workspace, cardNames(card)) : []
-    const existing = cardFor(asker, ofReview)
+    const existing = card && cardFor(asker, await (await store()).reviewCards.named(asker.workspace, cardNames(card)))
     const inline = card && !existing?.ref && !isMessage && (await withCardInline(outcome, card, asker))
-    if (inline) return inline
     const moves = card?.again ?? (isMessage && movesToThread(existing, asker))
     const change = describeLastChange(answered, asker)
-    const marked = card && (await mark(card, existing, asker, { moves, writes, lastChange: change?.stored }))
-    const onlyLines = card !== undefined && outcome.reply.answer.type === 'review-lines'
-    const others = await markOthers(answered, ofReview, onlyLines, asker)
+    const marked =
+      card && !inline ? await mark(card, existing, asker, { moves, writes, lastChange: change?.stored }) : undefined
+    const others = (await written.markCards(dueTime(asker), marked)).slice(0, RECENT)
+    if (inline) return inline
     if (!marked && others.length === 0) return outcome
 
     async function updateCards(): Promise<boolean> {
@@ -284,10 +273,16 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   return {
     describe,
     readableBy,
-    follow: (answered, input, asker) => follow(answered, input, asker).catch(failed(answered.outcome)),
+    follow: (answered, ...rest) => follow(answered, ...rest).catch(failed(answered.outcome)),
 
     async tick(now) {
-      for (const key of await (await store()).reviewCards.due(now.epochMilliseconds, BATCH)) await update(key, now)
+      const { reviewCards } = await store()
+      for (const key of await reviewCards.due(now.epochMilliseconds, BATCH)) {
+        if (key.place === NOWHERE) {
+          await reviewCards.changeAll(key.workspace, now.epochMilliseconds)
+          await reviewCards.remove(key)
+        } else await update(key, now)
+      }
     },
   }
 }

@@ -158,7 +158,6 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
     rest: answered.rest,
     card: answered.card,
     changed: answered.changed,
-    copyTo: answered.notices?.map(({ place }) => place),
     again: answered.again,
     calculates,
     writes: subcommand?.changes === true,

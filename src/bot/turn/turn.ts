@@ -59,7 +59,6 @@ export interface TurnResult {
   readonly writes?: boolean
   readonly card?: Card | undefined
   readonly changed?: Reply['changed']
-  readonly copyTo?: readonly string[] | undefined
   /** The reply also answers earlier calls of the same message. */
   readonly hasAnswers?: boolean
   /** The call that shows the same reply again, if that isn't the call that was made. */

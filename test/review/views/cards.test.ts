@@ -1,5 +1,7 @@
 // A review's card and its actions on both engines: through restarts, on two replicas, and when the platform fails.
 
+import { StatementSync } from 'node:sqlite'
+import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import type { Input } from '../../../src/bot/turn/input.ts'
 import type { Poster, PostOutcome } from '../../../src/declarations/adapter.ts'
@@ -11,7 +13,7 @@ import { plainReply } from '../../../src/replies/plain-text.ts'
 import { TimeoutError } from '../../../src/runtime/timeout.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { direct, ENGINES } from '../../support/stores.ts'
+import { direct, ENGINES, freshSqlite } from '../../support/stores.ts'
 import { asker, openBot, remembering } from '../../support/world.ts'
 
 /** A Monday. */
@@ -85,6 +87,197 @@ function openWorld(config: StoreConfig) {
     [Symbol.asyncDispose]: async () => void (await Promise.all(opened.map((each) => each.close()))),
   })
 }
+
+type World = ReturnType<typeof openWorld>
+type Replica = Awaited<ReturnType<World['replica']>>
+
+const inThread = (id: string, place = 'C1'): Partial<Asker> => ({ place, thread: id, conversation: { id } })
+const timeline = (day: string, end = '14:12'): string =>
+  `2026-${day} UTC\n14:02 checkout starts returning errors\n${end} checkout recovered`
+
+/** Lets the ticks finish, and then expects that drawing every card again changes none. */
+async function expectUpToDate(world: World, { store, tick }: Replica): Promise<void> {
+  await tick(0.01)
+  const shown = world.texts()
+  await store.reviewCards.changeAll('W1', 0)
+  await tick(0.01)
+  expect(shown).toEqual(world.texts())
+}
+
+/** The statements that SQLite runs for some work. */
+async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {
+  const spies = [vi.spyOn(StatementSync.prototype, 'all'), vi.spyOn(StatementSync.prototype, 'run')]
+  await work()
+  const statements = spies.flatMap(({ mock }) => mock.contexts.map((each) => (each as StatementSync).sourceSQL))
+  for (const spy of spies) spy.mockRestore()
+  return statements
+}
+
+describe('only a card that may change is redrawn', () => {
+  test("after /slo log, the statements don't grow with reviews outside the SLO's window", async () => {
+    async function statementsWith(older: number): Promise<number> {
+      await using world = openWorld(await freshSqlite())
+      const { say, command, tick } = await world.replica()
+      await command('/slo set checkout 99.9 30d')
+      for (let day = 10; day < 10 + older; day++) {
+        await command(`/slo log checkout 2026-08-${day} 14:00-14:05`)
+        await say(timeline(`09-${day}`), inThread(`${day}`))
+      }
+      await command('/slo log checkout 2026-11-20 14:00-14:05')
+      await tick(0.01)
+      const statements = await statementsOf(async () => {
+        await command('/slo log checkout 2026-11-19 14:00-14:10')
+        for (const hours of [0.02, 0.03]) await tick(hours)
+      })
+      expect(world.texts()).toHaveLength(2 * older + 2)
+      expect(world.texts().at(-2)).toContain('28 minutes left after it')
+      return statements.length
+    }
+    expect(await statementsWith(8)).toBe(await statementsWith(1))
+  })
+
+  test('a line draws its own card alone, and the turn and that card each read the SLOs once', async () => {
+    await using world = openWorld(await freshSqlite())
+    const { say, command, tick } = await world.replica()
+    await command('/slo set checkout 99.9 30d')
+    for (const day of ['11-20', '11-21', '11-19']) await say(timeline(day), inThread(day))
+    await tick(0.01)
+    const statements = await statementsOf(() => say('cause: two primaries', inThread('11-19')).then(() => tick(0.02)))
+    const count = (part: string): number => statements.filter((each) => each.includes(part)).length
+    expect([count('set "claimed_at"'), count('from "slos"')]).toEqual([1, 2])
+    expect(world.texts()[2]).toContain('two primaries')
+  })
+})
+
+describe.each(ENGINES)("another review's change reaches a card, on $name", ({ fresh }) => {
+  const OTHER = inThread('other')
+  const ELSEWHERE = inThread('elsewhere', 'C2')
+  const LOGGED = '/slo log checkout 2026-11-10 09:00-09:20'
+  const LEAVES_OUT = "without the channel's other unlogged reviews"
+  /** A line that begins with a slash is a command in the channel, and any other is said in another thread. */
+  const send = ({ say, command }: Replica, line: string) => (line.startsWith('/') ? command(line) : say(line, OTHER))
+
+  test.for<[what: string, before: string[], change: string, from: string, to: string]>([
+    ['an incident in its window', [], LOGGED, '33 minutes left', '13 minutes left'],
+    ['its removal', [LOGGED], '/slo remove 2', '13 minutes left', '33 minutes left'],
+    ['the Undo of that', [LOGGED, 'delete the last one'], 'undo that', '33 minutes left', '13 minutes left'],
+    ['one that moves out', [LOGGED], '/slo edit 2 2026-08-10 09:00-09:20', '13 minutes left', '33 minutes left'],
+    [
+      'a review that is logged',
+      [timeline('11-10', '14:22')],
+      '/slo log',
+      LEAVES_OUT,
+      '13 minutes left after it.\nStill',
+    ],
+    ['an unlogged review', [], timeline('11-10'), 'after it.\nStill', LEAVES_OUT],
+    ['one that moves out too', [timeline('11-10')], 'it was on 2026-08-10', LEAVES_OUT, 'after it.\nStill'],
+  ])('%s', async ([, before, change, from, to]) => {
+    await using world = openWorld(await fresh())
+    const [one, two] = [await world.replica(), await world.replica()]
+    await one.command('/slo set checkout 99.9 30d')
+    await one.command('/slo log checkout 2026-11-20 14:00-14:10')
+    for (const line of before) await send(one, line)
+    await one.tick(0.01)
+    expect(world.texts()[0]).toContain(from)
+    await (change === '/slo log' ? two.say(change, OTHER) : send(two, change))
+    await expectUpToDate(world, one)
+    expect(world.texts()[0]).toContain(to)
+  })
+
+  test("a shared SLO's incident and the end of its sharing, in another channel", async () => {
+    await using world = openWorld(await fresh())
+    const one = await world.replica()
+    await one.command('/slo set checkout 99.9 30d shared')
+    await one.say(timeline('11-20'), ELSEWHERE)
+    await one.command(LOGGED)
+    await expectUpToDate(world, one)
+    expect(world.texts()[0]).toContain('13 minutes left')
+    await one.command('/slo set checkout 99.9 30d private')
+    await expectUpToDate(world, one)
+    expect(world.texts()[0]).toContain('Tell me your SLO')
+  })
+
+  test('a question in its own thread, which changes nothing yet', async () => {
+    await using world = openWorld(await fresh())
+    const one = await world.replica()
+    await one.command('/slo set checkout 99.9 30d')
+    for (const said of [timeline('11-20'), 'it ended at 14:40']) await one.say(said)
+    expect(world.texts()[0]).toMatch(/10 minutes.*Not counted/s)
+    await one.say('no')
+    expect(world.texts()[0]).not.toContain('Not counted')
+  })
+
+  test('an incident that is logged while the card is first posted', async () => {
+    await using world = openWorld(await fresh())
+    const [one, two] = [await world.replica(), await world.replica()]
+    await one.command('/slo set checkout 99.9 30d')
+    world.before = async () => {
+      world.before = async () => undefined
+      await two.begin({ command: LOGGED })
+      return undefined
+    }
+    await one.command('/slo log checkout 2026-11-20 14:00-14:10')
+    expect(world.texts()[0]).toContain('13 minutes left')
+  })
+
+  test('an incident whose replica fails before it marks any card', async () => {
+    expectFaults()
+    await using world = openWorld(await fresh())
+    const [one, two] = [await world.replica(), await world.replica()]
+    await one.command('/slo set checkout 99.9 30d')
+    await one.command('/slo log checkout 2026-11-20 14:00-14:10')
+    vi.spyOn(two.store.reviewCards, 'named').mockRejectedValue(new Error('no answer'))
+    await two.command(LOGGED)
+    expect(world.texts()).toEqual([expect.stringContaining('33 minutes left')])
+    for (const hours of [0.2, 0.21]) await one.tick(hours)
+    expect(world.texts()).toEqual([expect.stringContaining('13 minutes left')])
+    expect(await one.store.reviewCards.due(later(24).epochMilliseconds, 1)).toEqual([])
+  })
+
+  test('an incident, if an earlier release drew the card', async () => {
+    const config = await fresh()
+    await using world = openWorld(config)
+    const { command } = await world.replica()
+    await command('/slo set checkout 99.9 30d')
+    await command('/slo log checkout 2026-11-20 14:00-14:10')
+    const call = { command: 'slo', form: 'card', raw: { name: 'checkout', incident: '1' } }
+    await direct(config, `update review_cards set call = '${JSON.stringify(call)}'`)
+    await command(LOGGED)
+    expect(world.texts()[0]).toContain('13 minutes left')
+  })
+
+  test('any change, in any order', { tags: 'slow', timeout: 240_000 }, async () => {
+    const day = fc.constantFrom('08-10', '09-30', '10-20', '10-31', '11-01', '11-19', '11-20', '11-22')
+    const number = fc.integer({ min: 1, max: 3 })
+    const line = fc.oneof(
+      { weight: 3, arbitrary: day.map((each) => timeline(each)) },
+      { weight: 2, arbitrary: day.map((each) => `/slo log checkout 2026-${each} 14:00-14:15`) },
+      day.map((each) => `it was on 2026-${each}`),
+      fc.tuple(number, day).map(([nth, each]) => `/slo edit ${nth} 2026-${each} 13:00-14:05`),
+      number.map((nth) => `/slo remove ${nth}`),
+      {
+        weight: 6,
+        arbitrary: fc.constantFrom(
+          ...['/slo log', 'undo that', 'yes', 'start over', 'it ended at 14:40', 'cause: dns', 'action: page'],
+          ...['1 is done', 'checkout is down', 'checkout was down 5 minutes on Friday', '/slo set checkout 99.5 month'],
+          ...['/slo set checkout 99.9 private', '/slo set checkout 99.9 open', 'half of the requests failed'],
+        ),
+      },
+    )
+    const where = fc.constantFrom(inThread('a'), inThread('b'), inThread('c'), ELSEWHERE)
+    const steps = fc.array(fc.tuple(line, where), { minLength: 25, maxLength: 25 })
+    for (const sample of fc.sample(steps, { numRuns: process.env.THOROUGH ? 12 : 2 })) {
+      await using world = openWorld(await fresh())
+      const [one, two] = [await world.replica(), await world.replica()]
+      await one.command('/slo set checkout 99.9 30d open')
+      for (const [say, there] of sample) {
+        await one.say(say, there)
+        await expectUpToDate(world, two)
+      }
+      expect(world.edits).toBeGreaterThan(0)
+    }
+  })
+})
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('a burst makes one edit, and a change that comes during an edit on another replica shows', async () => {

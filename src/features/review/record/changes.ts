@@ -76,9 +76,10 @@ export function changesBetween(before: Snapshot, after: Snapshot): readonly Revi
 type Pair<T> = readonly [old: T | undefined, next: T | undefined]
 
 function pairById<T extends { readonly id: number }>(before: readonly T[], after: readonly T[]): Pair<T>[] {
-  const added = after.filter(({ id }) => !before.some((old) => old.id === id))
+  const [olds, nexts] = [Map.groupBy(before, ({ id }) => id), Map.groupBy(after, ({ id }) => id)]
+  const added = after.filter(({ id }) => !olds.has(id))
   return [
-    ...before.map((old): Pair<T> => [old, after.find(({ id }) => id === old.id)]),
+    ...before.map((old): Pair<T> => [old, nexts.get(old.id)?.[0]]),
     ...added.map((next): Pair<T> => [undefined, next]),
   ]
 }

@@ -244,7 +244,11 @@ export const card = subcommand({
         ),
       ],
       answer: buildReviewAnswer('card', stored, costs),
-      card: { ...buildCard(stored, choices), ...(again === 'yes' && { again: true }) },
+      card: {
+        ...buildCard(stored, choices),
+        ...(again === 'yes' && { again: true }),
+        ...(costs.some((cost) => 'problem' in cost) && { lacksFigures: true }),
+      },
       ...(again === 'yes' && { thread: threadAfter(stored, context) }),
     }
   },

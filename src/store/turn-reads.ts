@@ -1,0 +1,53 @@
+// Lets a turn read each row once, however many of its steps need it. Nothing is kept beyond the turn.
+//
+// A turn always sees its own writes, because the driver reports each. It may miss what somebody else writes meanwhile, as if it had come a
+// moment earlier. Its own write then fails on a revision, and the next try reads again.
+
+import { AsyncLocalStorage } from 'node:async_hooks'
+import type { Db } from './schema.ts'
+
+/** As SQL names them. */
+type Table = 'slos' | 'incidents' | 'unlogged_incidents' | 'review_lines' | 'channel_reviews' | 'threads'
+
+interface Read {
+  readonly tables: readonly string[]
+  readonly rows: Promise<readonly object[]>
+}
+
+/** `reads` goes when the turn ends, since a timer or a slow call may stay in its scope. */
+const running = new AsyncLocalStorage<{ reads?: Map<string, Read> }>()
+
+export function readingRowsOnce<T>(turn: () => Promise<T>): Promise<T> {
+  const scope: { reads?: Map<string, Read> } = { reads: new Map() }
+  return running.run(scope, turn).finally(() => delete scope.reads)
+}
+
+/**
+ * Runs a query, unless this turn has its rows already. Each caller gets copies.
+ * @param tables all that the query reads
+ * @param key the query's name and its values
+ */
+export async function readOnce<T extends object>(
+  db: Db,
+  tables: readonly Table[],
+  key: readonly unknown[],
+  query: () => Promise<readonly T[]>,
+): Promise<T[]> {
+  const reads = db.isTransaction ? undefined : running.getStore()?.reads
+  const id = JSON.stringify(key)
+  const read = reads?.get(id) ?? { tables, rows: query() }
+  reads?.set(id, read)
+  try {
+    return (await read.rows).map((row) => ({ ...row }) as T)
+  } catch (error) {
+    reads?.delete(id)
+    throw error
+  }
+}
+
+/** Makes the turn read these tables again, or all of them. */
+export function forgetReads(tables?: readonly string[]): void {
+  const reads = running.getStore()?.reads
+  for (const [id, read] of reads ?? [])
+    if (!tables || read.tables.some((name) => tables.includes(name))) reads?.delete(id)
+}
