@@ -23,6 +23,9 @@ export interface Loopback {
   say(message: Json): Promise<Answered>
   /** Tells that the bot was added to a server. */
   join(guild: Json): void
+  openThread(thread: Json): void
+  /** Gets every message that the bot posts or edits in a channel. */
+  onMessage?: (message: Json) => void
   close(): void
 }
 
@@ -65,7 +68,7 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
   function route(request: Request): Answer {
     const { method, path } = request
     const body = (request.body ?? {}) as Json
-    const [, door = '', id = '', token = ''] = path.split('/')
+    const [, door = '', id = '', token = '', edited] = path.split('/')
     if (path === '/gateway/bot') return ok({ url: `ws://127.0.0.1:${port}`, shards: 1, session_start_limit: LIMIT })
     if (path.startsWith('/users/')) return ok(user(BOT))
     // A card names who changed it. Without a gateway, as during a stop, the bot has to ask for the server too.
@@ -83,7 +86,9 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
     }
     if (door === 'channels') {
       came((body.message_reference as Json | undefined)?.message_id as string | undefined, body, request)
-      return ok(held(id, body))
+      const message = { ...held(id, body), ...(edited && { id: edited }) }
+      loopback.onMessage?.(message)
+      return ok(message)
     }
     complaints.push(`${method} ${path}`)
     return { status: 404, body: { code: 0, message: 'there is no such route' } }
@@ -104,11 +109,12 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
       gateway.dispatch(t, d)
     })
 
-  return {
+  const loopback: Loopback = {
     url: `http://127.0.0.1:${port}/api`,
     interact: (data) => tell('INTERACTION_CREATE', data, String(data.token)),
     say: (message) => tell('MESSAGE_CREATE', message, String(message.id)),
     join: (server) => gateway.dispatch('GUILD_CREATE', server),
+    openThread: (thread) => gateway.dispatch('THREAD_CREATE', thread),
     close() {
       gateway.close()
       http.server.closeAllConnections()
@@ -116,4 +122,5 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
       if (complaints.length > 0) throw new Error(`asked of Discord: ${complaints.slice(0, 5).join('; ')}`)
     },
   }
+  return loopback
 }

@@ -46,6 +46,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
   documents: async () => (await import('./documents.ts')).benchDocuments(),
   report: async () => (await import('./report.ts')).benchReport(),
   threads: async () => (await import('./threads.ts')).benchThreads(),
+  reviews: async () => (await import('./reviews.ts')).benchReviews(),
   async prometheus(whole) {
     const { benchPrometheus, SERIES } = await import('./prometheus.ts')
     return whole ? smaller(await benchPrometheus(SERIES / 10), `${SERIES} series`) : benchPrometheus()

@@ -33,8 +33,9 @@ const MIX = {
   choice: 4,
   bad: 3,
   search: 5,
+  review: 6,
 } as const
-/** `press` is a button of an answer, `choice` one of a question's. `chart` asks, then presses "Show the working". */
+/** `press` is a button of an answer, `choice` one of a question's. `chart` asks, then presses "Show the working". `review` is a review's next message. */
 export type Kind = keyof typeof MIX
 
 export interface Asks {
@@ -43,7 +44,7 @@ export interface Asks {
   readonly kinds: readonly Kind[]
   /** One of them, as often as its share. */
   kind(): Kind
-  make(kind: Exclude<Kind, 'press' | 'choice'>): Ask
+  make(kind: Exclude<Kind, 'press' | 'choice' | 'review'>): Ask
 }
 
 /** The line that somebody types for it. */
@@ -101,7 +102,7 @@ export async function openAsks(documents: readonly string[], seed = 1): Promise<
   const target = (): string => pick(['99', '99.5', '99.9', '99.95', '99.99'])
   const window = (): string => pick(['7d', '28d', '30d', '90d'])
 
-  const make: Readonly<Record<Exclude<Kind, 'press' | 'choice'>, () => Ask>> = {
+  const make: Readonly<Record<Exclude<Kind, 'press' | 'choice' | 'review'>, () => Ask>> = {
     concept() {
       const { title } = pick(concepts)
       return { name: 'concept', options: { term: title }, shows: title }

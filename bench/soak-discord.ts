@@ -8,6 +8,8 @@ import {
   MENTION,
   type Person,
   snowflake,
+  THREAD,
+  THREADS,
   written,
 } from '../test/adapters/discord/world.ts'
 import { type Answered, type Loopback, openLoopback } from './discord-loopback.ts'
@@ -111,8 +113,23 @@ export async function openDiscord(random: () => number, oneIn = 0): Promise<Disc
     workspaces: Array.from({ length: SERVERS }, (_, at) => serverAt(at).server),
     refused: () => refused,
     url: loopback.url,
+    reviewChannels: {
+      count: SERVERS,
+      openThread(at) {
+        const [id, { server, channel }, { person }] = [snowflake(), serverAt(SERVERS + at), someone({ say: '' })]
+        loopback.openThread({ ...THREADS[THREAD], id, guild_id: server, parent_id: channel })
+        const message = (text: string) =>
+          written(person, `${MENTION} ${text}`, id, { guild_id: server, channel_type: 11 })
+        return { id, say: async (text) => shown(await loopback.say(message(text)), { person, server, channel: id }) }
+      },
+      watch(listener) {
+        loopback.onMessage = ({ id, channel_id, components = [] }) =>
+          listener({ id: String(id), thread: String(channel_id), text: JSON.stringify(components) })
+      },
+    },
     join() {
-      for (let at = 0; at < SERVERS; at++) {
+      // The second half is for reviews.
+      for (let at = 0; at < 2 * SERVERS; at++) {
         const { server, channel } = serverAt(at)
         loopback.join(guild(server, channel))
       }

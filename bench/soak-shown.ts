@@ -23,6 +23,22 @@ export interface Surface<A> {
   /** How many messages were turned away so far. */
   refused(): number
   ask(what: A): Promise<Shown>
+  readonly reviewChannels: ReviewChannels
+}
+
+/** A message that the bot has posted or edited. */
+export interface Written {
+  readonly id: string
+  /** Missing if an edit doesn't name it. */
+  readonly thread?: string | undefined
+  readonly text: string
+}
+
+/** A platform's channels for reviews. No other command goes there, or it would join a review. */
+export interface ReviewChannels {
+  readonly count: number
+  openThread(channel: number): { readonly id: string; say(text: string): Promise<Shown> }
+  watch(listener: (written: Written) => void): void
 }
 
 const letters = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase()

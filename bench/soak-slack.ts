@@ -8,7 +8,7 @@ import { isShare } from '../src/declarations/buttons.ts'
 import { payload, stamp } from '../test/adapters/slack/payloads.ts'
 import { createSender, FORM } from './signed.ts'
 import { type Ask, lineOf } from './soak-asks.ts'
-import type { Button, Shown, Surface } from './soak-shown.ts'
+import type { Button, Shown, Surface, Written } from './soak-shown.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -45,6 +45,7 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
   /** The channel of each pressed Share, by its key. A shared answer is posted there, not to its response URL. */
   const sharing = new Map<string, string>()
   const sender = createSender()
+  let onWritten = (_: Written): void => {}
   let port = 0
   let count = 0
   let messages = 0
@@ -82,7 +83,10 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
     if (name.startsWith('chat.'))
       came(fields.thread_ts ?? sharer(), { text: fields.text, blocks: JSON.parse(fields.blocks ?? '[]') as unknown })
     if (name === 'views.open') came(fields.trigger_id, JSON.parse(fields.view ?? '{}') as Fields)
-    response.setHeader('content-type', 'application/json').end(JSON.stringify(answerOf(name, fields)))
+    const answer = answerOf(name, fields)
+    if (name.startsWith('chat.'))
+      onWritten({ id: String(answer.ts), thread: fields.thread_ts, text: fields.blocks ?? '' })
+    response.setHeader('content-type', 'application/json').end(JSON.stringify(answer))
   }
   const server = createServer((request, response) => {
     serve(request, response).catch((error) => response.destroy(error))
@@ -134,32 +138,45 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
     return exchange(key, who, form({ payload: JSON.stringify(body) }), FORM)
   }
 
+  function mention(say: string, who: Who, thread?: string): Promise<Shown> {
+    const { team, user, channel } = who
+    const ts = stamp()
+    const event = {
+      ...(mentionBase.event as Fields),
+      user,
+      text: `<@${BOT}> ${say.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}`,
+      channel,
+      ts,
+      event_ts: ts,
+      thread_ts: thread ?? ts,
+    }
+    const body = { ...mentionBase, team_id: team, context_team_id: team, event_id: `Ev${ts}`, event }
+    return exchange(thread ?? ts, who, JSON.stringify(body), 'application/json')
+  }
+
   return {
     name: 'Slack',
     workspaces: Array.from({ length: WORKSPACES }, (_, at) => `T${at}`),
     apiUrl: `${base}/api/`,
     refused: () => refused,
+    reviewChannels: {
+      count: WORKSPACES,
+      openThread(at) {
+        const [id, who] = [stamp(), { team: `T${at}`, user: `UT${at}${some(PEOPLE)}`, channel: `CREVIEWS${at}` }]
+        return { id, say: (text) => mention(text, who, id) }
+      },
+      watch(listener) {
+        onWritten = listener
+      },
+    },
     use(its) {
       port = its
     },
     ask(what) {
       const who = someone()
       const { team, user, channel } = who
-      if ('say' in what) {
-        const ts = stamp()
-        const event = {
-          ...(mentionBase.event as Fields),
-          user,
-          text: `<@${BOT}> ${what.say.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}`,
-          channel,
-          ts,
-          event_ts: ts,
-          // In a thread of its own, by which the answer is known.
-          thread_ts: ts,
-        }
-        const body = { ...mentionBase, team_id: team, context_team_id: team, event_id: `Ev${ts}`, event }
-        return exchange(ts, who, JSON.stringify(body), 'application/json')
-      }
+      // In a thread of its own, by which the answer is known.
+      if ('say' in what) return mention(what.say, who)
       const key = `${++count}`
       const [command = '', ...rest] = lineOf(what).split(' ')
       const body = {
@@ -184,10 +201,10 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
 }
 
 /** As much of the Web API's answers as the bot reads. */
-function answerOf(method: string, { channel = '', user = '' }: Readonly<Record<string, string>>): Fields {
+function answerOf(method: string, { channel = '', user = '', ts = stamp() }: Readonly<Record<string, string>>): Fields {
   if (method === 'users.info')
     return { ok: true, user: { id: user, name: user, tz: 'Europe/Berlin', profile: { display_name: user } } }
   if (method === 'conversations.info') return { ok: true, channel: { id: channel, is_member: true } }
-  if (method.startsWith('chat.')) return { ok: true, channel, ts: stamp(), message_ts: stamp() }
+  if (method.startsWith('chat.')) return { ok: true, channel, ts, message_ts: stamp() }
   return { ok: true, user_id: BOT, bot_id: 'B0NINES', team_id: 'T0' }
 }

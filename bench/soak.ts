@@ -22,6 +22,7 @@ import { type Kind, openAsks } from './soak-asks.ts'
 import { type Sizes, startBot } from './soak-bot.ts'
 import { openDiscord } from './soak-discord.ts'
 import { byMinute, growthOf, type Sample, slopeOf } from './soak-report.ts'
+import { openReviews } from './soak-reviews.ts'
 import { type Button, type Shown, wrongWith } from './soak-shown.ts'
 import { openSlack } from './soak-slack.ts'
 
@@ -57,7 +58,12 @@ const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, docume
 )
 slack.use(bot.port)
 
-const surfaces = [slack, discord].map((surface) => ({ ...surface, buttons: [] as Button[], choices: [] as Button[] }))
+const surfaces = [slack, discord].map((surface) => ({
+  ...surface,
+  reviews: openReviews(surface.reviewChannels, failed),
+  buttons: [] as Button[],
+  choices: [] as Button[],
+}))
 type Side = (typeof surfaces)[number]
 let sent = 0
 let answered = 0
@@ -85,6 +91,7 @@ interface Action {
 }
 
 function act(side: Side, kind: Kind): Action {
+  if (kind === 'review') return { shown: side.reviews.next() }
   const button = kind === 'press' ? takeOne(side.buttons) : kind === 'choice' ? takeOne(side.choices) : undefined
   if (button) return { shown: button.press() }
   // Before anything has been answered there is nothing to press.
@@ -188,6 +195,7 @@ while (minutes() < MINUTES && bot.alive()) {
 }
 const lasted = (performance.now() - began) / 1000
 await Promise.all(under)
+const reviews = await Promise.all(surfaces.map((side) => side.reviews.finish()))
 const atEnd = await measure()
 const driverCpu = process.cpuUsage(ownAtStart)
 if (sent > told.sent) tellMinute()
@@ -201,6 +209,7 @@ const outcomes = [...bot.outcomes].sort(([, a], [, b]) => b - a).map(([outcome, 
 console.log(`
 commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
 outcomes  ${outcomes.join(', ')}
+reviews   ${reviews.join(' and ')} to their end, on Slack and Discord
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
 processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((driverCpu.user + driverCpu.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores
 resident  ${byMinute(samples, 'rss')

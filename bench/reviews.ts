@@ -1,0 +1,59 @@
+// The CPU time of a message in a review with its card, beside an earlier commit (BENCH_BESIDE), and late in a long thread.
+
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { ROOT } from '../src/runtime/paths.ts'
+import { BESIDE, checkOut } from './beside.ts'
+import { median, type Row, table } from './rows.ts'
+
+const ROUNDS = 7
+
+function startSide(root: string) {
+  const child = spawn(process.execPath, [join(import.meta.dirname, 'review-child.ts'), root], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
+  const closed = once(child, 'close')
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
+  return {
+    async measure(what: 'whole' | 'long'): Promise<number[]> {
+      child.stdin.write(`${what}\n`)
+      const { value, done } = await lines.next()
+      if (done) throw new Error(`the reviews failed in ${root}`)
+      return JSON.parse(value)
+    },
+    stop: () => Promise.all([closed, child.stdin.end()]),
+  }
+}
+
+export async function benchReviews(): Promise<readonly Row[]> {
+  const [ours, earlier] = [startSide(ROOT), BESIDE ? startSide(checkOut(BESIDE)) : undefined]
+  const played: { mine: number[]; its: number[] }[] = []
+  for (let round = 0; round < ROUNDS; round++)
+    played.push({ mine: await ours.measure('whole'), its: (await earlier?.measure('whole')) ?? [] })
+  const [early = 0, late = 0] = await ours.measure('long')
+  await Promise.all([ours.stop(), earlier?.stop()])
+  const rows: Row[] = [
+    ...['among earlier reviews', "in a channel's first review"].map((where, at): Row => {
+      const of = (pick: (mine: number, its: number) => number): number =>
+        median(played.map(({ mine, its }) => pick(mine[at] ?? 0, its[at] ?? 0)))
+      return {
+        what: `a message with its card, ${where}`,
+        ours: `${of((mine) => mine).toFixed(1)} ms CPU`,
+        ...(earlier && {
+          peer: `${BESIDE}: ${of((_, its) => its).toFixed(1)} ms`,
+          ratio: of((mine, its) => mine / its),
+        }),
+      }
+    }),
+    {
+      what: "a review's 300th line",
+      ours: `${late.toFixed(1)} ms CPU p50`,
+      peer: `its 30th: ${early.toFixed(1)} ms`,
+      ratio: late / early,
+    },
+  ]
+  console.log(table(rows))
+  return rows
+}
