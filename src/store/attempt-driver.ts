@@ -5,7 +5,13 @@ import type { CompiledQuery, DatabaseConnection, Driver, QueryResult, Transactio
 import { currentAttempt } from './attempt.ts'
 import { forgetReads } from './turn-reads.ts'
 
-const WRITE = /^\s*(?:insert\s+into|update|delete\s+from)\s+"?(\w+)/i
+const WRITE = /^\s*(?:insert|update|delete)\b/i
+
+/** The table that an insert, an update or a delete writes to. */
+function tableOf(sql: string): string {
+  const [verb, second = '', third = ''] = sql.trimStart().replaceAll('\n', ' ').split(' ', 3)
+  return (verb === 'update' ? second : third).replaceAll('"', '')
+}
 
 class AttemptConnection implements DatabaseConnection {
   readonly inner: DatabaseConnection
@@ -21,8 +27,8 @@ class AttemptConnection implements DatabaseConnection {
   }
 
   async executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
-    const [, table] = WRITE.exec(query.sql) ?? []
-    if (!table) return this.inner.executeQuery(query)
+    if (!WRITE.test(query.sql)) return this.inner.executeQuery(query)
+    const table = tableOf(query.sql)
     if (this.#isInTransaction) return this.#write(query, table)
     if (!currentAttempt()) return this.inner.executeQuery<R>(query).finally(() => forgetReads([table]))
     // By itself, a statement that waits for a lock would be stored whenever it gets that.
