@@ -4,6 +4,7 @@
 // Fails, with exit code 1, where anything goes wrong or the memory grows. Wrong is: no answer within the 3 s that the platforms wait,
 // another status than 200, an empty card, an apology, a card that does not show what was asked for, a warning in the log, a call that
 // met a limit. By what the memory is judged stands in soak-report.ts. Under 3 minutes it is not judged.
+// An error names its button. An answer that still comes after the 3 s gets a line that starts with "late", so one without never came.
 //
 // On Discord a message goes on from its sender's last one, and the bot may stay silent to a remark there. As many of those messages may
 // go unanswered as its log says that it chose to.
@@ -69,6 +70,7 @@ let sent = 0
 let answered = 0
 let silent = 0
 const took: number[] = []
+const ms = (times: readonly number[], share: number): string => `${quantile(times, share).toFixed(1)} ms`
 
 /** One of the latest, no longer there. */
 function takeOne(buttons: Button[]): Button | undefined {
@@ -88,12 +90,14 @@ interface Action {
   readonly shown: Promise<Shown>
   readonly shows?: string | undefined
   readonly mayBeSilent?: boolean
+  /** The label of the button that was pressed. */
+  readonly label?: string
 }
 
 function act(side: Side, kind: Kind): Action {
   if (kind === 'review') return { shown: side.reviews.next() }
   const button = kind === 'press' ? takeOne(side.buttons) : kind === 'choice' ? takeOne(side.choices) : undefined
-  if (button) return { shown: button.press() }
+  if (button) return { shown: button.press(), label: button.label }
   // Before anything has been answered there is nothing to press.
   const what = asks.make(kind === 'press' ? 'concept' : kind === 'choice' ? 'quiz' : kind)
   const shown = side.ask(what)
@@ -103,7 +107,8 @@ function act(side: Side, kind: Kind): Action {
 
 async function one(side: Side, kind: Kind): Promise<void> {
   const started = performance.now()
-  const { shown, shows, mayBeSilent } = act(side, kind)
+  const { shown, shows, mayBeSilent, label } = act(side, kind)
+  const action = `${side.name}, ${kind}${label ? ` of "${label}"` : ''}`
   const late = Promise.withResolvers<undefined>()
   const timer = setTimeout(() => late.resolve(undefined), LATE_MS)
   try {
@@ -112,17 +117,22 @@ async function one(side: Side, kind: Kind): Promise<void> {
       silent++
       return
     }
-    if (!answer) return failed(`${side.name}, ${kind}: no answer within ${LATE_MS / 1000} s`)
+    if (!answer) {
+      const tellLate = (): void =>
+        console.log(`late: ${action} was answered after ${ms([performance.now() - started], 1)}`)
+      shown.then(tellLate, () => {})
+      return failed(`${action}: no answer within ${LATE_MS / 1000} s`)
+    }
     took.push(performance.now() - started)
     const wrong = wrongWith(answer, shows)
-    if (wrong !== undefined) return failed(`${side.name}, ${kind}: ${wrong}`, answer.card)
+    if (wrong !== undefined) return failed(`${action}: ${wrong}`, answer.card)
     answered++
     // What is taken back leaves nothing to look at.
     const pressed = answer.buttons.filter(({ label }) => label !== 'Take back')
     for (const each of pressed) (/^[A-F]$/.test(each.label) ? side.choices : side.buttons).push(each)
     for (const list of [side.buttons, side.choices]) list.splice(0, list.length - BUTTONS)
   } catch (error) {
-    failed(`${side.name}, ${kind}: ${(error as Error).message}`)
+    failed(`${action}: ${(error as Error).message}`)
   } finally {
     clearTimeout(timer)
   }
@@ -169,7 +179,6 @@ async function measure(): Promise<Sizes | undefined> {
 let nextSample = EVERY_MS
 let told = { minute: 0, sent: 0, took: 0 }
 const mb = (size: number | undefined): string => `${(size ?? 0).toFixed(1)} MB`
-const ms = (times: readonly number[], share: number): string => `${quantile(times, share).toFixed(1)} ms`
 
 function tellMinute(): void {
   const [times, last] = [took.slice(told.took), samples.at(-1)]

@@ -58,7 +58,7 @@ import { callLogFields } from './turn/calls.ts'
 import { shownField, withMentioned } from './turn/form-fields.ts'
 import { type Input, readableFiles } from './turn/input.ts'
 import { createLookups, type Lookups } from './turn/lookups.ts'
-import type { Outcome } from './turn/outcome.ts'
+import { answeringEveryPress, type Outcome } from './turn/outcome.ts'
 import { createButtonMaker } from './turn/stored-calls.ts'
 import type { Tell, Turn, TurnResult } from './turn/turn.ts'
 
@@ -361,7 +361,7 @@ export function createBot(options: BotOptions): Bot {
       const { outcome, event } = answered
       onEvent({ ...event, ms: performance.now() - began })
       const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
-      return namingUnread(reply === outcome.reply ? outcome : { ...outcome, reply }, input)
+      return answeringEveryPress(namingUnread(reply === outcome.reply ? outcome : { ...outcome, reply }, input), input)
     },
 
     async recentReviews(asker) {

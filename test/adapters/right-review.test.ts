@@ -130,6 +130,19 @@ describe.each<[string, () => Promise<InChannel>]>([
     expect(cardsOn(team)).toEqual([expect.stringContaining('14:02'), expect.stringContaining('10:02')])
   })
 
+  test('a pick is answered even if the review has no use for the message', async () => {
+    await using team = await open()
+    await team.mention(timeline(), 'colleague')
+    const cards = cardsOn(team)
+    const [asked] = await team.say('Recovering after the cluster went split brain')
+    expect(asked?.text).toBe(WHICH)
+
+    expect(await team.press(asked, asked?.buttons[0]?.label ?? '')).toMatchObject([
+      { to: 'asker', text: expect.stringContaining("I've changed nothing") },
+    ])
+    expect(cardsOn(team)).toEqual(cards)
+  })
+
   test('a thread without a review is asked once, and then stays with the one that was picked', async () => {
     await using team = await open()
     await team.mention(timeline(), 'colleague')

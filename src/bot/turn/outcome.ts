@@ -1,5 +1,5 @@
 import type { AnswerType } from '../../declarations/known-names.ts'
-import type { Reply } from '../../declarations/reply.ts'
+import { type Reply, text } from '../../declarations/reply.ts'
 import type { Input, Meaning } from './input.ts'
 
 /** A reply and where it goes. */
@@ -53,3 +53,11 @@ export const privateOutcome = (input: Input, reply: Reply): Outcome => ({
   act: 'press' in input && input.on === 'private' ? 'replace' : 'post',
   reply,
 })
+
+/** A button may repeat a message that gets no reply. Without one, the press would look as if it had failed. */
+export function answeringEveryPress(outcome: Outcome, input: Input): Outcome {
+  const { answer, blocks } = outcome.reply
+  if (!('press' in input) || answer.type !== 'quiet' || blocks.length > 0) return outcome
+  const said = text("I found nothing in that message to keep or answer, so I've changed nothing.")
+  return { ...outcome, reply: { ...outcome.reply, blocks: [said] } }
+}
