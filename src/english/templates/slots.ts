@@ -6,6 +6,7 @@ import type { ScannedValue } from '../../declarations/values.ts'
 import { levelNamed } from '../../features/quiz/levels.ts'
 import { subjectNamed, topicNamed } from '../../features/quiz/topics.ts'
 import { MENTION } from '../../format/mentions.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { daysMeant, todayOf } from '../../values/day.ts'
 import { dueDaysMeant } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -32,14 +33,18 @@ const value = (takes: string, fits: (value: ScannedValue) => boolean): Slot => (
   ends: (from, { values }) => values.filter((each) => each.from === from && fits(each)).map(({ to }) => to),
 })
 
+const wordEnds = cachePerObject(({ text }: Message) =>
+  matchesOf(text, /[^\s,:.!?](?=[,:.!?]*(?:\s|$))/g).map(({ index }) => index + 1),
+)
+
 /** Up to `most` words. */
 const phrase = (takes: string, most: number, fits: (text: string, readerContext: ReaderContext) => unknown): Slot => ({
   takes,
-  ends: (from, { text }, readerContext) =>
-    matchesOf(text.slice(from), /[^\s,:.!?](?=[,:.!?]*(?:\s|$))/g)
+  ends: (from, message, readerContext) =>
+    wordEnds(message)
+      .filter((to) => to > from)
       .slice(0, most)
-      .map(({ index }) => from + index + 1)
-      .filter((to) => fits(text.slice(from, to), readerContext))
+      .filter((to) => fits(message.text.slice(from, to), readerContext))
       .reverse(),
 })
 

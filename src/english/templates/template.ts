@@ -40,31 +40,52 @@ function parsePart(token: string, tokens: string[]): Part {
 const parse = (template: string): Part => ({ anyOf: parseChoices([...(template.match(TOKEN) ?? [])]) })
 
 /** A part, and the steps that follow it. Alternatives share what comes after them, so matching copies nothing. */
-type Step =
+type Step = (
   | { readonly word: string; readonly next: Step | undefined }
   | { readonly slot: SlotName; readonly next: Step | undefined }
-  | { readonly anyOf: readonly (Step | undefined)[] }
+  | Choices
+) & {
+  /** The `letterBit` of each character that it can start with. Most steps are ruled out by that alone. */
+  readonly starts: number
+}
 
-function link(parts: readonly Part[], after: Step | undefined): Step | undefined {
-  return parts.reduceRight<Step | undefined>(
-    (next, part) => ('anyOf' in part ? { anyOf: part.anyOf.map((choice) => link(choice, next)) } : { ...part, next }),
-    after,
-  )
+interface Choices {
+  readonly anyOf: readonly (Step | undefined)[]
+  /** For each `letterBit` that has been met here, the choices that can start with it. */
+  byLetter?: Map<number, readonly (Step | undefined)[]>
+}
+
+/** Characters share 32 bits, so a bit can only rule a word out. */
+const letterBit = (char = ''): number => 1 << (char.toLowerCase().charCodeAt(0) % 32)
+const ANY_LETTER = -1
+
+function linkPart(next: Step | undefined, part: Part): Step {
+  if (!('anyOf' in part)) return { ...part, next, starts: 'word' in part ? letterBit(part.word) : ANY_LETTER }
+  const anyOf = part.anyOf.map((choice) => choice.reduceRight(linkPart, next))
+  return { anyOf, starts: anyOf.reduce((bits, choice) => bits | (choice?.starts ?? ANY_LETTER), 0) }
+}
+
+function choicesAt(step: Choices, char: string | undefined): readonly (Step | undefined)[] {
+  const letter = letterBit(char)
+  step.byLetter ??= new Map()
+  const known = step.byLetter.get(letter)
+  if (known) return known
+  const choices = step.anyOf.filter((choice) => (choice?.starts ?? ANY_LETTER) & letter)
+  step.byLetter.set(letter, choices)
+  return choices
 }
 
 const firstSteps = new Map<string, Step | undefined>()
 
 function firstStep(template: string): Step | undefined {
   if (!firstSteps.has(template))
-    firstSteps.set(template, link(['<opening>', template, '[<closing>]'].map(parse), undefined))
+    firstSteps.set(template, [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined))
   return firstSteps.get(template)
 }
 
 const isLetter = (char = ''): boolean => /[\p{L}\d]/u.test(char)
 
-/** Most words already differ in their first letter, which is much cheaper to compare. */
 function hasWordAt(text: string, at: number, word: string): boolean {
-  if (text[at]?.toLowerCase() !== word[0]) return false
   const to = at + word.length
   return text.slice(at, to).toLowerCase() === word && !(isLetter(text[to - 1]) && isLetter(text[to]))
 }
@@ -91,24 +112,45 @@ const TAKES_BACK = wordSet(
 const withoutEmoji = (text: string): string =>
   text.replace(EMOJI, (emoji, name, picture) => (TAKES_BACK.has(name ?? picture) ? emoji : ''))
 
+function afterSpaces(text: string, from: number): number {
+  let at = from
+  while (text[at] === ' ') at++
+  return at
+}
+
+/** Everywhere that steps without slots can end, in the order of their alternatives. */
+function endsOf(step: Step | undefined, text: string, from: number): number[] {
+  if (!step) return [from]
+  const at = afterSpaces(text, from)
+  if ('anyOf' in step) return step.anyOf.flatMap((choice) => endsOf(choice, text, at))
+  return 'word' in step && hasWordAt(text, at, step.word) ? endsOf(step.next, text, at + step.word.length) : []
+}
+
+const OPENING = linkPart(undefined, parse('<opening>'))
+
+/** What's the same for all templates: where one may start, after an emoji and an opening, and what may follow its last word. */
+const edgesOf = cachePerObject(({ text }: Message) => {
+  const [first = ''] = text.split(' ', 1)
+  const starts = endsOf(OPENING, text, withoutEmoji(first) === '' ? first.length : 0)
+  return { starts, end: /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/ }
+})
+
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
 export function matchWhole(template: string, message: Message, readerContext: ReaderContext): SlotValues | undefined {
   const { text } = message
-  const end = /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/
+  const { starts, end } = edgesOf(message)
 
   function match(step: Step | undefined, from: number, filled: SlotValues): SlotValues | undefined {
     if (!step) return end.test(withoutEmoji(text.slice(from))) ? filled : undefined
-    let at = from
-    while (text[at] === ' ') at++
+    const at = afterSpaces(text, from)
     if ('word' in step)
       return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, filled) : undefined
-    if ('anyOf' in step) return firstResult(step.anyOf, (choice) => match(choice, at, filled))
+    if ('anyOf' in step) return firstResult(choicesAt(step, text[at]), (choice) => match(choice, at, filled))
     return firstResult(slotEnds(step.slot, at, message, readerContext), (to) =>
       match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
     )
   }
-  const [first = ''] = text.split(' ', 1)
-  return match(firstStep(template), withoutEmoji(first) === '' ? first.length : 0, {})
+  return firstResult(starts, (from) => match(firstStep(template), from, {}))
 }
 
 function firstResult<T>(options: readonly T[], attempt: (option: T) => SlotValues | undefined): SlotValues | undefined {
