@@ -170,9 +170,9 @@ function maskLabelled(text: string): string {
 
 /** From its first line to its last, or as far as its lines go if it was cut off. */
 const PRIVATE_KEY =
-  /(?<=PRIVATE KEY(?: BLOCK)?-{5})(?:(?:(?!-{5})[\s\S]){1,15000}(?=-{5}END)|(?:\s{1,40}[\w+/=]{20,4000}){1,200})/g
+  /(PRIVATE KEY(?: BLOCK)?-{5})((?:(?!-{5})[\s\S]){1,15000}(?=-{5}END)|(?:\s{1,40}[\w+/=]{20,4000}){1,200})/g
 /** A password may have a slash in it, but what starts like a port and goes on with one is a path. */
-const IN_ADDRESS = /(?<=:\/\/)([^\s:/@]{0,100}:)([^\s/?"'`]{1,200}|(?!\d*\/|port\/)[\w+/=]{8,200})(?=@[\w[$<{])/g
+const IN_ADDRESS = /(:\/\/[^\s:/@]{0,100}:)([^\s/?"'`]{1,200}|(?!\d*\/|port\/)[\w+/=]{8,200})(?=@[\w[$<{])/g
 /** In SQL and in XML. */
 const IN_STATEMENT =
   /(\b(?:IDENTIFIED BY|(?:WITH|LOGIN|ENCRYPTED) PASSWORD) '|<password>(?=[^<\n]{1,200}<\/))([^'<\s]{1,200})/gi
@@ -211,6 +211,8 @@ const AFTER_FLAG = PASSWORD_FLAGS.map(
   ({ tools, flags, gap = APART, between = ARGUMENTS }) =>
     new RegExp(`((?<![\\w-])(?:${tools})${between}\\s(?:${flags})${gap})${FLAG_VALUE}`, 'g'),
 )
+/** Each of those patterns tries its tools at every word. Looking for the flags first is much quicker. */
+const ANY_FLAG = new RegExp(`\\s(?:${PASSWORD_FLAGS.map(({ flags }) => flags).join('|')})`)
 /** "mysql" may also name a container or a folder, and then these are the options of docker, find or kubectl. */
 const OTHER_OPTION = /^(?:[\d.]+:[\d:]+(?:\/tcp)?|-[A-Z]|rint[f0]?|rune|erm|ath|=.*)$/
 
@@ -249,11 +251,12 @@ function maskColumns(text: string): string {
 }
 
 export function maskSecrets(text: string): string {
-  const masked = AFTER_FLAG.reduce((rest, flag) => rest.replace(flag, maskAfterFlag), text)
-    .replace(PRIVATE_KEY, (body) =>
+  const masked = (ANY_FLAG.test(text) ? AFTER_FLAG : [])
+    .reduce((rest, flag) => rest.replace(flag, maskAfterFlag), text)
+    .replace(PRIVATE_KEY, (whole, start: string, body: string) =>
       (body.match(/[a-z\d+/]{20,}/gi) ?? []).some(looksRandom)
-        ? `${/^\s*/.exec(body)?.[0]}${MASK}${body.slice(body.trimEnd().length)}`
-        : body,
+        ? `${start}${/^\s*/.exec(body)?.[0]}${MASK}${body.slice(body.trimEnd().length)}`
+        : whole,
     )
     .replace(IN_ADDRESS, (whole, user, password) => (isPlaceholder(password) ? whole : user + MASK))
     .replace(IN_STATEMENT, (whole, start, password) => (isPlaceholder(password) ? whole : start + MASK))

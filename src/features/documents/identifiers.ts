@@ -6,8 +6,11 @@ const NUMBERED =
 /** The same with all of its words, as in db-prod-3. */
 const WHOLE = new RegExp(`(?:[A-Za-z][A-Za-z\\d]{0,30}-){0,5}(?:${NUMBERED.source})`, 'g')
 
-export const identifierTerms = (text: string): string[] =>
-  ((/[-.]\d/.test(text) && text.match(NUMBERED)) || []).map((name) => name.toLowerCase())
+/** The pattern is tried at every word, so it only gets the lines that may have such a name. */
+export function identifierTerms(text: string): string[] {
+  const lines = text.split('\n').filter((line) => /[-.]\d/.test(line))
+  return (lines.join('\n').match(NUMBERED) ?? []).map((name) => name.toLowerCase())
+}
 
 /** As they're written. A word before a date, as in mid-2023, is none. */
 export const identifiersIn = (text: string): string[] =>

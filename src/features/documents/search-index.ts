@@ -15,7 +15,7 @@ export interface Searchable {
 }
 
 /** Measured sizes in bytes. MiniSearch makes three Maps for a new term, and an entry in one of them for each text that has it. */
-const BYTES = { character: 2, term: 650, posting: 45, item: 1200 }
+const BYTES = { character: 2, term: 720, posting: 45, item: 1200 }
 /** What the rest of the bot needs, with V8's space for young objects. */
 const RESERVED_BYTES = 270e6
 const LEAST_BYTES = 10e6
@@ -43,27 +43,43 @@ function withinLimits(terms: readonly string[]): readonly string[] {
   })
 }
 
-export class SearchIndex<T extends Searchable> extends MiniSearch<{ id: string; terms: string }> {
+export class SearchIndex<T extends Searchable> extends MiniSearch<{ id: string; terms: readonly string[] }> {
   readonly items = new Map<string, T>()
   /** An estimate, because the heap's own figure includes garbage. */
   bytes = 0
   characters = 0
+  /** MiniSearch's tree knows these too, but takes several times as long to look a term up. */
+  readonly #frequencies = new Map<string, number>()
   readonly #termsOf: (item: T) => readonly string[]
 
   constructor(termsOf: (item: T) => readonly string[]) {
-    super({ fields: ['terms'], tokenize: (terms) => terms.split(' '), processTerm: (term) => term })
+    super({
+      fields: ['terms'],
+      // An item's terms pass through as a list, and only a query is a string.
+      stringifyField: (terms) => terms,
+      tokenize: (terms: string | string[]) => (typeof terms === 'string' ? terms.split(' ') : terms),
+      processTerm: (term) => term,
+    })
     this.#termsOf = (item) => withinLimits(termsOf(item))
   }
 
   /** How many items have the term. */
   frequency(term: string): number {
-    return this._index.get(term)?.get(0)?.size ?? 0
+    return this.#frequencies.get(term) ?? 0
+  }
+
+  #count(terms: ReadonlySet<string>, change: 1 | -1): void {
+    for (const term of terms) {
+      const frequency = this.frequency(term) + change
+      if (frequency > 0) this.#frequencies.set(term, frequency)
+      else this.#frequencies.delete(term)
+    }
   }
 
   /** What an item adds to the index, while it isn't in there. */
-  #bytesOf({ text }: T, terms: readonly string[]): number {
+  #bytesOf({ text }: T, terms: ReadonlySet<string>): number {
     let bytes = BYTES.item + BYTES.character * text.length
-    for (const term of new Set(terms)) bytes += BYTES.posting + (this._index.has(term) ? 0 : BYTES.term)
+    for (const term of terms) bytes += BYTES.posting + (this.#frequencies.has(term) ? 0 : BYTES.term)
     return bytes
   }
 
@@ -71,9 +87,11 @@ export class SearchIndex<T extends Searchable> extends MiniSearch<{ id: string; 
   put(item: T, mostBytes = Infinity): boolean {
     this.delete(item.id)
     const terms = this.#termsOf(item)
-    const bytes = this.#bytesOf(item, terms)
+    const distinct = new Set(terms)
+    const bytes = this.#bytesOf(item, distinct)
     if (this.bytes + bytes > mostBytes) return false
-    this.add({ id: item.id, terms: terms.join(' ') })
+    this.add({ id: item.id, terms })
+    this.#count(distinct, 1)
     this.items.set(item.id, item)
     this.bytes += bytes
     this.characters += item.text.length
@@ -84,10 +102,12 @@ export class SearchIndex<T extends Searchable> extends MiniSearch<{ id: string; 
     const item = this.items.get(id)
     if (!item) return
     const terms = this.#termsOf(item)
-    // `discard` would be quicker, but leaves the terms in the frequencies until the next vacuum.
-    this.remove({ id, terms: terms.join(' ') })
+    // `discard` would be quicker, but leaves the terms in MiniSearch's scores until the next vacuum.
+    this.remove({ id, terms })
+    const distinct = new Set(terms)
+    this.#count(distinct, -1)
     this.items.delete(id)
-    this.bytes -= this.#bytesOf(item, terms)
+    this.bytes -= this.#bytesOf(item, distinct)
     this.characters -= item.text.length
   }
 }
