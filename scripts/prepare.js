@@ -1,5 +1,5 @@
-// npm's `prepare` hook. It builds the package for `npm pack` and git URLs, and after `npm ci` it indexes the library, so that the first
-// start doesn't have to. This is JavaScript because it may run on a Node that can't read TypeScript.
+// npm's `prepare` hook. It builds the package for `npm pack` and git URLs, and after `npm ci` it bundles the sources and indexes
+// the library, so that a start is quick. This is JavaScript because it may run on a Node that can't read TypeScript.
 
 import { spawnSync } from 'node:child_process'
 
@@ -13,6 +13,7 @@ if (Number.parseInt(process.versions.node, 10) < 24) {
 else {
   console.log('Indexing the library. This takes a few seconds.')
   // A failure mustn't fail the installation. The first start tries again and says what's wrong.
+  spawnSync(process.execPath, ['scripts/bundle.ts'])
   // The flag is that of `npm start`, because Node keeps a compile cache for each set of flags.
   spawnSync(process.execPath, ['--max-semi-space-size=16', 'src/main.ts', 'console', '--jsonl'], {
     input: '/quiz practice',

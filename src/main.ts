@@ -21,7 +21,11 @@ if (refusal === undefined) {
   nodeModule.enableCompileCache(`${CACHE}/compiled`)
   await import('./runtime/temporal.ts')
   const { importSources } = await import('./runtime/import-sources.ts')
-  const { main } = await importSources(() => import('./cli/subcommands.ts'))
+  // A package is a bundle already.
+  const bundle = import.meta.url.endsWith('.ts') && (await import('./runtime/bundle.ts')).findBundle()
+  const { main }: typeof import('./cli/subcommands.ts') = bundle
+    ? await import(bundle)
+    : await importSources(() => import('./cli/subcommands.ts'))
   process.exitCode = await main(process.argv.slice(2))
 } else {
   process.stderr.write(`${refusal}\n`)

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { Deserializer, Serializer } from 'node:v8'
 import { CONTENT, ROOT } from '../runtime/paths.ts'
 import type { ContentFile } from './files.ts'
@@ -24,7 +24,7 @@ interface CacheKey {
   readonly directories: readonly string[]
   /** Reads what they hold of this kind. */
   files(): readonly ContentFile[]
-  /** The folders whose code decides what is made of the files. */
+  /** The folders whose code decides what is made of the files, from the package's folder. */
   readonly code: readonly string[]
   /** Folders in which it is looked for, in this order. It is written to the last. */
   readonly caches: readonly string[]
@@ -63,8 +63,8 @@ export async function cached<T>({ make, isValid = () => true, ...key }: CacheOpt
 export const cacheName = (kind: string, hash = ''): string => `${kind}-${hash.slice(0, 32)}`
 
 function fingerprint(files: readonly ContentFile[], code: readonly string[]): string {
-  const hash = createHash('sha256').update(PACKAGED ?? readFileSync(join(ROOT, 'package.json')))
-  for (const folder of code)
+  const hash = createHash('sha1').update(PACKAGED ?? readFileSync(join(ROOT, 'package.json')))
+  for (const folder of code.map((each) => resolve(ROOT, each)))
     for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1)))
       if (entry.isFile()) hash.update(`${entry.name}\0${readFileSync(join(folder, entry.name), 'utf8')}\0`)
   // The faults of a team's files are cached too, and they name paths.

@@ -96,7 +96,7 @@ export function cut(text: string, most: number): string {
 
 /** Columns that a text takes: wide characters take two, marks that stand on another take none. */
 export function columns(text: string): number {
-  if (/^[ -~]*$/.test(text)) return text.length
+  if (/^[ -~\xa0]*$/.test(text)) return text.length
   let sum = 0
   graphemes ??= new Intl.Segmenter('en', { granularity: 'grapheme' })
   for (const { segment } of graphemes.segment(stripVTControlCharacters(text))) {

@@ -4,7 +4,7 @@ import { findPackageJSON } from 'node:module'
 import { homedir } from 'node:os'
 import { dirname, isAbsolute, join, sep } from 'node:path'
 
-/** The folder of package.json, wherever below it this file lies: src/ in a checkout, dist/ in an installed package. */
+/** The folder of package.json, wherever below it this file lies: src/ or .bundle/ in a checkout, dist/ in an installed package. */
 export const ROOT = dirname(findPackageJSON(import.meta.url) ?? import.meta.dirname)
 
 /** Installed by a package manager, so nothing may be written below ROOT: it may belong to root, and the next version empties it. */

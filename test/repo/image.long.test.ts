@@ -1,6 +1,6 @@
 // What the image is made of and what it runs, as its Dockerfile has it, without a container: from the folders that it copies alone.
 
-import { spawn, spawnSync } from 'node:child_process'
+import { execSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -10,16 +10,19 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../..')
-const lines = readFileSync(join(ROOT, 'Dockerfile'), 'utf8')
+const [bundling = [], lines = []] = readFileSync(join(ROOT, 'Dockerfile'), 'utf8')
   .replace(/\\\n\s*/g, '')
-  .split('\n')
-const of = (keyword: string): string[] =>
-  lines.filter((line) => line.startsWith(`${keyword} `)).map((line) => line.slice(keyword.length + 1))
+  .split(/^FROM /m)
+  .slice(1)
+  .map((stage) => stage.split('\n'))
+const of = (keyword: string, stage = lines): string[] =>
+  stage.filter((line) => line.startsWith(`${keyword} `)).map((line) => line.slice(keyword.length + 1))
 const commandOf = (json = ''): string[] => JSON.parse(json.slice(json.indexOf('['))) as string[]
 
 /** As .dockerignore has it. */
 const isCopied = (path: string): boolean => !/training\/(?:library|messages|reviews)\/.*\.txt$/.test(path)
 
+let bundled: string
 let app: string
 let data: string
 const env = (more: Readonly<Record<string, string>> = {}): Record<string, string> => ({
@@ -30,19 +33,28 @@ const env = (more: Readonly<Record<string, string>> = {}): Record<string, string
   ...more,
 })
 
-beforeAll(() => {
-  app = mkdtempSync(join(tmpdir(), 'nines-app-'))
-  data = mkdtempSync(join(tmpdir(), 'nines-data-'))
-  for (const copy of of('COPY')) {
-    const from = copy.split(' ').slice(0, -1)
-    for (const each of from) cpSync(join(ROOT, each), join(app, each), { recursive: true, filter: isCopied })
+/** A folder with what a stage copies, and with this checkout's packages. */
+function copyStage(stage: string[]): string {
+  const folder = mkdtempSync(join(tmpdir(), 'nines-app-'))
+  for (const copy of of('COPY', stage)) {
+    const source = copy.startsWith('--from=bundle ') ? bundled : ROOT
+    for (const each of copy.replace('--from=bundle /app/', '').split(' ').slice(0, -1))
+      cpSync(join(source, each), join(folder, each), { recursive: true, filter: isCopied })
   }
-  mkdirSync(join(app, 'node_modules'))
+  mkdirSync(join(folder, 'node_modules'))
   for (const name of readdirSync(join(ROOT, 'node_modules')))
-    if (name !== '.cache') symlinkSync(join(ROOT, 'node_modules', name), join(app, 'node_modules', name))
+    if (name !== '.cache') symlinkSync(join(ROOT, 'node_modules', name), join(folder, 'node_modules', name))
+  return folder
+}
+
+beforeAll(() => {
+  data = mkdtempSync(join(tmpdir(), 'nines-data-'))
+  bundled = copyStage(bundling)
+  for (const step of of('RUN', bundling)) if (step.startsWith('node ')) execSync(step, { cwd: bundled, env: env() })
+  app = copyStage(lines)
 })
 afterAll(() => {
-  for (const folder of [app, data]) rmSync(folder, { recursive: true, force: true })
+  for (const folder of [bundled, app, data]) rmSync(folder, { recursive: true, force: true })
 })
 
 async function freePort(): Promise<number> {
@@ -53,6 +65,12 @@ async function freePort(): Promise<number> {
   await once(server, 'close')
   return port
 }
+
+test('the bundle of the first stage fits the sources of the second', () => {
+  const script = "console.log((await import('./src/runtime/bundle.ts')).findBundle())"
+
+  expect(spawnSync(process.execPath, ['-e', script], { cwd: app, encoding: 'utf8' }).stdout).toContain('subcommands.js')
+})
 
 test('the build warms every cache, as the user who runs the bot', () => {
   const steps = of('RUN').filter((step) => step.includes('node src/'))

@@ -1,7 +1,7 @@
 // Opens the library of some content folders: from the cache if nothing has changed, else by reading, checking and indexing them.
 
 import { once } from 'node:events'
-import { extname, join } from 'node:path'
+import { extname } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { openCache } from '../../content/cache.ts'
 import type { Content } from '../../content/entry.ts'
@@ -18,7 +18,7 @@ export interface ReadOptions {
   readonly onProgress?: (message: string) => void
 }
 
-const CODE = ['.', '../../content', '../../math'].map((folder) => join(import.meta.dirname, folder))
+const CODE = ['src/features/concepts', 'src/content', 'src/math']
 
 /** Holds the bare content until it has been indexed. */
 const cacheOf = (directories: readonly string[], caches: readonly string[]) =>

@@ -1,12 +1,11 @@
 // Opens the questions of some content folders: from the cache if nothing has changed, else by reading and checking them.
 
-import { join } from 'node:path'
 import { cached } from '../../content/cache.ts'
 import { readQuizFiles } from '../../content/files.ts'
 import { CACHES } from '../../runtime/paths.ts'
 import { type Bank, type EntryLookup, type LoadedQuestions, openBank } from './bank.ts'
 
-const CODE = ['.', '../../content'].map((folder) => join(import.meta.dirname, folder))
+const CODE = ['src/features/quiz', 'src/content']
 
 /** Throws a ContentError that names every fault of our own. */
 export async function openQuizFiles(
