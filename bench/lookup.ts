@@ -10,13 +10,18 @@ export interface Timing {
   readonly p99: number
 }
 
-/** Microseconds a call, over all queries in turn until the time is up. */
+/** V8 takes several hundred calls to compile an answer's code, and those take twice as long. Slow calls get there in fewer. */
+const WARM_UP = { calls: 2000, ms: 10_000 }
+
+/** Microseconds a call in a warm process, over all queries in turn until the time is up. */
 export async function time(
   queries: readonly string[],
   run: (query: string) => unknown,
   seconds = 1.5,
 ): Promise<Timing> {
-  for (const query of queries) await run(query)
+  const warmUntil = performance.now() + WARM_UP.ms
+  for (let calls = 0; calls < WARM_UP.calls && performance.now() < warmUntil; calls += queries.length)
+    for (const query of queries) await run(query)
   const took: number[] = []
   const end = performance.now() + seconds * 1000
   while (performance.now() < end) {

@@ -50,6 +50,8 @@ export async function benchModel(): Promise<readonly Row[]> {
     rows.push({ what: `${what}, if the model takes no time`, ours: `${(await timed(ask)).toFixed(1)} ms` })
   }
 
+  // The first hundred warm up, or the commands under load would look better than they are.
+  await commands(bot)
   const alone = await commands(bot)
   model.says((turns) => pause(SLOW.ms, replyTo(turns, messages[0][2])))
   const busy: number[] = []

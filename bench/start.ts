@@ -1,50 +1,87 @@
-// From the start of the process to the first answer of the console, and the memory that each part takes. Each measure is a process of its own.
+// The CPU time and memory of a start: of `ask` until it exits, and of the service until it's ready. Each start is a process of its own.
 
 import { spawnSync } from 'node:child_process'
-import { readdirSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { CACHE } from '../src/runtime/paths.ts'
-import { median, type Row } from './rows.ts'
+import { CACHE, ROOT } from '../src/runtime/paths.ts'
+import { BESIDE, checkOut } from './beside.ts'
+import { median, type Row, table } from './rows.ts'
+import { type Sizes, startBot } from './soak-bot.ts'
+import { openDiscord } from './soak-discord.ts'
+import { openSlack } from './soak-slack.ts'
 
-const MAIN = join(import.meta.dirname, '../src/main.ts')
-const run = (args: readonly string[]): { ms: number; out: string } => {
-  const started = performance.now()
-  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' })
-  return { ms: performance.now() - started, out: stdout }
+const ROUNDS = 9
+/** Makes a process say what all of its threads have used. */
+const TELL_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
+
+interface Usage {
+  readonly cpuMs: number
+  readonly mb: number
 }
 
-export function benchStart(): readonly Row[] {
-  const ask = (): number => run([MAIN, 'ask', '/concept cap']).ms
-  const bare = median(Array.from({ length: 7 }, () => run(['-e', '0']).ms))
+function run(args: readonly string[], shows = ''): Usage {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', TELL_USAGE, ...args], {
+    encoding: 'utf8',
+  })
+  if (status !== 0 || !stdout.includes(shows)) throw new Error(`${args.join(' ')} failed:\n${stdout}${stderr}`)
+  const used: NodeJS.ResourceUsage = JSON.parse(stderr.slice(stderr.lastIndexOf('{')))
+  return { cpuMs: (used.userCPUTime + used.systemCPUTime) / 1000, mb: used.maxRSS / 1000 }
+}
+
+const ask = (root: string): Usage => run([join(root, 'src/main.ts'), 'ask', '/concept cap'], 'CAP theorem')
+
+/** Does what `npm ci` does for a quick start. Version 1.6 had no bundle. */
+function prepare(root: string): void {
+  const script = join(root, 'scripts/bundle.ts')
+  if (existsSync(script)) run([script])
+  ask(root)
+}
+
+function inWords(runs: readonly Usage[]): string {
+  const middle = (key: keyof Usage): string => median(runs.map((each) => each[key])).toFixed(0)
+  return `${middle('cpuMs')} ms CPU, ${middle('mb')} MB`
+}
+
+function benchAsk(): Row[] {
+  const earlier = BESIDE && checkOut(BESIDE)
+  prepare(ROOT)
   for (const name of readdirSync(CACHE)) if (name.startsWith('library-')) rmSync(join(CACHE, name))
-  const first = ask()
-  const later = median(Array.from({ length: 9 }, ask))
-  console.log(
-    `start to the first console answer, and exit: ${later.toFixed(0)} ms; after a change of the content: ${first.toFixed(0)} ms; bare Node: ${bare.toFixed(0)} ms`,
-  )
-  const rows: Row[] = [
+  const first = ask(ROOT)
+  if (earlier) prepare(earlier)
+  const rounds = Array.from({ length: ROUNDS }, () => ({
+    ours: ask(ROOT),
+    its: earlier ? ask(earlier) : run(['-e', '0']),
+  }))
+  return [
     {
-      what: 'start to the first answer, and exit',
-      ours: `${later.toFixed(0)} ms`,
-      peer: `bare Node: ${bare.toFixed(0)} ms`,
-      ratio: later / bare,
-      note: `after a change of the content ${first.toFixed(0)} ms`,
+      what: 'ask "/concept cap", until it exits',
+      ours: inWords(rounds.map(({ ours }) => ours)),
+      peer: `${BESIDE ?? 'bare Node'}: ${inWords(rounds.map(({ its }) => its))}`,
+      ratio: median(rounds.map(({ ours, its }) => ours.cpuMs / its.cpuMs)),
     },
+    { what: 'the same after a change of the content', ours: inWords([first]) },
   ]
-  let node = 0
-  for (const part of ['node', 'bot', 'bot slack', 'bot discord', 'bot slack discord']) {
-    const { out } = run([join(import.meta.dirname, 'load.ts'), ...part.split(' ')])
-    const { rss, ms } = JSON.parse(out) as { rss: number; ms: number }
-    console.log(`loaded: ${part.padEnd(20)} ${rss.toFixed(0).padStart(4)} MB resident, ${ms.toFixed(0).padStart(4)} ms`)
-    if (part === 'node') node = rss
-    else
-      rows.push({
-        what: `memory, ${part.replaceAll(' ', ' + ')}`,
-        ours: `${rss.toFixed(0)} MB`,
-        peer: `bare Node: ${node.toFixed(0)} MB`,
-        ratio: rss / node,
-        note: `loaded in ${ms.toFixed(0)} ms`,
-      })
-  }
+}
+
+async function startService(): Promise<Sizes> {
+  const [slack, discord] = [await openSlack(Math.random), await openDiscord(Math.random)]
+  const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, undefined, console.error)
+  const sizes = await bot.measure()
+  await bot.stop()
+  slack.close()
+  discord.close()
+  return sizes
+}
+
+export async function benchStart(): Promise<readonly Row[]> {
+  const rows = benchAsk()
+  // The first start fills the caches.
+  await startService()
+  const { cpu, rss } = await startService()
+  rows.push({
+    what: "the bot with Slack and Discord, until it's ready",
+    ours: inWords([{ cpuMs: cpu * 1000, mb: rss }]),
+  })
+  console.log(table(rows))
   return rows
 }
