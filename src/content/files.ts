@@ -4,7 +4,7 @@
 // left out is named, except for what editors and systems put beside the files of people.
 
 import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
+import { basename, join, relative, sep } from 'node:path'
 import { CONTENT, TRAINING } from '../runtime/paths.ts'
 
 /** The folders with a Markdown file for each entry. What people say of an entry may stand in `asked/<folder>/<id>.txt`. */
@@ -122,7 +122,9 @@ function* filesIn(folder: string, seen = new Set<string>()): Generator<string> {
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
 
 function displayPath(path: string): string {
-  const short = relative(process.cwd(), path)
+  const here = process.cwd() + sep
+  // `relative` is slow, and mostly there's only this to cut off.
+  const short = path.startsWith(here) ? path.slice(here.length) : relative(here, path)
   return short.startsWith('..') ? path : short
 }
 
@@ -135,6 +137,9 @@ const skippedFile = (folder: string, path: string, problem: string): ContentFile
   problem,
 })
 
+/** Signs of another encoding than UTF-8, of a byte order mark, of Windows' line ends and of a terminal's colours. */
+const NOT_PLAIN = ['\ufffd', '\0', '\ufeff', '\r', '\x1b']
+
 function readFile(path: string, { ending, means }: FileType, isTeams: boolean): Omit<ContentFile, 'folder'> {
   const name = basename(path)
   const bare = name.replace(ending, '')
@@ -145,6 +150,9 @@ function readFile(path: string, { ending, means }: FileType, isTeams: boolean): 
   if (bare === name) return cannot(`isn't ${means}`)
   if (id === '') return cannot('has no letter or digit in its name')
   try {
+    // Every start reads our own 1,400 files, so only an unusual one of those gets the slower checks below.
+    const own = isTeams ? '' : readFileSync(path, 'utf8')
+    if (own.trim() !== '' && !NOT_PLAIN.some((sign) => own.includes(sign))) return { ...file, source: own }
     const stats = statSync(path)
     // Reading a pipe would never end.
     if (!stats.isFile()) return cannot("isn't a regular file")
