@@ -15,7 +15,7 @@ const LONGEST_DAY = 8
 const withoutFiller = (text: string): string =>
   text
     .replace(
-      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead|cob(?= \w)|eod(?= (?!mon|tue|wed|thu|fri|sat|sun)\w))\b|(?<!\d):|:(?!\d)|(?<!\d\.\d+)\.\s*$/gi,
+      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead)\b|(?<!\d):|:(?!\d)|(?<!\d\.\d+)\.\s*$/gi,
       ' ',
     )
     .replace(/^\s*(?:now|for .*|.*(?:morning|afternoon|evening|night|['’]s)(?<!tonight))\s*$/i, '')
@@ -32,9 +32,21 @@ function withoutTime(text: string, { zone }: Clock): string {
   return text.replace(INSTANT, onDay).replace(TIME_OF_DAY, '')
 }
 
+const CLOSING_TIMES = ['eod', 'cob', 'end of day', 'end of the day']
+
+/** "EOD" before or after a day says nothing more, except that "Friday EOD" is today on a Friday. */
+function withoutClosingTime(text: string, today: Temporal.PlainDate): string {
+  const said = text.toLowerCase()
+  const closing = CLOSING_TIMES.find((each) => said.startsWith(`${each} `) || said.endsWith(` ${each}`))
+  if (!closing) return text
+  const day = said.replace(closing, '').replaceAll(',', '').trim()
+  return daysMeant(`eod ${day}`, today, 'deadline')[0] ? `eod ${day}` : day
+}
+
 /** Every day that the whole text may mean. "By January" is its last day, but "before January" the day before its first. */
 export function dueDaysMeant(text: string, clock: Clock): readonly Temporal.PlainDate[] {
-  const [words, today] = [withoutTime(withoutFiller(text).trim(), clock), todayOf(clock)]
+  const today = todayOf(clock)
+  const words = withoutClosingTime(withoutTime(withoutFiller(text).trim(), clock), today)
   const days = daysMeant(words, today, 'deadline')
   const cue = ['before', 'until'].find((word) => wordsOf(text).includes(word))
   const [start] = cue ? daysMeant(words, today, 'future') : []
