@@ -341,5 +341,5 @@ test("a sum on a saved SLO's balance names the outage that waits for a yes", asy
     '/slo set api 99.9 30d || /slo set web 99.5 30d || /slo log api today 09:00-09:05 || ^log web down yesterday 15:25-15:42, evrything 500ing || it came back later, part of the same mess. log api yesterday 17:10-18:01 20% of requests || cause: cold caches || irl how many more 5 min outages can api take',
   )
 
-  expect(text).toMatch(/nobody has confirmed|If you count/)
+  expect(text).toMatch(/^If you (?:count|leave out an outage that nobody has confirmed)/)
 })

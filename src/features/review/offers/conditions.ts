@@ -61,7 +61,7 @@ function usualBasis(
       each.reported.some(({ seconds }) => lengths.includes(seconds))
     const incidents = unlogged.filter(isUsed)
     // What's left of a saved SLO leaves out the outages that wait for a yes.
-    return incidents[0] || (call.raw.used && next?.question?.isSaved) ? { incidents } : undefined
+    return incidents[0] || ((call.raw.used ?? call.raw.each) && next?.question?.isSaved) ? { incidents } : undefined
   }
   const { what = '', part = '', incident } = call.raw
   const isQuote = call.form === 'ask' && !/\d/.test(answer.words ?? '')
@@ -197,11 +197,13 @@ async function withAssumed(reply: Reply, candidate: Candidate, context: Context)
     call.raw.unsure || isDocument ? [] : uncountedLabels(stillWaiting(thread, call, basis, clock), asker.now, status)
   const dismiss = (proposal && !call.raw.unsure) || uncounted[0]
   if (!proposal && !share && !dismiss) return reply
-  const conditions = compact([proposal?.condition, share?.condition])
+  // How many more outages fit sounds like a promise, so it says first what it leaves out.
+  const leftOut = uncounted[0] && call.raw.each && `you leave out ${listText(uncounted)} that nobody has confirmed`
+  const conditions = compact([proposal?.condition, leftOut, share?.condition])
   const caveats = compact([
     ...(proposal?.caveats ?? []),
     ...(share?.caveats ?? []),
-    uncounted[0] && `That's without ${listText(uncounted)}, which nobody has confirmed.`,
+    uncounted[0] && !leftOut && `That's without ${listText(uncounted)}, which nobody has confirmed.`,
   ])
   const choices = compact([
     ...(proposal?.choices ?? []),
