@@ -6,7 +6,7 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import { failedChance } from '../tagger/attempts.ts'
 import { gistOf } from '../tagger/gist.ts'
 import { isOf, type PartKind } from '../tagger/kinds.ts'
-import { LIKELY, type MessagePart } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart, SURE } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
 import { sentencesOf } from './sentences.ts'
 import { isAsked } from './tagged.ts'
@@ -24,11 +24,16 @@ const OUTCOMES: readonly PartKind[] = ['note', 'start', 'impact', 'badly']
 const isStep = ({ kind, detail }: MessagePart): boolean => (kind === 'event' || kind === 'fix') && detail !== 'corr'
 const isDoubtful = (part: MessagePart): boolean => part.chance < LIKELY && !isOf('request', part)
 
+/** The tagger may take "no joy" for a verdict on a suspect, and "it filled up again" for the recovery. */
+const maySayItFailed = ({ kind, text }: MessagePart, { end, isRunning }: Facts): boolean =>
+  kind === 'end' ? end !== undefined && !isRunning : kind === 'ruledout' && failedChance(text) >= FAILED
+
 /** With a value of its own, or as news of a live outage, it's a fact of the outage too. */
-const isOutcome = (part: MessagePart, mayRelapse: boolean, { isRunning }: Facts): boolean =>
-  (part.kind === 'relapse' ? !mayRelapse : isDoubtful(part) || OUTCOMES.includes(part.kind)) &&
+const isOutcome = (part: MessagePart, mayRelapse: boolean, facts: Facts): boolean =>
+  (isDoubtful(part) ||
+    (part.kind === 'relapse' ? !mayRelapse : OUTCOMES.includes(part.kind) || maySayItFailed(part, facts))) &&
   (isOf('statement', part) || !chatValuesIn(part.text)[0]) &&
-  !(part.kind === 'start' && part.detail === 'now' && !isRunning)
+  !(part.kind === 'start' && part.detail === 'now' && !facts.isRunning)
 
 /** Whether a step was taken while the outage lasted. After any other, "it failed again" may be a relapse. */
 function isDuringOutage({ text, detail }: MessagePart, facts: Facts): boolean {
@@ -38,6 +43,10 @@ function isDuringOutage({ text, detail }: MessagePart, facts: Facts): boolean {
   if (at) return spells.some(({ from = at, to }) => from <= at && (to ? at < to : facts.isRunning))
   return facts.isRunning === true || (detail !== 'now' && spells[0].to !== undefined)
 }
+
+/** The subject of "a restart, done at 10:20, didn't help" reads like a cause. */
+const startOf = (step: MessagePart, [first, second]: readonly MessagePart[]): number =>
+  first?.kind === 'cause' && first.chance < SURE && second === step ? first.from : step.from
 
 function attemptIn({ from, to }: TextRange, text: string): MessagePart {
   const words = text.slice(from, to).replace(/[\s.,!]+$/, '')
@@ -69,7 +78,7 @@ export function withAttempts(found: readonly MessagePart[], text: string, facts:
       if (end === undefined || !parts.includes(step)) continue
       // The words before another part may lead up to that one.
       const to = end === other?.from ? (parts.findLast((part) => part.to <= end)?.to ?? step.to) : end
-      keep(attemptIn({ from: step.from, to }, text))
+      keep(attemptIn({ from: startOf(step, own), to }, text))
     }
     const isUntagged = parts.filter((part) => isWithin(part, sentence)).every(isDoubtful)
     if (isUntagged && failedChance(said) >= SURELY_FAILED && gistOf(said).tells >= OF_INCIDENT)

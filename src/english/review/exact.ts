@@ -57,7 +57,7 @@ const isToldInWords = (review: Review): boolean =>
 /** A plain correction goes to the slots, unless the tagger makes less of it. */
 async function rereadCorrection(call: Call, tagged: Tagged, readAlone: ReadAlone): Promise<Candidate | undefined> {
   const ofLine = lineCorrection(tagged)
-  if (ofLine) return inOrder(await asWrites([ofLine], tagged))
+  if (ofLine) return inOrder(await asWrites(ofLine, tagged))
   if (call.raw.phase || !isToldInWords(tagged.review)) return undefined
   const read = inOrder(await readParts(tagged, readAlone, true))
   return read?.call.form === 'facts' && !read.call.raw.doubts ? read : undefined

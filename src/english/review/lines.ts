@@ -255,6 +255,18 @@ function keepCall(
   return isNamed ? call : { ...call, raw: { ...call.raw, wording: mention(tagged.context.asker.person) } }
 }
 
+/** A verdict such as "nope, clean" says nothing by itself, so it stays with the suspicion before it. */
+function withVerdictJoined(piece: SortedPart, at: number, all: readonly SortedPart[]): SortedPart {
+  const isVerdict = (each: SortedPart | undefined, before: SortedPart | undefined): boolean =>
+    before?.kind === 'guess' &&
+    each?.kind === 'ruled-out' &&
+    !each.changes[0] &&
+    !(isDenial(each.part.text) && strangeIn(each.part.text)[0])
+  if (isVerdict(piece, all[at - 1])) return { ...piece, kind: 'unsorted' }
+  const next = all[at + 1]
+  return next && isVerdict(next, piece) && isDenial(next.part.text) ? { ...piece, kind: 'ruled-out' } : piece
+}
+
 /** The calls that keep a message's statements as lines, or change a line or a field by them. */
 export function lineCalls(told: FactCalls, tagged: Tagged): Call[] {
   const { parts, review, message } = tagged
@@ -267,7 +279,7 @@ export function lineCalls(told: FactCalls, tagged: Tagged): Call[] {
         ? { part, from: part.from, to: part.to, kind: undefined, changes: [] }
         : sortedPart(part, incident, told, tagged),
     ),
-  )
+  ).map(withVerdictJoined)
   const lines = wholeLines<SortedPart>(message.text, sorted)
   const calls = sorted.flatMap((piece) => {
     const line = lines.find((each) => each.piece === piece)

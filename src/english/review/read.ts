@@ -71,8 +71,9 @@ export async function readForReview(
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
   if (other) return { call: other }
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
-  const answer = answerToDoubt(tagged) ?? lineCorrection(tagged)
-  if (answer) return inOrder(await asWrites([answer], tagged))
+  const answer = answerToDoubt(tagged)
+  const calls = answer ? [answer] : lineCorrection(tagged)
+  if (calls) return inOrder(await asWrites(calls, tagged))
   const denied = denial(tagged)
   if (denied) return denied
   const named = namingCall(message, review, slos)

@@ -12,7 +12,7 @@ import {
 import { hasQuestionMark } from '../../format/text.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
-import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { type ChatValue, wordsAfter } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { localOf } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
@@ -71,10 +71,16 @@ function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): re
   return role ? [{ ...only, role, chance: 1, sense: 'plain', part: role === 'day' ? only.part : undefined }] : values
 }
 
-/** A zone that stands apart, as in "the logs are in UTC", is that of all times. */
-function withZone(values: readonly RoledValue[], text: string): readonly RoledValue[] {
+/** Whether a time is on the writer's own clock: "10:15 our time", "10:15 local". */
+function isOnOwnClock({ value }: RoledValue, text: string): boolean {
+  const [first, second] = wordsAfter(text, value.to)
+  return first === 'local' || (second === 'time' && (first === 'our' || first === 'my'))
+}
+
+/** A zone that stands apart, as in "the logs are in UTC", is that of all times, unless the writer has converted them already. */
+function withZone(values: readonly RoledValue[], text: string, ownZone: string | undefined): readonly RoledValue[] {
   const [named, other] = values.some(({ value }) => value.kind === 'time') ? zonesIn(text) : []
-  const zone = other ? undefined : named
+  const zone = values.some((each) => isOnOwnClock(each, text)) ? ownZone : other ? undefined : named
   return values.map((each) => (zone && each.value.kind === 'time' ? { ...each, value: { zone, ...each.value } } : each))
 }
 
@@ -177,8 +183,8 @@ const isUntilNoticed = (value: ChatValue, part: MessagePart | undefined, text: s
   !cuesOf(text.slice(part?.from, value.from)).noticed
 
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
-export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
-  const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, nth, others) => {
+export function roledValues({ message: { text }, parts, ownZone }: Tagged, facts: Facts): readonly RoledValue[] {
+  const all = withZone(rolesOf(text, parts, toldOf(facts)), text, ownZone).map((each, nth, others) => {
     const { value, role } = each
     // "It began at 4:15 and went on for an hour" has no second start.
     if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')

@@ -39,7 +39,9 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const lacksCause =
     !linesOfKind(review, 'cause')[0] && !found.some(({ kind, chance }) => kind === 'cause' && chance >= LIKELY)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
-  return { ...readerContext, message, parts, review }
+  const zone = review.subject.zone && message.values[0] && (await readerContext.context.zones.get())
+  const ownZone = (zone !== review.clock.zone && zone) || undefined
+  return { ...readerContext, message, parts, review, ownZone }
 }
 
 /** A pasted log reads like several statements, but is a part of the one that it stands in. */

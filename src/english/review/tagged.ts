@@ -21,6 +21,8 @@ export interface Tagged extends ReaderContext {
   readonly message: Message
   readonly parts: readonly AssignedPart[]
   readonly review: Review
+  /** The writer's time zone, if the review has another. */
+  readonly ownZone?: string | undefined
 }
 
 /** The saved SLOs and the review's services that a text names. */

@@ -31,7 +31,9 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
   const [stamp] = stampsIn(line)
   // A time in the middle of a sentence stays in the text, because the sentence would break without it.
   const [before, after] = [line.slice(0, stamp?.from), line.slice(stamp?.to)]
-  const isMidSentence = AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
+  // So would "14:30 is when we closed the call".
+  const isSubject = ['is', 'was'].some((verb) => after.startsWith(` ${verb} `))
+  const isMidSentence = isSubject || AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
   const { incidents, clock } = review
   const told = compact([stamp && onToldDay(stamp.time, review)])
   const days = [

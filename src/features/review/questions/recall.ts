@@ -25,7 +25,7 @@ import type { Review } from '../record/review.ts'
 import { isRunning, linesOfKind, openActions } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
-import { sharedWords, timelineEvents } from '../timeline/events.ts'
+import { lastStep, sharedWords, timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { storyText } from '../wording/what-happened.ts'
 import { quoteLine, type quotesAnswer } from './quote.ts'
@@ -104,8 +104,7 @@ function recallFact(what: keyof typeof OF_FACTS, question: string, review: Revie
 
 function recallFix(question: string, review: Review): Recalled {
   const fixes = narrowed(linesOfKind(review, 'fix'), question)
-  const { startsAt = 0, endsAt } = review.incidents.at(-1) ?? {}
-  const step = timelineEvents(review).findLast(({ at, role }) => !role && at > startsAt && at < (endsAt ?? 0))?.line
+  const step = lastStep(review)
   return step && !fixes[0]
     ? { lead: 'No fix is recorded. This was the last step before it ended.', lines: [step] }
     : quotesOr('Nobody has told me what fixed it', fixes, review)

@@ -34,7 +34,7 @@ import {
 } from '../record/review.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
 import type { Similar } from '../search/similar.ts'
-import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
+import { lastStep, roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
 import { hiddenText, waitingText } from '../wording/caveats.ts'
 import { customerText, storyText } from '../wording/what-happened.ts'
 import { withLogsApart, withoutEmojiCodes } from './document-words.ts'
@@ -180,8 +180,31 @@ function quotedFinding(review: Review, kind: 'cause' | 'fix'): string | undefine
   return line && `On the ${kind}, ${line.author} wrote: “${oneLine(line.text)}”.`
 }
 
+/** A fix may take this long to work. */
+const TAKES_EFFECT_MS = 20 * 60_000
+
+/** Stands in for a fix that nobody has told, if the recovery came soon after it and nothing was tried in between. */
+function stepBeforeRecovery(review: Review): ReviewLine | undefined {
+  const step = linesOfKind(review, 'fix')[0] ? undefined : lastStep(review)
+  const at = step?.happenedAt ?? 0
+  const isSoon = (review.incidents.at(-1)?.endsAt ?? 0) - at <= TAKES_EFFECT_MS
+  return isSoon && linesOfKind(review, 'tried').every(({ happenedAt }) => (happenedAt ?? 0) < at) ? step : undefined
+}
+
+function fixBlocks(review: Review): Block[] {
+  const step = stepBeforeRecovery(review)
+  return step
+    ? [
+        text('Nobody has named the fix. This was the last step before the recovery:'),
+        ...bullets([timedText(step, review)]),
+      ]
+    : linesBlock(listItems(review, 'fix'))
+}
+
 function fixText(review: Review): string {
   const fixes = namedLines(review, 'fix').map(({ text }) => text.replace(/\.$/, ''))
+  const step = stepBeforeRecovery(review)
+  if (step) return `Last step before the recovery: ${withStop(lineWords(step))}`
   return fixes[0] ? `Fix: ${withStop(fixes.slice(0, 3).join('; '))}` : (quotedFinding(review, 'fix') ?? '')
 }
 
@@ -212,7 +235,9 @@ function summaryBlock({ review, costs, repeats }: Postmortem): Block {
 }
 
 export const missingParts = (review: Review): string[] =>
-  (hiddenText(review) ? [] : findGaps(review)).map(({ what }) => what)
+  (hiddenText(review) ? [] : findGaps(review))
+    .filter(({ field }) => field !== 'fix' || !stepBeforeRecovery(review))
+    .map(({ what }) => what)
 
 /** Names the open actions that lack a field, by their numbers in the table. */
 function actionsWithout(field: 'owner' | 'due', noun: string, review: Review): string | false {
@@ -260,7 +285,7 @@ export function buildDocument(postmortem: Postmortem): string {
     ...section('Causes', causeBlocks(review)),
     ...section('What was suspected', bullets(suspicionItems(review))),
     ...REMEDIES.flatMap((kind) =>
-      section(KINDS[kind].title, (kind === 'fix' ? linesBlock : bullets)(listItems(review, kind))),
+      section(KINDS[kind].title, kind === 'fix' ? fixBlocks(review) : bullets(listItems(review, kind))),
     ),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),
     ...[...LESSONS, ...NOTES].flatMap((kind) =>
