@@ -24,7 +24,7 @@ import { asksWhatToDo } from './readers/guesses.ts'
 import { CLEARLY_TERM, isOnTerm, isOwnState, isWithTime, likeliestOf, TALK, wantsFigure } from './rules/weak-guess.ts'
 import { isLookUp } from './sources/library.ts'
 import { isOf, type PartKind } from './tagger/kinds.ts'
-import { LIKELY, partsOf } from './tagger/parts.ts'
+import { LIKELY, type MessagePart, partsOf } from './tagger/parts.ts'
 
 /** The score from which a passage goes before the definition. */
 const GOOD_PASSAGE = 1.5
@@ -58,6 +58,10 @@ function beginsLongerName({ from, to }: NameInText, text: string, { search }: Li
   return isAskedFor && !more && last !== '' && !isStop(last) && !isFraming(last) && search.knows(last)
 }
 
+/** If the tagger is unsure, its second choice is as good as its first. */
+const mayAskTerm = ({ kind, chance, ranked }: MessagePart): boolean =>
+  kind === 'term' || (chance < LIKELY && ranked[1]?.kind === 'term')
+
 /** "A bulkhead for my van" is another thing, but "explain a bulkhead for my grandma" only says who wants to know. */
 function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, library: Library): boolean {
   const [preposition = '', ...setting] = words(text).slice(to, to + 4)
@@ -65,7 +69,7 @@ function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, l
   const { aspect = '' } = parseQuestion(text)
   const wantsMeaning =
     ['definition', 'simpler'].includes(aspect) ||
-    partsOf(text).some(({ kind }) => kind === 'term' || WRITE_UPS.includes(kind))
+    partsOf(text).some((part) => mayAskTerm(part) || WRITE_UPS.includes(part.kind))
   if (wantsMeaning && words(text)[from - 1] !== 'my')
     return isPlaced && setting.some((word) => isForeignWord(word, library))
   return words(text).some((word) => word === 'my' || isForeignWord(word, library))
@@ -104,7 +108,7 @@ function asksAboutTerm(message: Message, name: NameInText, thread: Thread): bool
   // "And what if ...?" sounds like a follow-up on a sum, which it can't be in a thread that has none.
   const hasNoSum = isOnTerm(thread) || (message.asks && !thread.answered)
   if (kind === 'numbers' && hasNoSum && !wantsFigure(message)) return true
-  return !(isLimit(kind) && speech[kind] > LIKELY) && (!part || part.kind === 'term')
+  return !(isLimit(kind) && speech[kind] > LIKELY) && (!part || mayAskTerm(part))
 }
 
 /** Whoever doesn't know what "our RPO" means wants the term, and not the team's figure. */

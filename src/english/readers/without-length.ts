@@ -1,4 +1,4 @@
-// Asks for what's missing if somebody only says that there was an outage: "the site was down for a while".
+// Asks for what's missing if somebody only says that there was an outage: "we were down for a while".
 
 import { budgetCall, sloCall } from '../../declarations/call.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -13,7 +13,7 @@ const WAS_DOWN =
 export const OUTAGE_WITHOUT_LENGTH: Intent = {
   name: 'an outage without a length',
   stage: 'ledger',
-  catches: 'the site was down for a while',
+  catches: 'we were down for a while',
   leaves: 'the site was down for an hour',
   propose(message, readerContext) {
     const { question, subject } = readerContext.thread

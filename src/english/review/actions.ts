@@ -21,6 +21,7 @@ import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
 import { NOT_OVER } from '../slo/log.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
+import { JOINTS } from './sentences.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 
 const SENTENCE = 10
@@ -42,7 +43,14 @@ export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: str
     part.kind === 'task' && tasks[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
   const unnamed = details.slice(0, 1).map((part): AssignedPart => ({ ...part, kind: 'task', text: '' }))
   const all: AssignedPart[] = tasks[0] ? tasks.filter((part, at) => !isEcho(part, at)) : unnamed
-  const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
+  // An unsure task changes nothing, so it mustn't take a new action's owner away.
+  const hasAction = all.some(({ kind }) => kind === 'action')
+  const anchors = all.filter(
+    ({ kind, chance }) => kind === 'action' || (kind === 'task' && (chance >= LIKELY || !hasAction)),
+  )
+  // In "Mia renews it today and I'll tell legal", the second owner begins a clause of their own.
+  const beginsClause = ({ kind, from }: MessagePart): boolean =>
+    kind === 'who' && JOINTS.has(words(text.slice(0, from)).at(-1) ?? '') && anchors.some((each) => each.from > from)
   const standing = withoutDenied(text)
   const pairs = details
     .filter(({ from }) => standing[from] !== ' ')
@@ -55,7 +63,7 @@ export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: str
       ),
     )
     // What ends one sentence doesn't belong to the next.
-    .filter(({ gap, leads }) => !leads || gap < SENTENCE || !anchors[1])
+    .filter(({ gap, leads, detail }) => (leads ? gap < SENTENCE || !anchors[1] : !beginsClause(detail)))
     .sort((a, b) => a.gap - b.gap)
   const taken = new Set<MessagePart>()
   for (const { detail, at } of pairs) {
@@ -222,11 +230,17 @@ export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefi
     part.due && message.text.includes(` by ${part.due.text}`) && valuesIn(part.due.text)[0]?.kind === 'length'
   const now =
     isPushed && action?.due ? Temporal.PlainDate.from(action.due).toZonedDateTime(clock.zone).toInstant() : clock.now
+  // "Move it to jira" names a place.
+  const isPlace =
+    part.who &&
+    part.who.chance < SURE &&
+    part.who.text === part.who.text.toLowerCase() &&
+    tagged.context.library.search.knows(part.who.text)
   const change =
     part.kind === 'done'
       ? { to: 'done' }
       : defined({
-          owner: ownerOf(part, message.text, mention(tagged.context.asker.person)),
+          owner: isPlace ? undefined : ownerOf(part, message.text, mention(tagged.context.asker.person)),
           due: part.due && dueDayOf(part.due.text, { ...clock, now }),
         })
   if (Object.keys(change).length === 0) return undefined

@@ -25,8 +25,10 @@ const isStep = ({ kind, detail }: MessagePart): boolean => (kind === 'event' || 
 const isDoubtful = (part: MessagePart): boolean => part.chance < LIKELY && !isOf('request', part)
 
 /** The tagger may take "no joy" for a verdict on a suspect, and "it filled up again" for the recovery. */
-const maySayItFailed = ({ kind, text }: MessagePart, { end, isRunning }: Facts): boolean =>
-  kind === 'end' ? end !== undefined && !isRunning : kind === 'ruledout' && failedChance(text) >= FAILED
+const maySayItFailed = ({ kind, text, chance }: MessagePart, { end, isRunning }: Facts): boolean =>
+  kind === 'end'
+    ? chance < SURE || (end !== undefined && !isRunning)
+    : kind === 'ruledout' && failedChance(text) >= FAILED
 
 /** With a value of its own, or as news of a live outage, it's a fact of the outage too. */
 const isOutcome = (part: MessagePart, mayRelapse: boolean, facts: Facts): boolean =>

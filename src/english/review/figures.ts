@@ -25,7 +25,7 @@ import { COMPONENT } from '../../values/timeline/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { ASKS_WHEN, RECOVERS, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
-import type { MessagePart } from '../tagger/parts.ts'
+import { type MessagePart, SURE } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { OF_BUDGET } from '../topic/subject.ts'
 import { claimAsked } from '../yes-or-no/question.ts'
@@ -62,7 +62,7 @@ function hasOwnValue({ text }: MessagePart, { review }: Tagged): boolean {
 }
 
 export function figureCall(what: string, part: MessagePart, tagged: Tagged): Call | undefined {
-  const isFarFetched = part.chance < 0.6 && hasOtherTopic(part.text) && !OF_BUDGET.test(part.text.replace('cost', ''))
+  const isFarFetched = part.chance < SURE && hasOtherTopic(part.text) && !OF_BUDGET.test(part.text.replace('cost', ''))
   if (isFarFetched || hasOwnValue(part, tagged) || isAboutSomethingElse(part.text, tagged)) return undefined
   return measureCall(what, tagged, objectiveAsked(part, tagged))
 }

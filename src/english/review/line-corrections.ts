@@ -79,7 +79,7 @@ function withNewValue(text: string, lines: readonly ReviewLine[], review: Review
   // In "900 was the whole day, for this one it's 610", the old count isn't denied.
   const isOldCount = (value: ChatValue): boolean =>
     value.kind === 'number' && lines.some((line) => chatValuesIn(line.text).some((each) => each.text === value.text))
-  const count = denied || !values[1] ? undefined : values.find(isOldCount)
+  const count = denied || !values[1] ? undefined : values.slice(0, 1).find(isOldCount)
   const old = count ?? values.find((value) => denied && isWithin(denied, value))
   const [next, other] = values.filter((value) => value !== old)
   // A time on the clock is the outage's, or moves its line.

@@ -41,7 +41,7 @@ import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
-import { type Piece, sentencesLeft, type WholeLine, wholeLines } from './whole-lines.ts'
+import { isWorthKeeping, type Piece, sentencesLeft, type WholeLine, wholeLines } from './whole-lines.ts'
 
 /** The kinds of parts that are kept as lines. */
 const LINES: Partial<Record<PartKind, LineKind>> = {
@@ -224,6 +224,8 @@ function sortedPart(
   // The record has a fact's values, and they may yet be corrected there.
   if (!line) return chatValuesIn(text)[0] || kind === 'open' ? sorted(undefined) : undefined
   if (chance < leastChance(kind, review)) return sorted('unsorted')
+  // A denial may go on to give its reasons.
+  if (kind === 'note' && words(text)[0] === 'no') return sorted(line, denialCalls(text, tagged))
   const old =
     kind === 'ruledout'
       ? isDenial(text) && causeRuledOut(part, review)
@@ -234,7 +236,7 @@ function sortedPart(
 /** The likeliest kinds of line, if words are a statement worth keeping but of no sure kind. */
 export function unsortedCall(text: string, ranked: MessagePart['ranked'] = []): Call | undefined {
   const kinds = [...new Set([...ranked.flatMap(({ kind }) => LINES[kind] ?? []), 'note', 'cause'])].slice(0, 2)
-  return keywords(text).length < 3 ? undefined : sloCall('keep-unsorted', { text, kinds: kinds.join(' ') })
+  return isWorthKeeping(text) ? sloCall('keep-unsorted', { text, kinds: kinds.join(' ') }) : undefined
 }
 
 function keepCall(
@@ -259,12 +261,14 @@ function keepCall(
 function withVerdictJoined(piece: SortedPart, at: number, all: readonly SortedPart[]): SortedPart {
   const isVerdict = (each: SortedPart | undefined, before: SortedPart | undefined): boolean =>
     before?.kind === 'guess' &&
-    each?.kind === 'ruled-out' &&
+    (each?.kind === 'ruled-out' || each?.kind === 'note') &&
     !each.changes[0] &&
     !(isDenial(each.part.text) && strangeIn(each.part.text)[0])
   if (isVerdict(piece, all[at - 1])) return { ...piece, kind: 'unsorted' }
   const next = all[at + 1]
-  return next && isVerdict(next, piece) && isDenial(next.part.text) ? { ...piece, kind: 'ruled-out' } : piece
+  return next?.kind === 'ruled-out' && isVerdict(next, piece) && isDenial(next.part.text)
+    ? { ...piece, kind: 'ruled-out' }
+    : piece
 }
 
 /** The calls that keep a message's statements as lines, or change a line or a field by them. */

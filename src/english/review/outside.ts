@@ -39,7 +39,7 @@ import { inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { OF_THE_BUDGET, requestCall } from './requests.ts'
 import { tagAnew, tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
-import { isAsked } from './tagged.ts'
+import { isAsked, withReport } from './tagged.ts'
 
 /** Outside a review, only these requests are about an incident, and only if the tagger is sure. */
 const ASKED_ANYWHERE: readonly PartKind[] = ['history', 'postmortem', 'customers', 'actions', 'summary']
@@ -185,7 +185,7 @@ export async function readOutsideReview(
   readAlone: ReadAlone,
 ): Promise<Candidate | undefined> {
   const { thread, context } = readerContext
-  const parts = partsOf(message.text)
+  const parts = withReport(partsOf(message.text), message.text)
 
   const isForLedger =
     parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||

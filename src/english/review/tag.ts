@@ -20,13 +20,18 @@ import { withAttempts } from './attempts.ts'
 import { looksLikeTarget } from './roled-values.ts'
 import { withCodeAsWord } from './sentences.ts'
 import type { Tagged } from './tagged.ts'
-import { isAsked } from './tagged.ts'
+import { isAsked, withReport } from './tagged.ts'
 
 export async function tagMessage(message: Message, readerContext: ReaderContext): Promise<Tagged> {
   const review = await threadReview(readerContext.context)
   const isFirst = !review.facts && !review.incidents[0]
   // There's no second service before the first.
-  const told = withAttempts(partsOutsideCode(message.text), message.text, toldOutageOf(review).facts)
+  const read = partsOutsideCode(message.text)
+  const told = withAttempts(
+    isFirst ? withReport(read, message.text) : withLongerOutage(read, message.text),
+    message.text,
+    toldOutageOf(review).facts,
+  )
     .map((part, at, all) => withLeadingDay(part, all[at - 1]?.to ?? 0, message.text))
     .map((part) => (review.facts && !review.slo ? asSameService(part) : part))
     .map((part) => asOtherEvent(part, message))
@@ -50,6 +55,15 @@ const partsOutsideCode = (text: string): readonly MessagePart[] =>
     ...part,
     text: text.slice(part.from, part.to),
   }))
+
+/** "It went on for 5 more minutes" would change the cost, so it's never small talk unless it names something else. */
+function withLongerOutage(parts: readonly MessagePart[], text: string): readonly MessagePart[] {
+  const [value, other] = parts[0] ? [] : chatValuesIn(text)
+  const isLonger = value?.kind === 'length' && value.relation === 'longer' && !other && words(text)[0] === 'it'
+  return isLonger && !strangeIn(text)[0]
+    ? [{ kind: 'outage', detail: '', text, from: 0, to: text.length, chance: LIKELY, ranked: [] }]
+    : parts
+}
 
 /** The tagger leaves out a lead-in such as "and then", but "the next day" dates the times that follow it. */
 function withLeadingDay(part: MessagePart, from: number, text: string): MessagePart {

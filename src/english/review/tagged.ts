@@ -4,12 +4,14 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { TextRange } from '../../declarations/values.ts'
 import { byService, type Review } from '../../features/review/reading.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { namesIn } from '../analyse.ts'
 import { QUESTION_MARK, tokensOf } from '../tagger/features.ts'
+import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { partsOf, SURE } from '../tagger/parts.ts'
+import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 
 /** An action or a task has the parts that say whose it is and when it's due. */
 export interface AssignedPart extends MessagePart {
@@ -42,4 +44,14 @@ export function isAsked({ to }: TextRange, text: string): boolean {
   const isOfRequest = (part: MessagePart): boolean =>
     isOf('request', part) && part.kind !== 'whatif' && part.chance >= SURE && to < part.from && part.from < mark.from
   return !partsOf(text).some(isOfRequest)
+}
+
+/** The tagger takes somebody else's outage for a note, and so at times the team's own. The gist tells them apart better. */
+export function withReport(parts: readonly MessagePart[], text: string): readonly MessagePart[] {
+  const [part, other] = parts
+  if (part?.kind !== 'note' || other || !chatValuesIn(part.text).some(({ kind }) => kind === 'time')) return parts
+  const { opens, isLookAlike } = gistOf(text)
+  return opens >= LIKELY && isLookAlike < LIKELY
+    ? [{ ...part, kind: 'outage', chance: opens, ranked: [{ kind: 'outage', chance: opens }] }]
+    : parts
 }

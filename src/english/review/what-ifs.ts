@@ -190,7 +190,10 @@ function whatIfOptions({ text, detail }: MessagePart, tagged: Tagged): Raw | und
 export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { message, review, thread, parts } = tagged
   // "How many more 5 minute outages fit?" imagines nothing.
-  if (part.chance < LIKELY && message.mood !== 'hypothetical' && !isAfterWhatIf(thread)) return undefined
+  const isPlain = words(part.text).includes('many')
+    ? part.chance < SURE
+    : part.chance < LIKELY && !isAfterWhatIf(thread)
+  if (isPlain && message.mood !== 'hypothetical') return undefined
   // Several targets are those of a system's parts.
   if (scan(withoutDenied(message.text)).filter(({ text }) => targetsIn(text)[0]).length > 1) return undefined
   const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)

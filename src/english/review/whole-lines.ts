@@ -150,15 +150,19 @@ export const sentencesLeft = (text: string, pieces: readonly Piece[], parts: rea
     .map(({ from, to }) => trimmed(text.slice(from, to)))
     .filter((said) => gistOf(said).tells >= LIKELY)
 
+/** Whether words of no sure kind say enough for a line of their own. */
+export const isWorthKeeping = (text: string): boolean => keywords(text).length > 2
+
 /** @param pieces in the order of the text */
 export function wholeLines<P extends Piece>(text: string, pieces: readonly P[]): WholeLine<P>[] {
   const sentences = withRests(text, pieces)
   const lines = sentences.flatMap((sentence, nth) => {
     const all = pieces.filter((each) => isWithin(each, sentence))
+    const hasAction = all.some(({ kind }) => kind === 'action')
     // Words of no sure kind stay with their neighbour.
     const anchor =
       all.find(({ kind }) => kind && kind !== 'unsorted' && kind !== 'action') ??
-      all.find(({ kind }) => kind === 'unsorted')
+      all.find(({ kind, from, to }) => kind === 'unsorted' && (!hasAction || isWorthKeeping(text.slice(from, to))))
     const own = all.filter((each) => each.kind !== 'unsorted' || each === anchor)
     const next = sentences[nth + 1]
     const after = next && !pieces.some((each) => isWithin(each, next)) ? ` ${text.slice(next.from, next.to)}` : ''

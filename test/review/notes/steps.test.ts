@@ -1,6 +1,8 @@
 // A step of the timeline can be corrected without moving the outage, and the last one stands in for a fix that nobody named.
 
 import { describe, expect, test } from 'vitest'
+import { assignOwnersAndDueDates } from '../../../src/english/review/actions.ts'
+import type { MessagePart } from '../../../src/english/tagger/parts.ts'
 import { openChat } from '../../support/chat.ts'
 
 const TOLD = '/slo set checkout 99.9 30d || checkout was down today from 10:00 to 10:40'
@@ -58,6 +60,12 @@ test('a count is corrected without a "not"', async () => {
   expect(await documentAfter(said)).toContain('130 customers wrote in')
 })
 
+test('a count that is right already stays', async () => {
+  const said = "cause: a full disk on host 7 || sorry, I said host 4 in the ticket, it's really 7"
+
+  expect(await documentAfter(said)).toContain('a full disk on host 7')
+})
+
 test("times that somebody has converted aren't converted again", async () => {
   const said = 'sorry, those times were UTC. So it was down 11:00 to 11:40 our time'
 
@@ -90,4 +98,15 @@ describe('without a fix, a postmortem', () => {
     expect(document).toMatch(/Not recorded yet: .*the fix/)
     expect(document).not.toContain('before the recovery')
   })
+})
+
+test('an owner after "and" gets the next action, however near the last one is', () => {
+  const text = 'Mia is going to renew it and I will then get round to the probe'
+  const part = (kind: MessagePart['kind'], said: string): MessagePart => {
+    const from = text.indexOf(said)
+    return { kind, text: said, from, to: from + said.length, chance: 1, ranked: [], detail: '' }
+  }
+  const parts = [part('who', 'Mia'), part('action', 'renew it'), part('who', 'I'), part('action', 'the probe')]
+
+  expect(assignOwnersAndDueDates(parts, text).map(({ who }) => who?.text)).toEqual(['Mia', 'I'])
 })

@@ -73,7 +73,10 @@ export function lastStep(review: Review): ReviewLine | undefined {
   const { startsAt = 0, endsAt } = review.incidents.at(-1) ?? {}
   return timelineEvents(review).findLast(
     ({ at, role, line }) =>
-      line && at > startsAt && at <= (endsAt ?? 0) && (!role || (role === 'end' && line.role !== 'end')),
+      line &&
+      at > startsAt &&
+      at <= (endsAt ?? 0) &&
+      (!role || (role === 'end' && line.role !== 'end' && keywords(line.text)[1])),
   )?.line
 }
 
