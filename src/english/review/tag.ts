@@ -61,7 +61,17 @@ function withLongerOutage(parts: readonly MessagePart[], text: string): readonly
   const [value, other] = parts[0] ? [] : chatValuesIn(text)
   const isLonger = value?.kind === 'length' && value.relation === 'longer' && !other && words(text)[0] === 'it'
   return isLonger && !strangeIn(text)[0]
-    ? [{ kind: 'outage', detail: '', text, from: 0, to: text.length, chance: LIKELY, ranked: [] }]
+    ? [
+        {
+          kind: 'outage',
+          detail: '',
+          text,
+          from: 0,
+          to: text.length,
+          chance: LIKELY,
+          ranked: [{ kind: 'outage', chance: LIKELY }],
+        },
+      ]
     : parts
 }
 

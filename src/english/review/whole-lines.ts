@@ -96,7 +96,9 @@ function actionWords(piece: Piece, { from, to }: TextRange, text: string): strin
   const start = kept && !details.some((each) => isWithin(each, before)) ? text.indexOf(kept, from) : -1
   const lead = start < 0 ? kept && `${kept}, ` : text.slice(start, piece.from)
   const tail = saidIn({ from: piece.to, to }, true).replace(/\?$/, '')
-  return trimmed(`${lead}${isBeforeDay ? withoutLastGlue(own) : own}${tail}`)
+  // The space before a joining word may have gone with the due day.
+  const gap = JOINTS.has(tail.split(' ', 1).join()) ? ' ' : ''
+  return trimmed(`${lead}${isBeforeDay ? withoutLastGlue(own) : own}${gap}${tail}`)
 }
 
 function withoutLastGlue(text: string): string {
