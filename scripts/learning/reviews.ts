@@ -187,6 +187,6 @@ export function denialData(): TrainingData {
     .flatMap(({ text, marks }) => (marks[0] ? denialClauses(text) : []))
     .map((text) => ({ text, label: 0 }))
   const examples = [...labelled, ...said].map(({ text, label }) => ({ features: gistFeatures(text), label }))
-  const training = { classes: 2, least: 4, most: 12_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  const training = { classes: 2, least: 4, most: 12_000, rounds: 20, rate: 0.15, decay: 1e-3, dropout: 0.1 }
   return { datasets: [{ examples, training }] }
 }

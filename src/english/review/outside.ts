@@ -10,6 +10,7 @@ import { confirmation } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { freshSubject } from '../../features/review/calls.ts'
 import { hasOutage, isUnderReview } from '../../features/review/reading.ts'
+import { loadUnloggedOutages } from '../../features/slo/unlogged-reviews.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { pointerIn } from '../../values/pointer.ts'
@@ -146,6 +147,15 @@ function afterAskedOpening(asked: OpenQuestion, read: Candidate | undefined): Ca
   ])
 }
 
+/** Whether a message tells of an end while another thread's outage is running. Its review then continues that one. */
+async function endsUnlogged(parts: readonly MessagePart[], { text }: Message, context: Context): Promise<boolean> {
+  const isEnd = parts.some((part) => part.kind === 'end' && part.chance >= SURE && !isAsked(part, text))
+  if (!isEnd || !context.mayReport || hasOutage(context.thread.subject)) return false
+  return (await loadUnloggedOutages(context)).some(
+    ({ slo, incident, doubt }) => slo && !doubt && incident?.endsAt === null,
+  )
+}
+
 /** A statement begins a review, makes one of the thread's sum, or may do the first. */
 async function readStatement(
   parts: readonly MessagePart[],
@@ -169,7 +179,8 @@ async function readStatement(
     !(tellsOfOutage(parts, message) && dayNamed(message.text, readerContext.clock))
   )
     return afterAskedOpening(asked, await readOpening(await tag(), readAlone))
-  if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
+  if (tellsOfOutage(parts, message) || (await endsUnlogged(parts, message, context)))
+    return readOpening(await tag(), readAlone)
   if (hasOutage(thread.subject))
     return tellsMore(parts, message) ? inOrder(await readParts(await tag(), readAlone)) : undefined
   // A whole outage gets its figure as a condition, which says more than a question.

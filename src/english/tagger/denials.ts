@@ -11,12 +11,14 @@ export const DENIAL_WEIGHTS = join(REVIEW_TRAINING, 'denials/weights.bin')
 /** Leaving a real outage out does more harm than counting a drill. */
 const LEAST_CHANCE = 0.7
 
-/** A denial is a few words beside a report, so each clause is learned and judged by itself. */
-export const denialClauses = (text: string): string[] =>
-  text
-    .toLowerCase()
-    .split(/[,.:;!?] /)
-    .filter((clause) => clause.trim())
+const LONGEST_WHOLE = 70
+
+/** A denial is a few words beside a report, so each clause is judged by itself, and a short message as a whole too. */
+export function denialClauses(text: string): string[] {
+  const lower = text.toLowerCase()
+  const all = new Set([...lower.split(/[,.:;!?] /), ...(lower.length <= LONGEST_WHOLE ? [lower] : [])])
+  return [...all].filter((clause) => clause.trim())
+}
 
 export function deniesOutage(text: string): boolean {
   const [model] = openModels(DENIAL_WEIGHTS).models as [LinearModel]

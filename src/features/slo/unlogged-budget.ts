@@ -74,7 +74,9 @@ function isAssumedSame(
 ): boolean {
   if (isJoined) return true
   const isVague = (other: Incident): boolean => !(incident?.clocked && other.clocked)
-  return !subject.isApart && !!incident && others.some((other) => isVague(other) && sameness(incident, other, clock))
+  // The thread's own outage may be imagined. A real one was matched when it was reported.
+  const ofChannel = others.filter(({ number, proposed }) => number > 0 || proposed?.isOfChannel)
+  return !subject.isApart && !!incident && ofChannel.some((other) => isVague(other) && sameness(incident, other, clock))
 }
 
 /** Those with times of day come first, so that they win over a rough length. */
