@@ -95,7 +95,10 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     await using team = await openTeam<Team>(open)
     await team.talk([['colleague', 'we should cap the retry spool']])
     answering('Good idea', 'slo note kind=action text="cap the retry spool"')
-    await team.press((await team.say('keep what she said')).at(-1), 'Yes')
+    await team.press(
+      (await team.say('keep what she said')).find(({ text }) => text.includes('Good idea')),
+      'Yes',
+    )
     const screen = team.screen().map(({ text }) => text)
 
     expect(screen.join('\n')).toMatch(/Action 1:? .*cap the retry spool/)

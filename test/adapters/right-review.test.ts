@@ -134,7 +134,7 @@ describe.each<[string, () => Promise<InChannel>]>([
     await using team = await open()
     await team.mention(timeline(), 'colleague')
     const cards = cardsOn(team)
-    const [asked] = await team.say('Recovering after the cluster went split brain')
+    const [asked] = await team.say('Recovering slowly from that one')
     expect(asked?.text).toBe(WHICH)
 
     expect(await team.press(asked, asked?.buttons[0]?.label ?? '')).toMatchObject([

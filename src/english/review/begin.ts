@@ -67,7 +67,12 @@ const hasPart = (parts: readonly MessagePart[], ...kinds: readonly PartKind[]): 
 
 /** "We had a 20 minute outage" is the start of a sum, and no announcement. */
 const isAnnounced = (parts: readonly MessagePart[]): boolean =>
-  parts.some(({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'))
+  parts.some(
+    ({ kind, text, chance }) =>
+      kind === 'open' &&
+      (chance >= LIKELY || !parts[1]) &&
+      !chatValuesIn(text).some((value) => value.kind === 'length'),
+  )
 
 export const isLookAlike = (text: string): boolean => gistOf(text).isLookAlike >= LIKELY
 

@@ -20,7 +20,10 @@ const OURS = ['we', 'i', 'us', 'our', 'my']
 export function askedOfBudget(read: Candidate, message: Message, { slos, thread }: ReaderContext): Call | undefined {
   const { text, names, targets, values, mood } = message
   const { command, raw } = read.call
-  const isOpen = read.ask ? read.ask.code !== 'confirm' : command !== 'slo' || (raw.name && !findName(raw.name, slos))
+  // A question back about one of its values has to stand.
+  const isOpen = read.ask
+    ? read.ask.code !== 'confirm' && !values[0]
+    : command !== 'slo' || (raw.name && !findName(raw.name, slos))
   const hasOwnNumbers = targets[0] || values.some(isTimed) || thread.question?.facts.target || hasOutage(thread.subject)
   if (!slos[0] || !isOpen || hasOwnNumbers || mood === 'hypothetical') return undefined
   const requests = partsOf(text).filter((part) => isOf('request', part))

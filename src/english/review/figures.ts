@@ -90,11 +90,21 @@ function supposesValue(part: MessagePart, tagged: Tagged): boolean {
   return words(part.text).includes('would') && hasOwnValue({ ...part, text: rest }, tagged)
 }
 
+/** What's left answers neither when it comes back, nor how many outages of some length fit. */
+function costDetail({ detail, text }: MessagePart): string {
+  if (detail !== 'left') return detail
+  if (text.search(ASKS_WHEN) === 0 && RECOVERS.test(text)) return 'back'
+  const [how, many] = words(text)
+  return how === 'how' && many === 'many' && chatValuesIn(text)[0]?.kind === 'length' && !periodIn(text)
+    ? 'again'
+    : detail
+}
+
 export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
   if (supposesValue(part, tagged)) return sloCall('remark', { text: tagged.message.unquotedText, kind: 'what-if' })
   // With one outage, "which of the two?" goes on with the terms that were just explained.
   if (part.detail === 'compare' && tagged.thread.term && !tagged.review.incidents[1]) return undefined
-  switch (part.detail) {
+  switch (costDetail(part)) {
     case 'met':
       return figureCall(verdictMeasure(analyse(`${part.text}?`, tagged)), part, tagged)
     case 'left':
