@@ -5,11 +5,17 @@ import { readLibrary } from '../features/concepts/read-library.ts'
 import { openQuizFiles } from '../features/quiz/read-questions.ts'
 import type { Trial } from './heap-check.ts'
 
-const { folders, caches, reserved } = JSON.parse(process.argv[2] ?? '') as Trial
-const library = await readLibrary(folders, caches)
-/** Exported, so that it isn't collected. Each array takes a megabyte. */
-export const ballast = Array.from({ length: reserved / 2 ** 20 }, () => new Array<number>(2 ** 17).fill(0.5))
-// The first questions build these two indexes.
-library.search.hits('outage')
-library.answers()
-await openQuizFiles(folders, library, caches)
+/** Exported, so that it isn't collected. */
+export const ballast: number[][] = []
+
+async function load({ folders, caches, reserved }: Trial): Promise<void> {
+  const library = await readLibrary(folders, caches)
+  // Each array takes a megabyte.
+  ballast.push(...Array.from({ length: reserved / 2 ** 20 }, () => new Array<number>(2 ** 17).fill(0.5)))
+  library.search.hits('outage')
+  library.answers()
+  await openQuizFiles(folders, library, caches)
+}
+
+// In a bundle, the code that is loaded on demand imports this file's chunk, and would never get past an `await` up here.
+void load(JSON.parse(process.argv[2] ?? '') as Trial)
