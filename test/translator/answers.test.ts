@@ -221,20 +221,22 @@ describe('the thread', () => {
     },
   )
 
-  test('may hold what a question back would ask for, and one press logs it and drafts', async () => {
+  test('may hold what a question back would ask for, and one Yes logs it and drafts', async () => {
     const chat = openChat(overhearing(story), bot)
     await chat.say('/slo set checkout 99.9 30d')
     const proposing = wrote('Here it is.', { also: `slo write for=postmortem; ${proposal}` })
     model.says((turns) => (isTask(turns) ? proposing : calls('slo log; slo write for=postmortem')))
     const offer = await chat.say('log what he described and write the postmortem')
 
-    expect(offer.text).toMatch(/11:00.*11:20.*log it\?.*Then I'll go on with the draft/s)
+    expect(offer.text).toMatch(
+      /1\. Log the incident: name checkout, when 2026-11-20 11:00 .* for 20m\n2\. Action: “cap the retry spool” \(owner .*\n3\. Draft/,
+    )
     expect(offer.text).not.toContain("couldn't check")
-    expect([offer.labels, await chat.spent('checkout')]).toEqual([['Change', 'Keep it and log it'], 0])
+    expect([offer.labels, await chat.spent('checkout')]).toEqual([['Yes', 'No'], 0])
     model.says(wrote('# Checkout\n\nIt took 20 minutes.'))
-    const { answer } = await chat.press(offer.tokenOf('Keep it and log it'))
+    const { answer } = await chat.press(offer.tokenOf('Yes'))
     expect([answer.draft, await chat.spent('checkout')]).toEqual([expect.stringContaining('It took 20 minutes.'), 20])
-    expect(sent()).toContain('Outage (#1): 2026-11-20 11:00 to 11:20')
+    expect(sent()).toContain('action 1 (owner @2): cap the retry spool')
   })
 
   test("isn't offered to be logged on an SLO that a Yes wouldn't find", async () => {
