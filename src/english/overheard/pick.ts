@@ -113,6 +113,14 @@ function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
   return thread.all[last]?.item
 }
 
+/** Whether a message gives one time in place of another that was told as the end, as in "9:45, not 10:45". Neither is the start. */
+function correctsEnd(nth: number, { all }: ReadThread): boolean {
+  const [one, other, third] = all[nth]?.values ?? []
+  const old = other && !third ? [one, other].find((each) => each?.sense === 'old') : undefined
+  const ends = all.slice(0, nth).flatMap(({ values }) => values.filter(({ role }) => role === 'end'))
+  return old !== undefined && ends.some(({ value }) => value.text === old.value.text)
+}
+
 /** How many messages are tagged before other people's commands get a turn. */
 const AT_ONCE = 10
 
@@ -125,7 +133,7 @@ export async function pickFrom(
 ): Promise<Heard> {
   const thread = readThread(all, zone)
   await turn()
-  const candidates = startCandidates(thread)
+  const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
   const starts = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
   const start = toldStart ?? starts[0]?.at ?? 0
   await turn()

@@ -98,6 +98,9 @@ export function tellsOfOutage(
   // A time by itself says nothing of an outage.
   if (words(blankOut(text, chatValuesIn(text))).length === 0) return false
   if (chanceOfOutage(parts, text) < least) return false
+  // "What happened on Thursday?" has the words of an announcement, but only asks.
+  if (message.mood === 'question' && parts.every((part) => isAsked(part, text)) && gistOf(text).tells < MAY_OPEN)
+    return false
   const isPlaced = chatValuesIn(text).some(
     (value) => value.kind === 'time' || value.kind === 'day' || (value.kind === 'length' && value.relation === 'ago'),
   )
