@@ -74,7 +74,12 @@ const isAnnounced = (parts: readonly MessagePart[]): boolean =>
       !chatValuesIn(text).some((value) => value.kind === 'length'),
   )
 
-export const isLookAlike = (text: string): boolean => gistOf(text).isLookAlike >= LIKELY
+/** A negation is one word among those of a report, so a hint of a look-alike is enough beside it. */
+export function isLookAlike(text: string): boolean {
+  const said = words(text)
+  const isNegated = said.some((word, at) => said[at + 1] === 'down' && (word === 'not' || word.endsWith("n't")))
+  return gistOf(text).isLookAlike >= (isNegated ? MAY_OPEN : LIKELY)
+}
 
 /** Whether a report says that its outage is a further one. */
 export const tellsOfAnother = (text: string): boolean =>
