@@ -121,7 +121,7 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
       commit: noting(reviews.commit, noteWrites),
       share: noting(reviews.share, noteLines),
       handOver: noting(reviews.handOver, ({ places }, { place }) => places.add(place)),
-      // Drawing a card may attach its lines, and would draw it again for ever if that counted each time.
+      // Drawing a card may attach its lines, and would never stop drawing it again if that counted each time.
       attach: noting(async (review, to) => {
         const [trace, count] = [running.getStore(), await reviews.attach(review, to)]
         if (trace && count > 0) await noteWrites(trace, { attach: { review, to } })
