@@ -19,6 +19,19 @@ const isPublicLine = sql<boolean>`incident is null and removed = 0 and private_t
 
 export function storedChannelReviews(db: Db) {
   const reviews = table(db, 'channelReviews', 'place', 'review')
+  const listed = readOnce(
+    db.withoutPlugins(),
+    ['channel_reviews', 'unlogged_incidents', 'review_lines'],
+    (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
+      select r.review, r.thread, r.subject, r.told_by as "toldBy", r.is_counted as "isCounted",
+        r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages
+      from channel_reviews r left join unlogged_incidents u
+        on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
+      where r.workspace = ${workspace} and r.place = ${place} and r.told_by <> 'guests' and (u.outages like '%"from"%'
+        or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
+        or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
+      order by r.changed_at desc, r.review, u.number desc`,
+  )
   return {
     find: (key: ReviewKey): Promise<ChannelReviewRow | undefined> => reviews.find(key),
     /** An existing row keeps its `isCounted` and `listedAt`. */
@@ -29,21 +42,8 @@ export function storedChannelReviews(db: Db) {
     count: (key: ReviewKey, isCounted: boolean): Promise<unknown> =>
       reviews.update(key, { isCounted: isCounted ? 1 : 0 }),
     /** What is neither logged, removed nor expired, the last changed first. Every budget reads this, so it's one query. */
-    outages({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> {
-      const oldest = now - THREAD_RETENTION_MS
-      const query = () =>
-        sql<ListedOutage>`
-        select r.review, r.thread, r.subject, r.told_by as "toldBy", r.is_counted as "isCounted",
-          r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages
-        from channel_reviews r left join unlogged_incidents u
-          on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
-        where r.workspace = ${workspace} and r.place = ${place} and r.told_by <> 'guests' and (u.outages like '%"from"%'
-          or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
-          or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
-        order by r.changed_at desc, r.review, u.number desc`.execute(db.withoutPlugins())
-      const tables = ['channel_reviews', 'unlogged_incidents', 'review_lines'] as const
-      return readOnce(db, tables, ['listed', workspace, place, now], async () => (await query()).rows)
-    },
+    outages: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
+      listed(workspace, place, now - THREAD_RETENTION_MS),
     /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
     lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')

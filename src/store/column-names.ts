@@ -1,20 +1,31 @@
-// Translates the names of columns between SQL's snake case and our camel case.
+// Builds rows from the values of their columns, and translates their names between SQL's snake case and our camel case.
 
 import { CamelCasePlugin, type PluginTransformResultArgs, type QueryResult, type UnknownRow } from 'kysely'
 
+export type RowMaker = (values: readonly unknown[]) => UnknownRow
+
 /**
- * Kysely builds each row key by key, and V8 turns a wide one into a hash table, which is slow to read and to copy. Rows that are copied
- * from one blank row keep a fixed layout.
+ * Kysely and node:sqlite build each row key by key, and V8 turns a wide one into a hash table, which is slow to read and to copy. Rows
+ * that are copied from one blank row keep a fixed layout.
  */
+export function rowMaker(fields: readonly string[]): RowMaker {
+  const blank: UnknownRow = Object.fromEntries(fields.map((field) => [field, null]))
+  return (values) => {
+    const row = { ...blank }
+    for (let at = 0; at < fields.length; at++) row[fields[at] as string] = values[at]
+    return row
+  }
+}
+
 export class ColumnNames extends CamelCasePlugin {
-  override async transformResult({ result }: PluginTransformResultArgs): Promise<QueryResult<UnknownRow>> {
-    const names = Object.keys(result.rows[0] ?? {}).map((column) => [column, this.camelCase(column)] as const)
-    const blank: UnknownRow = Object.fromEntries(names.map(([, field]) => [field, null]))
-    const rows = result.rows.map((stored) => {
-      const row = { ...blank }
-      for (const [column, field] of names) row[field] = stored[column]
-      return row
-    })
-    return { ...result, rows }
+  /** A prepared query keeps its id. */
+  readonly #makers = new WeakMap<object, RowMaker>()
+
+  override async transformResult({ result, queryId }: PluginTransformResultArgs): Promise<QueryResult<UnknownRow>> {
+    const [first] = result.rows
+    if (!first) return result
+    const toRow = this.#makers.get(queryId) ?? rowMaker(Object.keys(first).map((column) => this.camelCase(column)))
+    this.#makers.set(queryId, toRow)
+    return { ...result, rows: result.rows.map((stored) => toRow(Object.values(stored))) }
   }
 }

@@ -2,6 +2,7 @@
 
 import { sql } from 'kysely'
 import { DAY_MS } from './expiring.ts'
+import { prepared } from './prepared.ts'
 import type { IncidentKey } from './reviews.ts'
 import { type Db, HAS_THE_APP, type Ms, type ReviewCard } from './schema.ts'
 import { table } from './table.ts'
@@ -20,6 +21,7 @@ export const cardNames = ({ review, incidents }: { review: string; incidents: re
 
 /** The `place` of a row that is no card, but a turn's note. */
 export const NOWHERE = ''
+const BLANK = { place: NOWHERE, names: '', room: '', zone: 'UTC', call: '{}', shown: '', revision: 0 }
 
 /** As long as an open action keeps its review. After that, a change posts a new card. */
 export const CARD_RETENTION_MS = 365 * DAY_MS
@@ -31,8 +33,41 @@ const CLAIM_MS = 60_000
 export function storedReviewCards(db: Db) {
   const cards = table(db, 'reviewCards')
   const update = ({ workspace, place, id }: CardKey) => cards.updating({ workspace, place, id })
-  const isFree = (now: Ms) => sql<boolean>`(claimed_at is null or claimed_at < ${now - CLAIM_MS})`
+  const isFree = (diedBefore: Ms) => sql<boolean>`(claimed_at is null or claimed_at < ${diedBefore})`
   const revision = sql<number>`revision + 1`
+
+  const withNames = prepared(db, (workspace: string, ...lines: string[]) =>
+    cards
+      .select({ workspace })
+      .where((eb) => eb.or(lines.map((line) => sql<boolean>`replace(names, ${line}, '') <> names`)))
+      .orderBy('at'),
+  )
+  const insertNote = prepared(db, (workspace: string, id: string, dueAt: Ms) =>
+    db
+      .insertInto('reviewCards')
+      .values({ ...BLANK, workspace, id, dueAt, at: dueAt })
+      .onConflict((it) => it.doNothing()),
+  )
+  const remove = prepared(db, (workspace: string, place: string, id: string) =>
+    db.deleteFrom('reviewCards').where((eb) => eb.and({ workspace, place, id })),
+  )
+  const claim = prepared(db, (workspace: string, place: string, id: string, claimedAt: Ms, diedBefore: Ms) =>
+    update({ workspace, place, id })
+      .set({ claimedAt })
+      .where('dueAt', 'is not', null)
+      .where(isFree(diedBefore))
+      .returningAll(),
+  )
+  const due = prepared(db, (now: Ms, diedBefore: Ms, limit: number) =>
+    db
+      .selectFrom('reviewCards')
+      .select(['workspace', 'place', 'id'])
+      .where('dueAt', '<=', now)
+      .where(isFree(diedBefore))
+      .where(HAS_THE_APP)
+      .orderBy('dueAt')
+      .limit(limit),
+  )
 
   /** Its review has changed. */
   async function change(key: CardKey, to: CardChange & { readonly dueAt: Ms }): Promise<void> {
@@ -43,11 +78,7 @@ export function storedReviewCards(db: Db) {
     change,
     /** The cards in all channels that have one of these names (at least one), the oldest first. */
     named: (workspace: string, names: readonly string[]): Promise<ReviewCard[]> =>
-      cards
-        .select({ workspace })
-        .where((eb) => eb.or(names.map((name) => sql<boolean>`replace(names, ${`\n${name}\n`}, '') <> names`)))
-        .orderBy('at')
-        .execute(),
+      withNames(workspace, ...names.map((name) => `\n${name}\n`)),
     /** The cards of a channel that were changed last. */
     recent: (workspace: string, place: string, limit: number): Promise<ReviewCard[]> =>
       cards.select({ workspace, place }).orderBy('at', 'desc').limit(limit).execute(),
@@ -76,21 +107,10 @@ export function storedReviewCards(db: Db) {
     add: (card: ReviewCard): Promise<unknown> => cards.add(card),
     /** Leaves a row in no channel, which is due if a turn never marks the cards that it has changed. */
     async addNote(workspace: string, id: string, dueAt: Ms): Promise<CardKey> {
-      const key = { workspace, place: NOWHERE, id }
-      const blank = {
-        names: '',
-        room: '',
-        thread: null,
-        zone: 'UTC',
-        call: '{}',
-        ref: null,
-        shown: '',
-        claimedAt: null,
-      }
-      await cards.add({ ...key, ...blank, revision: 0, dueAt, at: dueAt })
-      return key
+      await insertNote(workspace, id, dueAt)
+      return { workspace, place: NOWHERE, id }
     },
-    remove: (key: CardKey): Promise<boolean> => cards.remove(key),
+    remove: ({ workspace, place, id }: CardKey): Promise<unknown> => remove(workspace, place, id),
     /** The cards that a change in these channels, or in all, may show on. Those that were changed last come first. */
     async watching(workspace: string, places: readonly string[] | undefined): Promise<WatchingCard[]> {
       const isNear = places ? sql`place in (${sql.join(places)}) or call like '%"elsewhere"%'` : sql`true`
@@ -112,24 +132,10 @@ export function storedReviewCards(db: Db) {
     async changeAll(workspace: string, dueAt: Ms): Promise<void> {
       await cards.updating({ workspace }).set({ dueAt, revision }).where('ref', 'is not', null).execute()
     },
-    due: (now: Ms, limit: number): Promise<CardKey[]> =>
-      db
-        .selectFrom('reviewCards')
-        .select(['workspace', 'place', 'id'])
-        .where('dueAt', '<=', now)
-        .where(isFree(now))
-        .where(HAS_THE_APP)
-        .orderBy('dueAt')
-        .limit(limit)
-        .execute(),
+    due: (now: Ms, limit: number): Promise<CardKey[]> => due(now, now - CLAIM_MS, limit),
     /** Undefined if it's up to date, or another replica has it. */
-    claim: (key: CardKey, now: Ms): Promise<ReviewCard | undefined> =>
-      update(key)
-        .set({ claimedAt: now })
-        .where('dueAt', 'is not', null)
-        .where(isFree(now))
-        .returningAll()
-        .executeTakeFirst(),
+    claim: async ({ workspace, place, id }: CardKey, now: Ms): Promise<ReviewCard | undefined> =>
+      (await claim(workspace, place, id, now, now - CLAIM_MS))[0],
     /** Ends a claim. What was changed in the meantime stays. Resolves to whether anything was. */
     async release(claimed: ReviewCard, to: CardChange): Promise<boolean> {
       const claimUpdate = update(claimed).where('claimedAt', '=', claimed.claimedAt).returning('id')

@@ -5,6 +5,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, readableIn } from './audience.ts'
 import { LINE_GROUPS } from './line-groups.ts'
+import { prepared } from './prepared.ts'
 import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
 import { storedSlos, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
@@ -135,18 +136,37 @@ export interface Reader extends Audience {
 
 export function storedReviews(db: Db, engine: Engine) {
   const all = table(db, 'reviewLines', 'id')
+  const unlogged = table(db, 'unloggedIncidents')
+  const unattachedLines = readOnce(
+    db,
+    ['review_lines', 'incidents'],
+    (workspace: string, place: string, review: string) => all.select({ workspace, place, review }).where(hasNoIncident),
+  )
+  const incidentLines = readOnce(
+    db,
+    ['review_lines', 'incidents'],
+    (workspace: string, incidentPlace: string, incident: number) => all.select({ workspace, incidentPlace, incident }),
+  )
+  const unloggedRows = readOnce(db, ['unlogged_incidents'], (workspace: string, place: string, review: string) =>
+    unlogged.select({ workspace, place, review }).orderBy('number', 'desc'),
+  )
+  const touches = [
+    prepared(db, (workspace: string, place: string, review: string, at: Ms) =>
+      all.updating({ workspace, place, review, incident: null }).set({ at }),
+    ),
+    prepared(db, (workspace: string, place: string, review: string, at: Ms) =>
+      unlogged.updating({ workspace, place, review }).set({ at }),
+    ),
+  ]
+  const lastLine = prepared(db, (workspace: string) =>
+    all.select({ workspace }).clearSelect().select('id').orderBy('id', 'desc').limit(1),
+  )
   return {
     /** The lines of these incidents from all channels, and the review's lines that have no incident. Removed ones too, the oldest first. Show only what `mayRead` allows. */
     async lines({ workspace, place, review }: ReviewKey, incidents: readonly IncidentKey[]): Promise<ReviewLine[]> {
       const found = await Promise.all([
-        readOnce(db, ['review_lines', 'incidents'], ['lines', workspace, place, review], () =>
-          all.select({ workspace, place, review }).where(hasNoIncident).execute(),
-        ),
-        ...incidents.map((it) =>
-          readOnce(db, ['review_lines', 'incidents'], ['lines', workspace, it.place, it.number], () =>
-            all.select({ workspace, incidentPlace: it.place, incident: it.number }).execute(),
-          ),
-        ),
+        unattachedLines(workspace, place, review),
+        ...incidents.map((it) => incidentLines(workspace, it.place, it.number)),
       ])
       // A line that is attached right now may be found twice.
       return [...new Map(found.flat().map((line) => [line.id, line])).values()].sort((a, b) => a.id - b.id)
@@ -171,7 +191,7 @@ export function storedReviews(db: Db, engine: Engine) {
     },
     /** The highest id of a line, or 0. What is read of a review afterwards is at least as new. */
     async lastId(workspace: string): Promise<number> {
-      const last = await all.select({ workspace }).orderBy('id', 'desc').limit(1).executeTakeFirst()
+      const [last] = await lastLine(workspace)
       forgetReads(['review_lines', 'unlogged_incidents', 'incidents'])
       return last?.id ?? 0
     },
@@ -179,9 +199,7 @@ export function storedReviews(db: Db, engine: Engine) {
     commit: (writes: Writes): Promise<boolean> => allOrNothing(db, (step) => write(step, writes)),
     /** The review's incidents that aren't logged, in the order in which they were told. Removed ones too. */
     unlogged: ({ workspace, place, review }: ReviewKey): Promise<UnloggedRow[]> =>
-      readOnce(db, ['unlogged_incidents'], ['unlogged', workspace, place, review], () =>
-        table(db, 'unloggedIncidents').select({ workspace, place, review }).orderBy('number', 'desc').execute(),
-      ),
+      unloggedRows(workspace, place, review),
     /** Lets a channel read these lines too, under their numbers there. Their earlier versions go, or Undo would show those. */
     share: (lines: readonly ReviewLine[], sharedWith: string): Promise<boolean> =>
       allOrNothing(db, async (step) => {
@@ -196,8 +214,7 @@ export function storedReviews(db: Db, engine: Engine) {
     handOver: (leaving: Leaving): Promise<void> => handOver(db, leaving),
     /** Restarts the retention of what the review has that isn't logged. */
     async touch({ workspace, place, review }: ReviewKey, at: Ms): Promise<void> {
-      await all.update({ workspace, place, review, incident: null }, { at })
-      await table(db, 'unloggedIncidents').update({ workspace, place, review }, { at })
+      for (const touch of touches) await touch(workspace, place, review, at)
     },
     /** The lines of the incidents that touch the time from `from` to `to`, the oldest first. Of a timeline, only those with a role. */
     async between(reader: Reader, from: Ms, to: Ms): Promise<PastLine[]> {

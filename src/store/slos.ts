@@ -40,7 +40,6 @@ export const withPrintedPhases = (row: IncidentRow): StoredIncident => ({
   phases: row.phases && JSON.stringify(row.phases),
 })
 
-// It makes a copy also because the rows of node:sqlite have no prototype, which makes their fields slow to read.
 const withParsedPhases = (row: StoredIncident): IncidentRow => ({
   ...row,
   phases: row.phases ? (JSON.parse(row.phases) as Phase[]) : null,
@@ -50,6 +49,23 @@ export function storedSlos(db: Db) {
   const slos = table(db, 'slos', 'place', 'key')
   const incidents = table(db, 'incidents', 'place', 'number')
   const policies = table(db, 'policies', 'place')
+
+  const byNumber = readOnce(db, ['incidents'], (workspace: string, place: string, number: number) =>
+    incidents.select({ workspace, place, number }),
+  )
+  const byOutage = readOnce(db, ['incidents'], (workspace: string, ...outages: string[]) =>
+    incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages),
+  )
+  // Without the plugin that renames columns: it's slow for thousands of rows.
+  const byTime = readOnce(
+    db.withoutPlugins(),
+    ['incidents'],
+    (workspace: string, place: string, from: Ms, to: Ms, ...[slo]: string[]) => sql<StoredIncident>`
+      select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
+        outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
+      where workspace = ${workspace} and place = ${place} ${slo === undefined ? sql`` : sql`and slo = ${slo}`}
+        and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`,
+  )
 
   /** The highest number of an incident there, or 0. What is read afterwards has every incident up to it. */
   async function lastNumber({ workspace, place }: InPlace): Promise<number> {
@@ -61,34 +77,23 @@ export function storedSlos(db: Db) {
   return {
     lastNumber,
     /** Those of a place and those that other places of the workspace share; removed ones too. */
-    list: (workspace: string, place: string): Promise<SloRow[]> =>
-      readOnce(db, ['slos'], ['slos', workspace, place], () =>
-        slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').execute(),
-      ),
+    list: readOnce(db, ['slos'], (workspace: string, place: string) =>
+      slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key'),
+    ),
     /** Inserts revision 1, or replaces the revision before. False if somebody else was faster. */
     put: async (row: SloRow): Promise<boolean> => (row.revision === 1 ? (await slos.add(row)) > 0 : slos.revise(row)),
     /** Incidents of an SLO of a place, or of all of them, that touch the time from `from` to `to`, the earliest first. */
     async incidents(workspace: string, place: string, slo: string | undefined, from: Ms, to: Ms): Promise<Incident[]> {
-      // Without the plugin that renames columns: it's slow for thousands of rows.
-      const query = () =>
-        sql<StoredIncident>`
-        select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
-          outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
-        where workspace = ${workspace} and place = ${place} ${slo === undefined ? sql`` : sql`and slo = ${slo}`}
-          and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`.execute(db.withoutPlugins())
-      const key = ['incidents', workspace, place, slo, `${from} ${to}`]
-      const rows = await readOnce(db, ['incidents'], key, async () => (await query()).rows)
+      const rows = await byTime(workspace, place, from, to, ...(slo === undefined ? [] : [slo]))
       return rows.map(withParsedPhases).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
     },
     async incident(workspace: string, place: string, number: number): Promise<IncidentRow | undefined> {
-      const query = () => incidents.select({ workspace, place, number }).execute()
-      const [row] = await readOnce(db, ['incidents'], ['incident', workspace, place, number], query)
+      const [row] = await byNumber(workspace, place, number)
       return row && withParsedPhases(row)
     },
     /** The incidents of these outages (at least one), in all channels. */
     async ofOutages(workspace: string, outages: readonly string[]): Promise<IncidentRow[]> {
-      const query = () => incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages).execute()
-      return (await readOnce(db, ['incidents'], ['outages', workspace, outages], query)).map(withParsedPhases)
+      return (await byOutage(workspace, ...outages)).map(withParsedPhases)
     },
     /** The incident that was logged last, of the SLOs with these keys (at least one). */
     async lastLogged(workspace: string, place: string, keys: readonly string[]): Promise<IncidentRow | undefined> {

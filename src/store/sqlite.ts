@@ -19,6 +19,7 @@ import {
 } from 'kysely'
 import { LRUCache } from 'lru-cache'
 import { withAttempts } from './attempt-driver.ts'
+import { type RowMaker, rowMaker } from './column-names.ts'
 import { openingError, sqliteCode } from './errors.ts'
 
 /** How long a statement waits inside SQLite, in milliseconds: short, since the event loop waits with it. */
@@ -31,10 +32,14 @@ const MAX_STATEMENTS = 200
 const QUERIES_PER_TURN = 32
 const QUERY = /^select\b/i
 /**
- * Every message writes a claim and its thread. Those rows survive a crash of the process without waiting for the disk, and the next
- * other write takes them along. So only a power cut can cost a thread its last turn, and a slow disk doesn't hold up every answer.
+ * What nearly every message writes: its claim, its thread, the state of a card and a new retention time. Those survive a crash of the
+ * process without waiting for the disk, and the next other write takes them along. So a slow disk doesn't hold up every answer.
  */
-const UNFLUSHED = /^insert into "(?:claims|threads)"/
+const UNFLUSHED = [
+  /^insert into "(?:claims|threads)"/,
+  /^(?:insert into|update|delete from) "review_cards"/,
+  /^update "\w+" set "at" = \? where/,
+]
 
 const SQLITE_BUSY = 5
 
@@ -99,7 +104,8 @@ function driverOf(connection: SqliteConnection): Driver {
 
 interface Prepared {
   readonly statement: StatementSync
-  readonly reader: boolean
+  /** Undefined for a statement that returns no rows. */
+  readonly toRow: RowMaker | undefined
   /** Undefined for a query, which writes nothing. */
   readonly flushes: boolean | undefined
 }
@@ -120,10 +126,10 @@ class SqliteConnection implements DatabaseConnection {
     const values = parameters as SQLInputValue[]
     for (let tries = 1; ; tries++) {
       try {
-        const { statement, reader, flushes = this.#flushes } = this.#prepare(sql)
+        const { statement, toRow, flushes = this.#flushes } = this.#prepare(sql)
         // SQLite refuses the change inside a transaction. Its `begin` has switched flushing on.
         if (flushes !== this.#flushes && !this.database.isTransaction) this.#setFlushing(flushes)
-        if (reader) return { rows: statement.all(...values) as R[] }
+        if (toRow) return { rows: (statement.all(...values) as unknown as unknown[][]).map(toRow) as R[] }
         const { changes } = statement.run(...values)
         return { rows: [], numAffectedRows: BigInt(changes) }
       } catch (error) {
@@ -157,8 +163,10 @@ class SqliteConnection implements DatabaseConnection {
     const known = this.#prepared.get(sql)
     if (known) return known
     const statement = this.database.prepare(sql)
-    const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.test(sql)
-    const made = { statement, reader: statement.columns().length > 0, flushes }
+    const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.some((pattern) => pattern.test(sql))
+    const columns = statement.columns().map(({ name }) => name)
+    statement.setReturnArrays(true)
+    const made = { statement, toRow: columns[0] ? rowMaker(columns) : undefined, flushes }
     this.#prepared.set(sql, made)
     return made
   }

@@ -29,11 +29,13 @@ export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Pro
 
 export function storedThreads(db: Db) {
   const threads = table(db, 'threads', 'place', 'thread')
+  const byKey = readOnce(db, ['threads'], (workspace: string, place: string, thread: string) =>
+    threads.select({ workspace, place, thread }),
+  )
   return {
     /** JSON of the last question; undefined if there is none, or it has expired. */
     async find({ workspace, place, thread }: ThreadKey, at: Ms): Promise<string | undefined> {
-      const query = () => threads.select({ workspace, place, thread }).execute()
-      const [row] = await readOnce(db, ['threads'], ['thread', workspace, place, thread], query)
+      const [row] = await byKey(workspace, place, thread)
       return row && row.at >= at - THREAD_RETENTION_MS ? row.question : undefined
     },
     /** The threads of a channel that may work on a review. Their subject has to be checked. */

@@ -4,6 +4,7 @@
 // moment earlier. Its own write then fails on a revision, and the next try reads again.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { prepared, type QueryOf, type Values } from './prepared.ts'
 import type { Db } from './schema.ts'
 
 /** As SQL names them. */
@@ -22,26 +23,29 @@ export function readingRowsOnce<T>(turn: () => Promise<T>): Promise<T> {
   return running.run(scope, turn).finally(() => delete scope.reads)
 }
 
+let queries = 0
+
 /**
- * Runs a query, unless this turn has its rows already. Each caller gets copies.
+ * A prepared query that doesn't run if this turn has its rows already. Callers share the rows, so they mustn't change them.
  * @param tables all that the query reads
- * @param key the query's name and its values
  */
-export async function readOnce<T extends object>(
+export function readOnce<P extends Values, Row extends object>(
   db: Db,
   tables: readonly Table[],
-  key: readonly unknown[],
-  query: () => Promise<readonly T[]>,
-): Promise<T[]> {
-  const reads = db.isTransaction ? undefined : running.getStore()?.reads
-  const id = JSON.stringify(key)
-  const read = reads?.get(id) ?? { tables, rows: query() }
-  reads?.set(id, read)
-  try {
-    return (await read.rows).map((row) => ({ ...row }) as T)
-  } catch (error) {
-    reads?.delete(id)
-    throw error
+  build: QueryOf<P, Row>,
+): (...values: P) => Promise<Row[]> {
+  const [query, number] = [prepared(db, build), queries++]
+  return async (...values) => {
+    const reads = db.isTransaction ? undefined : running.getStore()?.reads
+    const id = JSON.stringify([number, values])
+    const read = reads?.get(id) ?? { tables, rows: query(...values) }
+    reads?.set(id, read)
+    try {
+      return [...(await read.rows)] as Row[]
+    } catch (error) {
+      reads?.delete(id)
+      throw error
+    }
   }
 }
 

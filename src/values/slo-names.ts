@@ -2,6 +2,7 @@
 
 import type { Asker } from '../declarations/context.ts'
 import { distance } from '../format/distance.ts'
+import { cacheRecent } from '../runtime/recent.ts'
 import type { SloRow } from '../store/schema.ts'
 import { matchesOf } from './scan/patterns.ts'
 
@@ -9,8 +10,9 @@ import { matchesOf } from './scan/patterns.ts'
 const FORGIVEN_FROM = 5
 export const LONGEST_NAME = 60
 
-export const nameKey = (name: string): string =>
-  name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim()
+export const nameKey = cacheRecent((name) =>
+  name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim(),
+)
 
 export interface SloName {
   readonly key: string

@@ -10,9 +10,11 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Kysely } from 'kysely'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { backupStore } from '../../src/store/backup.ts'
+import { ColumnNames } from '../../src/store/column-names.ts'
 import { StoreError } from '../../src/store/errors.ts'
 import { storedClaims } from '../../src/store/expiring.ts'
 import { storedZones } from '../../src/store/people.ts'
+import { storedReviewCards } from '../../src/store/review-cards.ts'
 import type { Tables } from '../../src/store/schema.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
@@ -49,12 +51,12 @@ describe('the file', () => {
     store = await openStore({ engine: 'sqlite', file })
   })
 
-  test('waits for the disk at every commit, except for a claim or a thread outside a transaction', async () => {
+  test('waits for the disk at every commit, except for a claim, a thread or a card outside a transaction', async () => {
     const database = openSqlite(file)
-    const db = new Kysely<Tables>({ dialect: sqliteDialect(database) })
+    const db = new Kysely<Tables>({ dialect: sqliteDialect(database), plugins: [new ColumnNames()] })
     const flushed: unknown[] = []
     database.function('note', (level) => flushed.push(level === 2))
-    for (const table of ['claims', 'threads', 'people'])
+    for (const table of ['claims', 'threads', 'people', 'review_cards'])
       database.exec(`create temp trigger on_${table} after insert on ${table}
         begin select note(synchronous) from pragma_synchronous; end`)
 
@@ -62,9 +64,11 @@ describe('the file', () => {
     await storedZones(db).set('W', 'U', 'UTC')
     await storedThreads(db).keep({ workspace: 'W', place: 'C', thread: '1' }, '{}', 1)
     await db.transaction().execute((inside) => storedClaims(inside).claim('W', 'second', 1))
+    await storedReviewCards(db).addNote('W', 'note', 1)
+    await storedZones(db).set('W', 'V', 'UTC')
     await db.destroy()
 
-    expect(flushed).toEqual([false, true, false, true])
+    expect(flushed).toEqual([false, true, false, true, false, true])
   })
 
   test('has a write-ahead log, and holds references', async () => {

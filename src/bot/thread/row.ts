@@ -2,6 +2,7 @@
 
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { answersTo, type OpenQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
@@ -32,10 +33,12 @@ interface FirstRow extends Question {
 
 export function parseThread(row: string, asker: Pick<Asker, 'now'>): Thread {
   const now = asker.now.epochMilliseconds
-  // An outage that is still running has gone on since the row was written.
-  const { version, ...thread } = JSON.parse(row, (_, value) =>
-    value?.running && value.from < now ? { ...value, seconds: (now - value.from) / 1000 } : value,
-  )
+  // An outage that is still running has gone on since the row was written. A reviver is slow, and most rows have none.
+  const upToNow = (_: string, value?: Outage): unknown =>
+    value?.running && value.from !== undefined && value.from < now
+      ? { ...value, seconds: (now - value.from) / 1000 }
+      : value
+  const { version, ...thread } = JSON.parse(row, row.includes('"running"') ? upToNow : undefined)
   if (version === VERSION) return thread
   return fromSecondFormat(version === undefined ? fromFirstFormat(row, { now: asker.now, zone: 'UTC' }) : thread)
 }
