@@ -1,4 +1,4 @@
-// One side of `reviews`: the bot of a checkout, which holds reviews for each line of input and prints their CPU time.
+// One side of `reviews`: the bot of a checkout, which answers a message for each line of input and prints its CPU time.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -48,16 +48,15 @@ function expectOnCard(text: string): void {
   if (!drawn.includes(text)) throw new Error(`the card doesn't show "${text}": ${drawn}`)
 }
 
-/** The mean of a message in a whole review. */
-async function wholeReview(place: string): Promise<number> {
+/** The CPU time of each message of a whole review. */
+async function* wholeReview(place: string): AsyncGenerator<number> {
   now = now.add({ hours: 72 })
-  const [id, messages] = [`${now}`, reviewMessages(now, 'checkout')]
-  let total = 0
-  for (const { say, onCard = '' } of messages) {
-    total += await cpuOf(say, place, id)
+  const id = `${now}`
+  for (const { say, onCard = '' } of reviewMessages(now, 'checkout')) {
+    const cpu = await cpuOf(say, place, id)
     expectOnCard(onCard)
+    yield cpu
   }
-  return total / messages.length
 }
 
 async function newChannel(): Promise<string> {
@@ -90,10 +89,18 @@ async function longThread(): Promise<number[]> {
   return [median(early), median(late)]
 }
 
-const usual = await newChannel()
-for (let nth = 0; nth < EARLIER_REVIEWS; nth++) await wholeReview(usual)
-const round = async (): Promise<number[]> => [await wholeReview(usual), await wholeReview(await newChannel())]
+/** Reviews in one channel, and in a new one after each. */
+async function* rounds(): AsyncGenerator<number> {
+  const usual = await newChannel()
+  for (let nth = 0; nth < EARLIER_REVIEWS; nth++) await Array.fromAsync(wholeReview(usual))
+  for (;;) {
+    yield* wholeReview(usual)
+    yield* wholeReview(await newChannel())
+  }
+}
+
+const messages = rounds()
 for await (const line of createInterface({ input: process.stdin }))
-  console.log(JSON.stringify(await (line === 'long' ? longThread() : round())))
+  console.log(JSON.stringify(line === 'long' ? await longThread() : [(await messages.next()).value]))
 await parts.close()
 rmSync(folder, { recursive: true })
