@@ -3,6 +3,7 @@
 // A call holds what somebody typed, so it is deleted once nobody has used it for a while.
 
 import { sql } from 'kysely'
+import { prepared } from './prepared.ts'
 import type { Db, Ms } from './schema.ts'
 import { table } from './table.ts'
 
@@ -15,10 +16,17 @@ export const CALL_RETENTION_MS = 90 * DAY_MS
 const TOUCH_EVERY_MS = DAY_MS
 
 export function storedClaims(db: Db) {
+  const insert = prepared(db, (workspace: string, key: string, at: Ms) =>
+    db
+      .insertInto('claims')
+      .values({ workspace, key, at })
+      .onConflict((it) => it.doNothing())
+      .returning('key'),
+  )
   return {
     /** True for whoever asks first with this key, for as long as the claim is kept. */
     claim: async (workspace: string, key: string, at: Ms): Promise<boolean> =>
-      (await table(db, 'claims').add({ workspace, key, at })) > 0,
+      (await insert(workspace, key, at)).length > 0,
     /** False if there was no such claim. */
     release: (workspace: string, key: string): Promise<boolean> => table(db, 'claims').remove({ workspace, key }),
     /** How many claims have a key that starts like this. The start may not hold % or _. */
@@ -31,9 +39,12 @@ export function storedClaims(db: Db) {
 
 export function storedCalls(db: Db) {
   const calls = table(db, 'calls', 'hash')
+  const put = prepared(db, (workspace: string, hash: string, text: string, at: Ms, touchedBefore: Ms) =>
+    calls.putting({ workspace, hash, text, at }, { at }, sql`calls.at < ${touchedBefore}`),
+  )
   /** Saving the same hash again restarts its retention. */
   async function keep(workspace: string, hash: string, text: string, at: Ms): Promise<void> {
-    await calls.put({ workspace, hash, text, at }, { at }, sql`calls.at < ${at - TOUCH_EVERY_MS}`)
+    await put(workspace, hash, text, at, at - TOUCH_EVERY_MS)
   }
   return {
     keep,

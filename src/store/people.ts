@@ -1,5 +1,6 @@
 // What people have set for themselves: their time zone, and whether scoreboards show them.
 
+import { prepared } from './prepared.ts'
 import type { Db } from './schema.ts'
 import { table } from './table.ts'
 
@@ -18,9 +19,10 @@ export function storedPeople(db: Db) {
 
 export function storedZones(db: Db) {
   const people = table(db, 'people', 'person')
+  const find = prepared(db, (workspace: string, person: string) => people.select({ workspace, person }))
   return {
     get: async (workspace: string, person: string): Promise<string | undefined> =>
-      (await people.find({ workspace, person }))?.zone ?? undefined,
+      (await find(workspace, person))[0]?.zone ?? undefined,
     async set(workspace: string, person: string, zone: string): Promise<void> {
       await people.put({ workspace, person, zone, hidden: 0 }, { zone })
     },

@@ -80,8 +80,9 @@ export function storedReviewCards(db: Db) {
     named: (workspace: string, names: readonly string[]): Promise<ReviewCard[]> =>
       withNames(workspace, ...names.map((name) => `\n${name}\n`)),
     /** The cards of a channel that were changed last. */
-    recent: (workspace: string, place: string, limit: number): Promise<ReviewCard[]> =>
-      cards.select({ workspace, place }).orderBy('at', 'desc').limit(limit).execute(),
+    recent: prepared(db, (workspace: string, place: string, limit: number) =>
+      cards.select({ workspace, place }).orderBy('at', 'desc').limit(limit),
+    ),
     /** The same in all channels. */
     latest: (workspace: string, limit: number): Promise<ReviewCard[]> =>
       cards.select({ workspace }).where('ref', 'is not', null).orderBy('at', 'desc').limit(limit).execute(),

@@ -34,8 +34,14 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
     Number(
       (await db.updateTable<string>(name).set(to).where(filterCondition(filter)).executeTakeFirst()).numUpdatedRows,
     )
+  const putting = (row: Values<T>, changed: Partial<Values<T>> = row, condition = sql<boolean>`true`) =>
+    db
+      .insertInto<string>(name)
+      .values(row as never)
+      .onConflict((conflict) => conflict.columns(key).doUpdateSet(changed).where(condition))
   return {
     select,
+    putting,
     updating,
     update,
     find: (filter: Filter<T>): Promise<Tables[T] | undefined> => select(filter).executeTakeFirst() as never,
@@ -48,14 +54,8 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
       return Number((await insert.onConflict((it) => it.doNothing()).executeTakeFirst()).numInsertedOrUpdatedRows)
     },
     /** Inserts the row. If its key is taken, sets `changed` there, unless that row fails the `condition`. True if it wrote either. */
-    async put(row: Values<T>, changed: Partial<Values<T>> = row, condition = sql<boolean>`true`): Promise<boolean> {
-      const { numInsertedOrUpdatedRows } = await db
-        .insertInto<string>(name)
-        .values(row as never)
-        .onConflict((conflict) => conflict.columns(key).doUpdateSet(changed).where(condition))
-        .executeTakeFirst()
-      return numInsertedOrUpdatedRows === 1n
-    },
+    put: async (...given: Parameters<typeof putting>): Promise<boolean> =>
+      (await putting(...given).executeTakeFirst()).numInsertedOrUpdatedRows === 1n,
     /** Replaces the revision before. False if somebody else was faster. */
     async revise(row: Tables[T] & { readonly revision: number }, changed: Partial<Tables[T]> = row): Promise<boolean> {
       const keyValues = Object.fromEntries(Object.entries(row).filter(([column]) => key.includes(column)))

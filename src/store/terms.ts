@@ -2,13 +2,14 @@
 
 import { LRUCache } from 'lru-cache'
 import { within } from '../runtime/timeout.ts'
+import { prepared } from './prepared.ts'
 import type { Db, TermRow } from './schema.ts'
 import { table } from './table.ts'
 
 export function storedTerms(db: Db) {
   const terms = table(db, 'terms', 'key')
   return {
-    ofWorkspace: (workspace: string): Promise<TermRow[]> => terms.select({ workspace }).orderBy('key').execute(),
+    ofWorkspace: prepared(db, (workspace: string) => terms.select({ workspace }).orderBy('key')),
     /** Adds a term, or replaces the one with its key. */
     put: (row: TermRow): Promise<unknown> => terms.put(row),
     /** True if there was one. */

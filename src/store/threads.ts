@@ -1,6 +1,7 @@
 // What a thread is talking about: its last question, as numbers and names, so that the next message can change it.
 
 import { sql } from 'kysely'
+import { prepared } from './prepared.ts'
 import type { Db, InPlace, Ms } from './schema.ts'
 import { table } from './table.ts'
 import { readOnce } from './turn-reads.ts'
@@ -29,6 +30,18 @@ export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Pro
 
 export function storedThreads(db: Db) {
   const threads = table(db, 'threads', 'place', 'thread')
+  const replace = prepared(
+    db,
+    (workspace: string, place: string, thread: string, question: string, at: Ms, before: string) =>
+      threads
+        .putting({ workspace, place, thread, question, at }, { question, at }, sql`threads.question = ${before}`)
+        .returning('at'),
+  )
+  const begin = prepared(db, (workspace: string, place: string, thread: string, question: string, at: Ms, oldest: Ms) =>
+    threads
+      .putting({ workspace, place, thread, question, at }, { question, at }, sql`threads.at < ${oldest}`)
+      .returning('at'),
+  )
   const byKey = readOnce(db, ['threads'], (workspace: string, place: string, thread: string) =>
     threads.select({ workspace, place, thread }),
   )
@@ -46,15 +59,15 @@ export function storedThreads(db: Db) {
       await threads.put({ workspace, place, thread, question, at }, { question, at })
     },
     /** The same if the thread still is `before`, or else false. Undefined stands for none, or one that has expired. */
-    swap(
+    async swap(
       { workspace, place, thread }: ThreadKey,
       before: string | undefined,
       question: string,
       at: Ms,
     ): Promise<boolean> {
-      const isExpired = sql<boolean>`threads.at < ${at - THREAD_RETENTION_MS}`
-      const isUnchanged = before === undefined ? isExpired : sql<boolean>`threads.question = ${before}`
-      return threads.put({ workspace, place, thread, question, at }, { question, at }, isUnchanged)
+      const row = [workspace, place, thread, question, at] as const
+      const written = await (before === undefined ? begin(...row, at - THREAD_RETENTION_MS) : replace(...row, before))
+      return written.length > 0
     },
   }
 }
