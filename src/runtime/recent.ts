@@ -23,7 +23,10 @@ export function cacheRecent<Result>(compute: (text: string) => Result, max = 4):
 export function cachePerObject<K extends object, V>(make: (key: K) => V): (key: K) => V {
   const made = new WeakMap<K, V>()
   return (key) => {
-    if (!made.has(key)) made.set(key, make(key))
-    return made.get(key) as V
+    const known = made.get(key)
+    if (known !== undefined || made.has(key)) return known as V
+    const value = make(key)
+    made.set(key, value)
+    return value
   }
 }

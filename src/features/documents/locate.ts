@@ -19,8 +19,12 @@ export const headingsOver = (piece: Piece | undefined): string[] =>
 
 const termsOfPiece = cachePerObject(({ text }: Piece) => termLine(text))
 
+const weightOfAll = cachePerObject((paragraphs: Passage['paragraphs']) =>
+  paragraphs.reduce((sum, { text }) => sum + weightOf(text), 0),
+)
+
 function piecesIn(outline: Outline, { offset, paragraphs }: Passage): Piece[] {
-  const end = paragraphs.reduce((sum, { text }) => sum + weightOf(text), offset)
+  const end = offset + weightOfAll(paragraphs)
   return outline.slice(pieceAt(outline, offset), pieceAt(outline, end - 1) + 1)
 }
 

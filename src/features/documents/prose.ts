@@ -82,6 +82,9 @@ function tidy(words: readonly Words[]): Text {
 /** A line break inside a sentence, where an editor has wrapped it. Any other stays, since it may part two commands. */
 const WRAPPED = /(?<=^.{50,}[ ]\p{L}+,? \p{L}+[,.]?) ?\n[ \t]*(?=\p{L}+[,.]?(?: \p{L}+[,.]?(?: |$)|$))/gmu
 
+/** One line that starts with a letter and has no sign of markup. Most prose is like that, and the parser is slow to start. */
+const UNMARKED = /^\p{L}[^\p{Cc}*_`[<&\\]*(?<!\s)$/u
+
 export function proseSpans(prose: string, source: Source): Text {
   if (isPlainText(source)) return withLinks([plain(prose)])
   const [item = '', indent = '', marker = ''] = LIST_ITEM.exec(prose) ?? []
@@ -91,9 +94,11 @@ export function proseSpans(prose: string, source: Source): Text {
     .replace(/^(?:[ \t]*> ?)+/gm, '')
     .replace(/(?<=:):$/, '')
   const markdown = isMarkdown(source) ? unquoted.replace(WRAPPED, ' ') : unquoted
-  const words = parse(markdown, source, false).flatMap((node, at) =>
-    node.type === 'paragraph' ? [plain(at > 0 ? '\n' : ''), ...wordsOf(node.children, markdown, source)] : [],
-  )
+  const words = UNMARKED.test(markdown)
+    ? [plain(markdown)]
+    : parse(markdown, source, false).flatMap((node, at) =>
+        node.type === 'paragraph' ? [plain(at > 0 ? '\n' : ''), ...wordsOf(node.children, markdown, source)] : [],
+      )
   const bullet = item && `${indent.slice(0, 8)}${marker.length > 1 ? marker : '•'} `
   return tidy([plain(bullet), ...words])
 }

@@ -1,6 +1,7 @@
 // The one ranking of documents and incidents. MiniSearch finds the best texts, and their best passages then settle the order.
 
 import { setImmediate } from 'node:timers/promises'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { type Passage, passagesOf } from './passages.ts'
 import { type Query, type QueryTerm, rarity } from './query.ts'
 import type { Searchable, SearchIndex } from './search-index.ts'
@@ -24,20 +25,26 @@ const BONUS = { pairs: 0.7, heading: 0.4, aspect: 0.15 }
 
 export const isPrefix = (term: string): boolean => term.length >= SHORTEST_PREFIX && !/\d/.test(term)
 
-function weightedShare({ terms }: Query, has: (term: string) => boolean): number {
-  const weightOf = (some: readonly QueryTerm[]): number => some.reduce((sum, { weight }) => sum + weight, 0)
-  return weightOf(terms.filter(({ term }) => has(term))) / (weightOf(terms) || 1)
+function weightedShare({ terms }: Query, has: (term: QueryTerm) => boolean): number {
+  let [found, whole] = [0, 0]
+  for (const each of terms) {
+    whole += each.weight
+    if (has(each)) found += each.weight
+  }
+  return found / (whole || 1)
 }
 
-/** Whether a line of terms has this one, as the search matches it. */
-const hasTerm = (line: string, term: string): boolean => line.includes(isPrefix(term) ? ` ${term}` : ` ${term} `)
+/** How a term stands in a line of terms, as the search matches it. */
+const needleOf = (term: string): string => (isPrefix(term) ? ` ${term}` : ` ${term} `)
+const needleOfTerm = cachePerObject(({ term }: QueryTerm) => needleOf(term))
 
 /** The share of the query's terms that a line of terms has, weighted by their rarity. */
-export const coverageOf = (line: string, query: Query): number => weightedShare(query, (term) => hasTerm(line, term))
+export const coverageOf = (line: string, query: Query): number =>
+  weightedShare(query, (each) => line.includes(needleOfTerm(each)))
 
 /** How well a piece of text fits, from 0 to about 2. */
 export function passageScore({ terms, headingTerms }: Pick<Passage, 'terms' | 'headingTerms'>, query: Query): number {
-  const aspectIn = (line: string): number => Number(query.aspects.some((term) => hasTerm(line, term)))
+  const aspectIn = (line: string): number => Number(query.aspects.some((term) => line.includes(needleOf(term))))
   const pairs = query.pairs.filter((pair) => terms.includes(pair)).length / (query.pairs.length || 1)
   const aspect = aspectIn(terms) + 2 * aspectIn(headingTerms)
   return (
@@ -76,7 +83,7 @@ export async function rank<T extends Searchable>(
     const item = index.items.get(id)
     const [best, ...others] = rankPassages(item?.text ?? '', query)
     if (!item || !best) continue
-    const coverage = weightedShare(query, (term) => queryTerms.includes(term))
+    const coverage = weightedShare(query, ({ term }) => queryTerms.includes(term))
     hits.push({ item, coverage, score: score * (1 + passageScore(best, query)), passages: [best, ...others] })
     if (item.text.length > LONG_TEXT) await setImmediate()
   }

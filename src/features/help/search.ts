@@ -69,18 +69,25 @@ type IndexedEntry = (typeof index)[number]
 
 /** The cosine between the query and the entry's nearest question. */
 function highestCosine(query: Vector, { entry, postings }: IndexedEntry): number {
-  const cosines = entry.asked.map(() => 0)
+  const cosines = new Float64Array(entry.asked.length)
+  let highest = 0
   for (const [term, queryWeight] of query)
-    for (const { question, weight } of postings.get(term) ?? [])
-      cosines[question] = (cosines[question] ?? 0) + weight * queryWeight
-  return Math.max(...cosines)
+    for (const { question, weight } of postings.get(term) ?? []) {
+      cosines[question] = (cosines[question] as number) + weight * queryWeight
+      highest = Math.max(highest, cosines[question])
+    }
+  return highest
 }
 
 function scoreOf(query: Vector, indexed: IndexedEntry): number {
   const { keywords, mentions } = indexed
   let covered = 0
   // An entry may have a word by chance, and each further mention halves that doubt.
-  for (const [term, weight] of query) covered += weight ** 2 * (1 - 0.5 ** (mentions.get(term)?.length ?? 0))
+  for (const [term, weight] of query) {
+    const times = mentions.get(term)?.length
+    if (times) covered += weight ** 2 * (1 - 0.5 ** times)
+  }
+  if (covered === 0) return 0
   const nearest = highestCosine(query, indexed)
   const score = NEAREST_WEIGHT * nearest + (1 - NEAREST_WEIGHT) * covered
   const gain = keywords.isDisjointFrom(query) ? 0 : KEYWORD_GAIN * score * (1 - score)
