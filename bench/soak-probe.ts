@@ -1,8 +1,6 @@
 // Loaded into the program before it starts, for the soak: asked for by a message, collects the garbage and tells what is left.
 
 process.on('message', () => {
-  // What was finalised by the first is freed by the second.
-  globalThis.gc?.()
   globalThis.gc?.()
   const { rss, heapUsed, external } = process.memoryUsage()
   const { user, system } = process.cpuUsage()
