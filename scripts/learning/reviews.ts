@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Concept } from '../../src/content/entry.ts'
 import { LINES } from '../../src/english/models/weights.ts'
-import { denialClauses } from '../../src/english/tagger/denials.ts'
+import { denialClauses, denialFeatures } from '../../src/english/tagger/denials.ts'
 import { gistFeatures } from '../../src/english/tagger/gist.ts'
 import { isOf } from '../../src/english/tagger/kinds.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
@@ -186,7 +186,10 @@ export function denialData(): TrainingData {
     .map(readMarked)
     .flatMap(({ text, marks }) => (marks[0] ? denialClauses(text) : []))
     .map((text) => ({ text, label: 0 }))
-  const examples = [...labelled, ...said].map(({ text, label }) => ({ features: gistFeatures(text), label }))
+  const examples = [...labelled, ...said].map(({ text, label }) => ({
+    features: denialFeatures(text.toLowerCase()),
+    label,
+  }))
   const training = { classes: 2, least: 4, most: 12_000, rounds: 20, rate: 0.15, decay: 1e-3, dropout: 0.1 }
   return { datasets: [{ examples, training }] }
 }

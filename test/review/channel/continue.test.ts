@@ -329,6 +329,18 @@ test('a drill stays in its thread, whether that is said above its timeline or af
   expect(await spent()).toBe(57)
 })
 
+test.each(['this is a real incident', 'that was a real one', 'this was not a drill', 'that was not just a test'])(
+  '%j takes nothing back, above a timeline or afterwards',
+  async (words) => {
+    const { thread, spent } = await open()
+    await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)
+    const { text } = await thread('real', LIVE).say(words)
+
+    expect(await spent()).toBe(57)
+    expect(text).not.toContain('leave this outage out')
+  },
+)
+
 test('a review that tells of no outage leaves the verdict alone', async () => {
   const { thread, verdict } = await open()
   await thread('retro').call(sloCall('facts', { name: 'checkout' }))
