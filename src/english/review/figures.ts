@@ -166,7 +166,7 @@ function sidesOf(text: string): [from: string, to: string] {
   // "How long was it down after the rollback?" only names where to count from.
   const opening = namedEventIn(said.slice(0, lead).join(' ')).role === 'start' ? ['end'] : said.slice(0, lead)
   const to = joint < 0 && lead > 0 ? opening : said.slice(joint + 1)
-  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ')]
+  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ').replace(' take', '')]
 }
 
 /** Whether a phrase names something else than this milestone, be it in the timeline or not. */
@@ -198,7 +198,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
   // "How long did the rollback take?" names one step, and asks for both of its ends.
   if (!detail.startsWith('start') && !detail.startsWith('detected') && words(sides[0]).at(-1) === 'long')
-    return measureCall('step', tagged, { to: sides[1].replace(' take', '') })
+    return measureCall('step', tagged, { to: sides[1] })
   const fixedAt = linesOfKind(tagged.review, 'fix').findLast(({ happenedAt }) => happenedAt)?.happenedAt
   const [from = '', to = ''] = detail.split('-').map((end, side) => {
     const said = sides[side] ?? ''
