@@ -3,6 +3,7 @@
 // It doesn't decide what a value is for. Days are found first, then times, and the scanner gets what they leave.
 
 import type { Clock } from '../../declarations/values.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
 import { dayOf, todayOf } from '../day.ts'
 import { findAmounts } from './chat-amounts.ts'
 import { findDayParts, findDays } from './chat-days.ts'
@@ -16,7 +17,7 @@ export type { ChatValue, DayPart } from './chat-words.ts'
 const OPAQUE = /https?:\/\/\S+|<[@#!][^\s<>]+>|(?<!\S):[\w+-]+:(?!\w)|[\w.,]{40,}/g
 
 /** All values of a message, in order. None overlaps another. */
-export function chatValuesIn(text: string): readonly ChatValue[] {
+export const chatValuesIn = cacheRecent((text): readonly ChatValue[] => {
   const opaque = matchesOf(text, OPAQUE).map(({ index, 0: whole }) => ({ from: index, to: index + whole.length }))
   let rest = maskRanges(text, opaque)
   return [findDays, findTimes, findDayParts, findAmounts]
@@ -27,7 +28,7 @@ export function chatValuesIn(text: string): readonly ChatValue[] {
     })
     .map((value) => ({ ...value, text: text.slice(value.from, value.to) }))
     .sort((a, b) => a.from - b.from)
-}
+})
 
 /** The latest such day that isn't in the future. Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
 export function pastDayOf(day: string, clock: Clock): Temporal.PlainDate | undefined {
