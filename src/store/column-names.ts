@@ -18,14 +18,16 @@ export function rowMaker(fields: readonly string[]): RowMaker {
 }
 
 export class ColumnNames extends CamelCasePlugin {
-  /** A prepared query keeps its id. */
-  readonly #makers = new WeakMap<object, RowMaker>()
+  /** By the names of the columns. */
+  readonly #makers = new Map<string, RowMaker>()
 
-  override async transformResult({ result, queryId }: PluginTransformResultArgs): Promise<QueryResult<UnknownRow>> {
+  override async transformResult({ result }: PluginTransformResultArgs): Promise<QueryResult<UnknownRow>> {
     const [first] = result.rows
     if (!first) return result
-    const toRow = this.#makers.get(queryId) ?? rowMaker(Object.keys(first).map((column) => this.camelCase(column)))
-    this.#makers.set(queryId, toRow)
+    const columns = Object.keys(first)
+    const key = columns.join()
+    const toRow = this.#makers.get(key) ?? rowMaker(columns.map((column) => this.camelCase(column)))
+    this.#makers.set(key, toRow)
     return { ...result, rows: result.rows.map((stored) => toRow(Object.values(stored))) }
   }
 }

@@ -6,6 +6,9 @@ import type { Db } from './schema.ts'
 export type Values = readonly (string | number)[]
 export type QueryOf<P extends Values, Row> = (...values: P) => { compile(db: Db): CompiledQuery<Row> }
 
+/** A query for a longer list is rare, and isn't kept. */
+const MOST_VALUES = 20
+
 class Placeholder {
   readonly at: number
 
@@ -22,7 +25,7 @@ export function prepared<P extends Values, Row>(db: Db, build: QueryOf<P, Row>):
   const byCount: CompiledQuery<Row>[] = []
   return async (...values) => {
     const query = byCount[values.length] ?? build(...(values.map((_, at) => new Placeholder(at)) as never)).compile(db)
-    byCount[values.length] = query
+    if (values.length <= MOST_VALUES) byCount[values.length] = query
     const parameters = query.parameters.map((each) => (each instanceof Placeholder ? values[each.at] : each))
     return (await db.executeQuery<Row>({ ...query, parameters })).rows
   }

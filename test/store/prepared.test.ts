@@ -1,7 +1,8 @@
-// A prepared query is built once, and never runs with the values of another call.
+// A prepared query is built once, and no query gets the values or the columns of another.
 
 import { Kysely, sql } from 'kysely'
 import { expect, test, vi } from 'vitest'
+import { ColumnNames } from '../../src/store/column-names.ts'
 import { prepared } from '../../src/store/prepared.ts'
 import type { Tables } from '../../src/store/schema.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
@@ -18,4 +19,13 @@ test('it is built once for each number of values, and each call gets its own', a
 
   expect(found.flat()).toEqual([{ text: 'a-ba' }, { text: "'-?'" }, { text: 'c-dec' }])
   expect(build).toHaveBeenCalledTimes(2)
+})
+
+test('two queries from one builder each get their own columns', async () => {
+  const dialect = sqliteDialect(openSqlite(':memory:'))
+  await using db = new Kysely<Tables>({ dialect, plugins: [new ColumnNames()] })
+  const both = db.selectFrom(sql<{ firstOne: 1; other: 2 }>`(select 1 as first_one, 2 as other)`.as('t')).selectAll()
+
+  expect(await both.clearSelect().select('other').execute()).toEqual([{ other: 2 }])
+  expect(await both.execute()).toEqual([{ firstOne: 1, other: 2 }])
 })
