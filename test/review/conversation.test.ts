@@ -101,6 +101,14 @@ test('a secret in a line is masked', async () => {
   expect(JSON.stringify(await lines('cause'))).toContain('<masked-secret>')
 })
 
+test('a long list of lengths neither opens a review nor changes one', async () => {
+  const list = `checkout was down ${Array.from({ length: 200 }, (_, at) => `${at + 2}m`).join(' ')}`
+  const [alone, inReview] = [await played(list), await played(`${TOLD} || ${list}`)]
+
+  expect(alone.reply.answer.type).toBe('refusal')
+  expect(inReview.reply.answer).toMatchObject({ code: 'over-limit' })
+})
+
 test('a message that is too long is refused, and changes nothing', async () => {
   const { reply, lines } = await played(`${TOLD} || the cause was ${'a slow query and '.repeat(100)}more`)
 

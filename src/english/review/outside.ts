@@ -190,12 +190,10 @@ async function readStatement(
     : undefined
 }
 
-/** Weighing each value against all others would take seconds for a few hundred. */
-const MOST_VALUES = 50
+/** Each value is weighed against all others, which would take seconds for a few hundred. */
+export const MOST_VALUES = 50
 
-/** A text that has no parts and is full of values tells no story. */
-const isList = ({ text }: Message, parts: readonly MessagePart[]): boolean =>
-  !parts[0] && chatValuesIn(text).length > MOST_VALUES
+export const hasTooManyValues = (text: string): boolean => chatValuesIn(text).length > MOST_VALUES
 
 export async function readOutsideReview(
   message: Message,
@@ -213,7 +211,7 @@ export async function readOutsideReview(
   const isLatency =
     chatValuesIn(message.text).some((value) => value.kind === 'length' && value.seconds < 1) &&
     !message.values.some(({ kind }) => kind === 'time' || kind === 'range')
-  if (isForLedger || isPastedLog || isLatency || isList(message, parts)) return undefined
+  if (isForLedger || isPastedLog || isLatency || hasTooManyValues(message.text)) return undefined
   // The outage was only asked about, and this is the answer.
   if (thread.waiting?.[0] && !message.asks && !message.values[0] && deniesOutage(message.masked))
     return { call: sloCall('dismiss', { until: `${context.asker.now.epochMilliseconds}` }), isCommand: true }

@@ -40,7 +40,7 @@ import { tellsFurther } from '../topic/subject.ts'
 import { existingReview, isAnotherIncident, tellsMore } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { lineCorrection } from './line-corrections.ts'
-import { endOfLogged, readOpening, readOutsideReview } from './outside.ts'
+import { endOfLogged, hasTooManyValues, MOST_VALUES, readOpening, readOutsideReview } from './outside.ts'
 import { correction, isAfterWhatIf, STATES_FACT } from './revise.ts'
 import { tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
@@ -59,7 +59,7 @@ export async function readForReview(
   readAlone: ReadAlone,
 ): Promise<Candidate | undefined> {
   if (!review) return readOutsideReview(message, readerContext, readAlone)
-  if (tokensOf(message.text).length > MOST_TOKENS) return readLongPaste(message.text)
+  if (tokensOf(message.text).length > MOST_TOKENS || hasTooManyValues(message.text)) return readLongPaste(message.text)
   const tagged = await tagMessage(message, readerContext)
   const { parts, slos, thread } = tagged
   if (isForOtherReader(tagged)) return undefined
@@ -99,7 +99,7 @@ function readLongPaste(text: string): Candidate {
     return { call: sloCall('note', { text, kind: 'timeline' }), isCommand: true }
   throw new Refusal(
     'over-limit',
-    "That's too long for me to read at once, so I've kept nothing. Send it in parts of up to 200 words, or with a time at the start of each line.",
+    `That's too long for me to read at once, so I've kept nothing. Send it in parts of up to 200 words and ${MOST_VALUES} figures, or with a time at the start of each line.`,
   )
 }
 
