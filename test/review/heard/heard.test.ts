@@ -194,6 +194,15 @@ describe('an answer from the thread', () => {
     expect(await chat.spent('checkout')).toBe(175)
   })
 
+  test('names the times of the lines that it keeps in their order', async () => {
+    const chat = await openThread()
+    const { text } = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
+    const times = /timeline lines \((.+?)\)/.exec(text)?.[1]?.split(', ') ?? []
+
+    expect(times.length).toBeGreaterThan(2)
+    expect(times).toEqual(times.toSorted())
+  })
+
   test('counts an incident once that was logged in another thread', async () => {
     const chat = await openThread()
     await chat.send({ command: '/slo log checkout 14:00-14:20' }, ELSEWHERE)

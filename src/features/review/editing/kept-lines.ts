@@ -55,7 +55,8 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
   const { noun } = KINDS[kind]
   if (noun) {
     const hasTimes = kind === 'timeline' && length <= MOST_NAMED
-    const times = hasTimes ? ` (${lines.map((line) => timeText(line, after)).join(', ')})` : ''
+    const inOrder = lines.toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+    const times = hasTimes ? ` (${inOrder.map((line) => timeText(line, after)).join(', ')})` : ''
     return [`${length === 1 ? `a ${noun[0]}` : plural(length, ...noun)}${times}`]
   }
   // "The cause" would sound as if it had replaced the one before.
