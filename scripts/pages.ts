@@ -201,7 +201,7 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   now: 'An ISO time with its offset. The real time by default.',
   zone: "The person's time zone, such as `Europe/Berlin`. The machine's by default.",
   person: 'The id of who asks.',
-  name: 'What they are called.',
+  name: 'What they are called. The console forgets it when it ends.',
   place: 'The id of the channel.',
   workspace: 'The id of the workspace.',
   direct: '`false` for a channel. It is a direct message by default.',
