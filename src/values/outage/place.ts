@@ -24,22 +24,24 @@ function unitOf({ text, value }: ScannedValue): number {
   return unit === 'hours' && !more ? 3600 : 0
 }
 
+/** So many characters on each side of a number can give it a unit. */
+const REACH = 60
+
 /** "5, 7 and 12 minutes" and "60 minutes, 20 of them planned" name their unit once. */
 function withUnit(value: ScannedValue, lengths: readonly ScannedValue[], text: string): ScannedValue {
   if (value.kind !== 'number' || lengths.length === 0) return value
   const next = lengths.find(({ from }) => from > value.from)
-  const around = `${text.slice(0, value.from)}#${text.slice(value.to)}`
+  const after = text.slice(value.to, value.to + REACH)
+  const around = `${text.slice(Math.max(0, value.from - REACH), value.from)}#${after}`
   const gap = next ? textBetween(text, value, next) : ''
   const isListed = /^(?:, \d+)*,? (?:and|\+) $/.test(gap) || (gap === ' of the ' && PLANNED.test(text))
   const goesOn = /# of (?:them|those|which)\b|\b(?:of which|another|plus) #(?:\W*$|,| (?:were|on|at|planned)\b)/i.test(
     around,
   )
   // Planned work is told in the unit of its outage: "planned for 30 minutes but took 50".
-  const [word = ''] = words(text.slice(value.to).split(/[,;.?]/, 1)[0] ?? '').filter(
-    (each) => !['was', 'were'].includes(each),
-  )
+  const [word = ''] = words(after.split(/[,;.?]/, 1)[0] ?? '').filter((each) => !['was', 'were'].includes(each))
   const endsOverrun = word === '' && around.includes('took #')
-  const isOfPlan = PLANNED.test(text) && (goesOn || endsOverrun || ['planned', 'unplanned'].includes(word))
+  const isOfPlan = (goesOn || endsOverrun || ['planned', 'unplanned'].includes(word)) && PLANNED.test(text)
   const isRelapse = word === '' && around.includes('down again for #')
   const beside = isListed
     ? next
