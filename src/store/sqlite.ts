@@ -36,9 +36,10 @@ const QUERY = /^select\b/i
  * process without waiting for the disk, and the next other write takes them along. So a slow disk doesn't hold up every answer.
  */
 const UNFLUSHED = [
-  /^insert into "(?:claims|threads)"/,
-  /^(?:insert into|update|delete from) "review_cards"/,
-  /^update "\w+" set "at" = \? where/,
+  ...['claims', 'threads', 'review_cards'].map((name) => `insert into "${name}"`),
+  'update "review_cards"',
+  'delete from "review_cards"',
+  ...['review_lines', 'unlogged_incidents'].map((name) => `update "${name}" set "at" = ? where`),
 ]
 
 const SQLITE_BUSY = 5
@@ -163,7 +164,7 @@ class SqliteConnection implements DatabaseConnection {
     const known = this.#prepared.get(sql)
     if (known) return known
     const statement = this.database.prepare(sql)
-    const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.some((pattern) => pattern.test(sql))
+    const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.some((start) => sql.startsWith(start))
     const columns = statement.columns().map(({ name }) => name)
     statement.setReturnArrays(true)
     const made = { statement, toRow: columns[0] ? rowMaker(columns) : undefined, flushes }
