@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
-import { hashOf, mix } from '../models/tokens.ts'
+import { EDGE, hashOf, mix } from '../models/tokens.ts'
 import { tokensOf } from './features.ts'
 import { gistFeatures } from './gist.ts'
 import { MOST_TOKENS } from './parts.ts'
@@ -23,16 +23,23 @@ export function denialClauses(text: string): string[] {
   return [...all].filter((clause) => clause.trim())
 }
 
-const NEGATIONS = ['not', "'t", 'no', 'never', 'none', 'nothing', 'nobody', 'wasnt', 'isnt'].map((word) => hashOf(word))
+const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
+const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt")
+/** The "no" in "no it was real" is an answer, and negates nothing. */
+const SUBJECTS = hashesOf('it its this that thats we i')
 
-/** A negation turns the words after it around: "not real" takes an outage back, and "not a drill" confirms it. */
-export function denialFeatures(clause: string): number[] {
-  const tokens = tokensOf(clause).slice(0, MOST_TOKENS)
-  const negation = tokens.findIndex(({ word }) => NEGATIONS.includes(word))
-  const scoped = tokens.flatMap(({ word, stem }, at) =>
-    negation >= 0 && at > negation ? [mix(8, word), mix(9, stem)] : [mix(10, word), mix(11, stem)],
+/** A negation turns the rest of its clause around: "not real" takes an outage back, and "not a drill" confirms it. */
+export function denialFeatures(text: string): number[] {
+  const tokens = tokensOf(text).slice(0, MOST_TOKENS)
+  const negations = tokens.filter(
+    ({ word }, at) => NEGATIONS.includes(word) && !SUBJECTS.includes(tokens[at + 1]?.word ?? EDGE),
   )
-  return [...new Set([...gistFeatures(clause), ...scoped])]
+  const scoped = tokens.flatMap(({ word, stem, clause, from }) =>
+    negations.some((each) => each.clause === clause && each.from < from)
+      ? [mix(8, word), mix(9, stem)]
+      : [mix(10, word), mix(11, stem)],
+  )
+  return [...new Set([...gistFeatures(text), ...scoped])]
 }
 
 export function deniesOutage(text: string): boolean {

@@ -329,17 +329,28 @@ test('a drill stays in its thread, whether that is said above its timeline or af
   expect(await spent()).toBe(57)
 })
 
-test.each(['this is a real incident', 'that was a real one', 'this was not a drill', 'that was not just a test'])(
-  '%j takes nothing back, above a timeline or afterwards',
-  async (words) => {
-    const { thread, spent } = await open()
-    await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)
-    const { text } = await thread('real', LIVE).say(words)
+test.each([
+  'this is a real incident',
+  'that was a real one',
+  'this was not a drill',
+  'that was not just a test',
+  'no, it was a real outage',
+  'no it was real',
+])('%j takes nothing back, above a timeline or afterwards', async (words) => {
+  const { thread, spent } = await open()
+  await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)
+  const { text } = await thread('real', LIVE).say(words)
 
-    expect(await spent()).toBe(57)
-    expect(text).not.toContain('leave this outage out')
-  },
-)
+  expect(await spent()).toBe(57)
+  expect(text).not.toContain('leave this outage out')
+})
+
+test('a "no" in front of a denial leaves it one', async () => {
+  const { thread } = await open()
+  await thread('drill', LIVE).say(REPORT)
+
+  expect((await thread('drill', LIVE).say('no it was a drill')).text).toContain('leave this outage out')
+})
 
 test('a review that tells of no outage leaves the verdict alone', async () => {
   const { thread, verdict } = await open()
