@@ -166,7 +166,7 @@ function sidesOf(text: string): [from: string, to: string] {
   // "How long was it down after the rollback?" only names where to count from.
   const opening = namedEventIn(said.slice(0, lead).join(' ')).role === 'start' ? ['end'] : said.slice(0, lead)
   const to = joint < 0 && lead > 0 ? opening : said.slice(joint + 1)
-  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ').replace(' take', '')]
+  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.filter((word) => word !== 'take').join(' ')]
 }
 
 /** Whether a phrase names something else than this milestone, be it in the timeline or not. */

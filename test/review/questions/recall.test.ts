@@ -29,6 +29,8 @@ test.each([
   ['when was that?', /20 Nov/],
   ['how long before anybody noticed?', /^7 minutes/],
   ['how long from the page to the rollback?', /^22 minutes/],
+  ['timeline: 10:30 standby takeover || how long from the page to the standby takeover?', /^21 minutes/],
+  ['how long did the failover take?', /“the failover”/],
   ['how long was it down after the rollback?', /^7 minutes/],
   ['how long until we told customers?', /doesn't say when “we told customers”/],
   ["what's the MTTD and MTTR?", /^7 minutes to detect, 36 minutes to recover/],
