@@ -105,8 +105,9 @@ function driverOf(connection: SqliteConnection): Driver {
 
 interface Prepared {
   readonly statement: StatementSync
-  /** Undefined for a statement that returns no rows. */
-  readonly toRow: RowMaker | undefined
+  /** How many columns it returns. */
+  readonly width: number
+  readonly toRow: RowMaker
   /** Undefined for a query, which writes nothing. */
   readonly flushes: boolean | undefined
 }
@@ -127,12 +128,14 @@ class SqliteConnection implements DatabaseConnection {
     const values = parameters as SQLInputValue[]
     for (let tries = 1; ; tries++) {
       try {
-        const { statement, toRow, flushes = this.#flushes } = this.#prepare(sql)
+        const { statement, width, toRow, flushes = this.#flushes } = this.#prepare(sql)
         // SQLite refuses the change inside a transaction. Its `begin` has switched flushing on.
         if (flushes !== this.#flushes && !this.database.isTransaction) this.#setFlushing(flushes)
-        if (toRow) return { rows: (statement.all(...values) as unknown as unknown[][]).map(toRow) as R[] }
-        const { changes } = statement.run(...values)
-        return { rows: [], numAffectedRows: BigInt(changes) }
+        if (width === 0) return { rows: [], numAffectedRows: BigInt(statement.run(...values).changes) }
+        const rows = statement.all(...values) as unknown as unknown[][]
+        // A migration has changed the columns behind a `*`.
+        const isStale = rows[0] && rows[0].length !== width && this.#prepared.delete(sql)
+        return { rows: rows.map(isStale ? this.#prepare(sql).toRow : toRow) as R[] }
       } catch (error) {
         // A statement that found the file locked has done nothing, so it can be repeated as it is.
         if (sqliteCode(error) !== SQLITE_BUSY || tries === MAX_TRIES) throw error
@@ -167,7 +170,7 @@ class SqliteConnection implements DatabaseConnection {
     const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.some((start) => sql.startsWith(start))
     const columns = statement.columns().map(({ name }) => name)
     statement.setReturnArrays(true)
-    const made = { statement, toRow: columns[0] ? rowMaker(columns) : undefined, flushes }
+    const made = { statement, width: columns.length, toRow: rowMaker(columns), flushes }
     this.#prepared.set(sql, made)
     return made
   }

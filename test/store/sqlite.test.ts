@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as wait } from 'node:timers/promises'
-import { Kysely } from 'kysely'
+import { Kysely, sql } from 'kysely'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { backupStore } from '../../src/store/backup.ts'
 import { ColumnNames } from '../../src/store/column-names.ts'
@@ -69,6 +69,16 @@ describe('the file', () => {
     await db.destroy()
 
     expect(flushed).toEqual([false, true, false, true, false, true])
+  })
+
+  test('gives a statement the columns of today, after another process has changed its table', async () => {
+    await using db = new Kysely<Tables>({ dialect: sqliteDialect(openSqlite(file)) })
+    const read = async () => (await sql`select * from trial`.execute(db)).rows
+    await direct({ engine: 'sqlite', file }, 'create table trial as select 1 as gone, 2 as kept')
+    expect(await read()).toEqual([{ gone: 1, kept: 2 }])
+    await direct({ engine: 'sqlite', file }, 'alter table trial drop column gone')
+
+    expect(await read()).toEqual([{ kept: 2 }])
   })
 
   test('has a write-ahead log, and holds references', async () => {
