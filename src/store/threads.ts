@@ -1,6 +1,6 @@
 // What a thread is talking about: its last question, as numbers and names, so that the next message can change it.
 
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { prepared } from './prepared.ts'
 import type { Db, InPlace, Ms } from './schema.ts'
 import { table } from './table.ts'
@@ -30,18 +30,13 @@ export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Pro
 
 export function storedThreads(db: Db) {
   const threads = table(db, 'threads', 'place', 'thread')
-  const replace = prepared(
-    db,
-    (workspace: string, place: string, thread: string, question: string, at: Ms, before: string) =>
-      threads
-        .putting({ workspace, place, thread, question, at }, { question, at }, sql`threads.question = ${before}`)
-        .returning('at'),
-  )
-  const begin = prepared(db, (workspace: string, place: string, thread: string, question: string, at: Ms, oldest: Ms) =>
-    threads
-      .putting({ workspace, place, thread, question, at }, { question, at }, sql`threads.at < ${oldest}`)
-      .returning('at'),
-  )
+  /** Replaces the row if it passes a test against one more value. */
+  const putIf = (test: (value: string | Ms) => RawBuilder<boolean>) =>
+    prepared(db, (workspace: string, place: string, thread: string, question: string, at: Ms, value: string | Ms) =>
+      threads.putting({ workspace, place, thread, question, at }, { question, at }, test(value)).returning('at'),
+    )
+  const replace = putIf((before) => sql`threads.question = ${before}`)
+  const begin = putIf((oldest) => sql`threads.at < ${oldest}`)
   const byKey = readOnce(db, ['threads'], (workspace: string, place: string, thread: string) =>
     threads.select({ workspace, place, thread }),
   )

@@ -4,7 +4,7 @@ import { cachePerObject } from '../../runtime/recent.ts'
 import type { Document } from './document.ts'
 import { hasIdentifier } from './identifiers.ts'
 import { type Outline, outlineOf, type Piece, pieceAt, squeezed, trailOf } from './outline.ts'
-import { headingsIn, type Passage, termLine, weightOf } from './passages.ts'
+import { headingsIn, type Passage, termLine } from './passages.ts'
 import { isAskedSection, isSubject, type Query } from './query.ts'
 import { byScore, coverageOf, passageScore } from './rank.ts'
 
@@ -19,14 +19,8 @@ export const headingsOver = (piece: Piece | undefined): string[] =>
 
 const termsOfPiece = cachePerObject(({ text }: Piece) => termLine(text))
 
-const weightOfAll = cachePerObject((paragraphs: Passage['paragraphs']) =>
-  paragraphs.reduce((sum, { text }) => sum + weightOf(text), 0),
-)
-
-function piecesIn(outline: Outline, { offset, paragraphs }: Passage): Piece[] {
-  const end = offset + weightOfAll(paragraphs)
-  return outline.slice(pieceAt(outline, offset), pieceAt(outline, end - 1) + 1)
-}
+const piecesIn = (outline: Outline, { offset, end }: Passage): Piece[] =>
+  outline.slice(pieceAt(outline, offset), pieceAt(outline, end - 1) + 1)
 
 /** The first section that has the fix or the cause, if the query asks for one. */
 const askedSection = (outline: Outline, query: Query): Piece | undefined =>

@@ -14,6 +14,8 @@ export interface Passage {
   readonly number: number
   /** The weight of the text before it. */
   readonly offset: number
+  /** The same with its own weight. */
+  readonly end: number
   /** The heading that it starts under. */
   readonly heading: string
   readonly paragraphs: readonly Paragraph[]
@@ -89,7 +91,8 @@ function splitPassages(markdown: string): Passage[] {
   return groups.map((group, at) => {
     const text = printParagraphs(group.paragraphs)
     const headings = [group.heading, ...headingsIn(group.paragraphs)]
-    return { ...group, number: at + 1, text, terms: termLine(text), headingTerms: termLine(headings.join('\n')) }
+    const end = groups[at + 1]?.offset ?? offset
+    return { ...group, end, number: at + 1, text, terms: termLine(text), headingTerms: termLine(headings.join('\n')) }
   })
 }
 
