@@ -14,7 +14,7 @@ import { loadUnloggedOutages } from '../../features/slo/unlogged-reviews.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { pointerIn } from '../../values/pointer.ts'
-import { chatValuesIn } from '../../values/scan/chat.ts'
+import { chatValuesIn, hasTooManyValues } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -189,11 +189,6 @@ async function readStatement(
     ? askToOpen(await readOpening(await tag(), readAlone), context)
     : undefined
 }
-
-/** Each value is weighed against all others, which would take seconds for a few hundred. */
-export const MOST_VALUES = 50
-
-export const hasTooManyValues = (text: string): boolean => chatValuesIn(text).length > MOST_VALUES
 
 export async function readOutsideReview(
   message: Message,

@@ -14,6 +14,7 @@ import { readReport } from '../../../values/outage/report.ts'
 import { ADDS } from '../../../values/outage/roles.ts'
 import { readingsOf } from '../../../values/outage/within.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
+import { hasTooManyValues } from '../../../values/scan/chat.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -215,6 +216,7 @@ function hintBeside({ text: time }: ScannedValue, { text, hint }: Remark): Hint 
  * is the text of the remark's last new value.
  */
 export function valueChoices(remark: Remark): { readonly choices: readonly Choice[]; readonly value?: string } {
+  if (hasTooManyValues(remark.text)) return { choices: [] }
   // Beside a time such as 19:00, 1.24 is a version and not a time.
   const isVersion = ({ text }: ScannedValue): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(remark.text)
   const isUsable = (each: ScannedValue): boolean =>
