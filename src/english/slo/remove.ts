@@ -67,6 +67,8 @@ export const REMOVE: Intent = {
     if ((!slos[0] && !isReview(thread)) || !mayAskToWrite(message) || masked.includes('"')) return undefined
     const main = message.clauses.find((clause) => REMOVES.test(clause.masked))
     if (!main || /\b(?:forget|drop) (?:about )?(?:it|that)\W*$|n't\b/i.test(main.text)) return undefined
+    if (['no false alarm', 'not a false alarm'].some((denied) => main.text.toLowerCase().includes(denied)))
+      return undefined
     const isPlain = foreignWords(pointerIn(main.masked).rest.replace(REMOVES, '')).every(isCommonWord)
     if (!isPlain && chanceOf(message, 'remove', 'forget') < 0.8) return undefined
     if (isReview(thread) && namesReview(main.masked)) return { call: sloCall('delete-review') }

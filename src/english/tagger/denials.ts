@@ -25,20 +25,28 @@ export function denialClauses(text: string): string[] {
 
 const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
 const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt")
-/** The "no" in "no it was real" is an answer, and negates nothing. */
 const SUBJECTS = hashesOf('it its this that thats we i')
+/** The "no" in "no it was real" is an answer, and negates nothing. */
+const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
+/** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
+const LINKS = hashesOf('of about think say said sure')
+const [NO, BUT, JUST] = hashesOf('no but just')
 
 /** A negation turns the rest of its clause around: "not real" takes an outage back, and "not a drill" confirms it. */
 export function denialFeatures(text: string): number[] {
   const tokens = tokensOf(text).slice(0, MOST_TOKENS)
-  const negations = tokens.filter(
-    ({ word }, at) => NEGATIONS.includes(word) && !SUBJECTS.includes(tokens[at + 1]?.word ?? EDGE),
-  )
-  const scoped = tokens.flatMap(({ word, stem, clause, from }) =>
-    negations.some((each) => each.clause === clause && each.from < from)
-      ? [mix(8, word), mix(9, stem)]
-      : [mix(10, word), mix(11, stem)],
-  )
+  let isNegated = false
+  const scoped = tokens.flatMap(({ word, stem, clause }, at) => {
+    const [before = EDGE, after = EDGE] = [tokens[at - 1]?.word, tokens[at + 1]?.word]
+    // In chat, the next clause often comes without a comma: "it wasn't a drill it was real".
+    const isRunOn = SUBJECTS.includes(word)
+      ? !LINKS.includes(before)
+      : word === BUT || (word === JUST && !NEGATIONS.includes(before))
+    if (isRunOn || clause !== tokens[at - 1]?.clause) isNegated = false
+    const features = isNegated ? [mix(8, word), mix(9, stem)] : [mix(10, word), mix(11, stem)]
+    isNegated ||= NEGATIONS.includes(word) && !(word === NO && AFTER_ANSWER.includes(after))
+    return features
+  })
   return [...new Set([...gistFeatures(text), ...scoped])]
 }
 

@@ -336,21 +336,29 @@ test.each([
   'that was not just a test',
   'no, it was a real outage',
   'no it was real',
+  'not a drill but a real outage',
+  "it wasn't staging it was prod",
+  'no real impact numbers yet',
+  'this is no false alarm',
+  'this is not a false alarm',
 ])('%j takes nothing back, above a timeline or afterwards', async (words) => {
   const { thread, spent } = await open()
   await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)
   const { text } = await thread('real', LIVE).say(words)
 
   expect(await spent()).toBe(57)
-  expect(text).not.toContain('leave this outage out')
+  expect(text).not.toMatch(/leave this outage out|remove the outage/)
 })
 
-test('a "no" in front of a denial leaves it one', async () => {
-  const { thread } = await open()
-  await thread('drill', LIVE).say(REPORT)
+test.each(['no it was a drill', 'there was no outage', 'not prod just staging', 'no worries it was only a drill'])(
+  '%j takes the outage back',
+  async (words) => {
+    const { thread } = await open()
+    await thread('drill', LIVE).say(REPORT)
 
-  expect((await thread('drill', LIVE).say('no it was a drill')).text).toContain('leave this outage out')
-})
+    expect((await thread('drill', LIVE).say(words)).text).toContain('leave this outage out')
+  },
+)
 
 test('a review that tells of no outage leaves the verdict alone', async () => {
   const { thread, verdict } = await open()
