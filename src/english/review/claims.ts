@@ -12,7 +12,7 @@ import {
   withSlots,
 } from '../../features/review/reading.ts'
 import type { Ms } from '../../store/schema.ts'
-import { saysAllFailed } from '../../values/outage/extent.ts'
+import { leavesShareOpen, saysAllFailed } from '../../values/outage/extent.ts'
 import { BEGAN, vagueShares } from '../../values/outage/report.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { saysFullyDown } from '../../values/outage/share.ts'
@@ -114,7 +114,7 @@ function impliedClaims(part: MessagePart, has: HasRole, facts: Facts, now: Ms): 
       return impliedByRelapse(part, has, facts, time)
     case 'share':
     case 'sharenow':
-      return has('share', 'shift') ? [] : [shareInWords(part)]
+      return has('share', 'shift') || onlyNamesOutage(part.text, facts) ? [] : [shareInWords(part)]
     default:
       return []
   }
@@ -125,14 +125,25 @@ const ALL =
     ' ',
   )
 const EXCEPT = ['only', 'except', 'some', 'almost', 'nearly', 'but', 'partial']
+/** Before one of these, "no" is an answer, unlike in "no requests got through". */
+const AFTER_ANSWER = ['it', "it's", 'that', "that's", 'this', 'the', 'we']
 
 /** "Everybody" is a share as much as "a third" is, unless it's denied or has an exception. */
 export function meansEverybody(text: string): boolean {
   const said = words(text.replaceAll("n't", ' not'))
-  const at = said.findIndex((word) => ALL.includes(word))
+  const at = said.findIndex(
+    (word, nth) => ALL.includes(word) && !(word === 'no' && AFTER_ANSWER.includes(said[nth + 1] ?? '')),
+  )
   const isDenied = said.slice(Math.max(0, at - 2), at).includes('not') && said[at] !== 'single'
   return (at >= 0 || saysAllFailed([text])) && !isDenied && !said.some((word) => EXCEPT.includes(word))
 }
+
+/** A bare "outage" means everybody until a share comes up. After that, it's only what people call the incident. */
+export const onlyNamesOutage = (text: string, { share, doubts = [] }: Facts): boolean =>
+  (share !== undefined || doubts.some((doubt) => doubt.share)) &&
+  words(text).includes('outage') &&
+  !leavesShareOpen(text) &&
+  !meansEverybody(text.toLowerCase().replaceAll('outage', 'one'))
 
 /** "It didn't end at 14:55" gives no end, unlike "it didn't end until 14:55" and "pages didn't load at 14:05". */
 function isDenied({ value, role, part }: RoledValue, text: string): boolean {

@@ -9,7 +9,7 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import type { ValueRole } from '../tagger/roles.ts'
 import { isLive, tellsOfOutage } from './begin.ts'
-import type { Claim } from './claims.ts'
+import { type Claim, onlyNamesOutage } from './claims.ts'
 import { instantOption } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -19,7 +19,10 @@ const lacks = (role: ValueRole, claims: readonly Claim[]): boolean =>
   !claims.some((each) => each.role === role && !each.standing)
 
 function wholeShare(claims: readonly Claim[], parts: readonly MessagePart[], facts: Facts): Claim | false {
-  const reports = parts.filter(({ kind }) => REPORTS.includes(kind)).map(({ text }) => text)
+  const reports = parts
+    .filter(({ kind }) => REPORTS.includes(kind))
+    .map(({ text }) => text)
+    .filter((text) => !onlyNamesOutage(text, facts))
   const isWhole = !facts.share && !claims.some(({ role }) => role === 'share') && saysAllFailed(reports)
   return isWhole && { role: 'share', text: '100%', from: 0, standing: 'derived' }
 }
