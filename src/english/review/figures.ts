@@ -4,8 +4,9 @@ import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, homeCall, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
-import { eventsFor } from '../../features/review/calls.ts'
+import { eventsFor, matchingLines } from '../../features/review/calls.ts'
 import {
+  affectedService,
   budgetLeftCall,
   hasSeveralServices,
   isRunning,
@@ -166,7 +167,11 @@ function sidesOf(text: string): [from: string, to: string] {
   // "How long was it down after the rollback?" only names where to count from.
   const opening = namedEventIn(said.slice(0, lead).join(' ')).role === 'start' ? ['end'] : said.slice(0, lead)
   const to = joint < 0 && lead > 0 ? opening : said.slice(joint + 1)
-  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.filter((word) => word !== 'take').join(' ')]
+  // In "how long did it take us to take the node out?", the step only begins after the first "to".
+  const verb = said.findIndex((word, at) => word === 'take' && said[at - 1] === 'it')
+  const ownTo = lead < 0 && verb > 0 ? said.slice(verb, verb + 3).indexOf('to') : -1
+  const step = ownTo > 0 ? said.slice(verb + ownTo + 1) : to.filter((word) => word !== 'take')
+  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), step.join(' ')]
 }
 
 /** Whether a phrase names something else than this milestone, be it in the timeline or not. */
@@ -194,7 +199,17 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   // "From the vendor's call" names its own event, whichever end the tagger takes it for.
   const isNamed = (end: string, said: string): boolean =>
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
-  if (detail === 'start-end' && !isNamed('start', sides[0])) return measureCall('length', tagged)
+  if (detail.startsWith('start') && !isNamed('start', sides[0])) {
+    const { role } = namedEventIn(sides[1])
+    // "How long did it take to roll back?" sounds like the recovery or the detection, but the timeline may have that step.
+    const [line] = matchingLines(sides[1].replace(affectedService(tagged.review).name, ''), tagged.review, 1)
+    if (!role && line?.kind === 'timeline' && line.role !== 'end' && text.includes('it take'))
+      return measureCall('between', tagged, { from: 'start', to: sides[1] })
+    if (detail === 'start-end' || sides[1] === 'it') return measureCall('length', tagged)
+    // The tagger takes any such question for one about the detection, unless it knows the verb.
+    const isOfOther = text.includes('it take') && role !== 'detected' && !cuesOf(sides[1]).noticed
+    if (detail === 'start-detected' && isOfOther) return undefined
+  }
   if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
   // "How long did the rollback take?" names one step, and asks for both of its ends.
   if (!detail.startsWith('start') && !detail.startsWith('detected') && words(sides[0]).at(-1) === 'long')

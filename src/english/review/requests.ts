@@ -10,7 +10,7 @@ import { searchWords } from '../../features/review/lookup.ts'
 import { isRunning, linesOfKind, type Review, sharedWords } from '../../features/review/reading.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
-import { kindOfLabel } from '../../values/review/kinds.ts'
+import { CAUSES, kindOfLabel, type LineKind } from '../../values/review/kinds.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
@@ -89,8 +89,14 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const timed = ['start', 'end', 'detected'].includes(detail) && timeCall(part, tagged)
   if (timed) return timed
   const asksPlainly = words(text)[0]?.startsWith('what') || namedEventIn(text).role === 'cause'
-  if (detail === 'cause' && !asksPlainly && linesOfKind(review, 'cause')[0] && namesUnknownSubject(text, tagged))
-    return sloCall('recall', { what: 'cause', question: text })
+  if (detail === 'cause' && !asksPlainly && linesOfKind(review, 'cause')[0]) {
+    if (namesUnknownSubject(text, tagged)) return sloCall('recall', { what: 'cause', question: text })
+    // "Was it the CDN?" asks for the verdict on that suspect.
+    const question = strangeIn(text).join(' ')
+    const isAmong = (...kinds: LineKind[]): boolean =>
+      matchingLines(question, { lines: linesOfKind(review, ...kinds) }, 1).length > 0
+    if (question && isAmong('ruled-out') && !isAmong(...CAUSES)) return sloCall('recall', { what: 'cause', question })
+  }
   const shown = {
     cause: 'cause',
     lessons: 'lessons',

@@ -3,6 +3,7 @@
 import { quoted } from '../../../declarations/refusal.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../../values/pointer.ts'
+import { keywords } from '../../../values/review/keywords.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { words } from '../../../values/scan/words.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
@@ -11,7 +12,7 @@ import { COMPONENT } from '../../../values/timeline/words.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
-import { nearestIncident, type Review } from '../record/review.ts'
+import { affectedService, nearestIncident, type Review } from '../record/review.ts'
 import { searchWords } from '../search/incident-index.ts'
 import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
 
@@ -43,7 +44,12 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   // "The status page" isn't the line in which somebody gets paged.
   const isOwnWord = ({ text }: TimelineEvent): boolean =>
     role !== undefined || namedEventIn(text).role !== 'detected' || sharedWords(namedEventIn(text).rest, phrase) > 0
-  const alike = bestMatches(bestMatches(kept.filter(isOwnWord), otherWords), phrase)
+  // The service's name is in many lines, so "fix checkout" isn't the line that reports checkout's errors.
+  const name = keywords(affectedService(review).name)
+  const telling = keywords(otherWords).filter((word) => !name.includes(word))
+  const namesLine = (event: TimelineEvent): boolean =>
+    role === undefined || event.role === role || keywords(event.text).some((word) => telling.includes(word))
+  const alike = bestMatches(bestMatches(kept.filter(isOwnWord).filter(namesLine), otherWords), phrase)
   const word = alike.filter(({ text }) => text.toLowerCase().includes(phrase.toLowerCase()))
   const matches = word.length === 1 && phrase.split(' ').length > 2 ? word : alike
   if (matches[0])

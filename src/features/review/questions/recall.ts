@@ -158,11 +158,15 @@ function recallState(_: string, review: Review): Recalled {
   }
 }
 
-/** For a question such as "why didn't the canary catch it?", whose subject no line has. */
-const recallCause = (_: string, review: Review): Recalled => ({
-  lead: "The review doesn't mention that. This is what it has on the cause.",
-  lines: linesOfKind(review, ...CAUSES).slice(0, MOST_QUOTES),
-})
+/** For a question about the cause that names something else: a suspect that was ruled out, or a subject that no line has. */
+function recallCause(question: string, review: Review): Recalled {
+  const [denied] = matchingLines(question, { lines: linesOfKind(review, 'ruled-out') }, 1)
+  const causes = linesOfKind(review, ...CAUSES)
+  return {
+    lead: denied ? undefined : "The review doesn't mention that. This is what it has on the cause.",
+    lines: compact([denied, ...causes]).slice(0, MOST_QUOTES),
+  }
+}
 
 const namesRto = (words: string): boolean =>
   sharedWords(words, 'RTO') > 0 || sharedWords(words, 'recovery time objective') > 2
