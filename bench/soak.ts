@@ -77,10 +77,12 @@ function takeOne(buttons: Button[]): Button | undefined {
   return buttons.splice(Math.floor(asks.random() * buttons.length), 1)[0]
 }
 
-/** The chart is behind a button. */
+/** The chart is behind this button. */
+const WORKING = 'Show the working'
+
 async function openChart({ buttons }: Shown): Promise<Shown> {
-  const working = await buttons.find(({ label }) => label === 'Show the working')?.press()
-  if (!working) throw new Error('no "Show the working" button')
+  const working = await buttons.find(({ label }) => label === WORKING)?.press()
+  if (!working) throw new Error(`no "${WORKING}" button`)
   // A chart that the platform turns away is sent again as text.
   if (REFUSED === 0 && !/data_visualization|attachment:\/\//.test(working.card)) throw new Error('no chart')
   return working
@@ -92,6 +94,8 @@ interface Action {
   readonly mayBeSilent?: boolean
   /** The label of the button that was pressed. */
   readonly label?: string
+  /** A press on the answer. It's a request of its own, so the platforms give it another 3 s. */
+  readonly next?: (answer: Shown) => Action
 }
 
 function act(side: Side, kind: Kind): Action {
@@ -102,12 +106,13 @@ function act(side: Side, kind: Kind): Action {
   const what = asks.make(kind === 'press' ? 'concept' : kind === 'choice' ? 'quiz' : kind)
   const shown = side.ask(what)
   const mayBeSilent = side.name === discord.name && 'say' in what && kind !== 'search'
-  return { shown: kind === 'chart' ? shown.then(openChart) : shown, shows: what.shows, mayBeSilent }
+  if (kind !== 'chart') return { shown, shows: what.shows, mayBeSilent }
+  return { shown, mayBeSilent, next: (answer) => ({ shown: openChart(answer), shows: what.shows, label: WORKING }) }
 }
 
-async function one(side: Side, kind: Kind): Promise<void> {
+async function one(side: Side, kind: Kind, send = (): Action => act(side, kind)): Promise<void> {
   const started = performance.now()
-  const { shown, shows, mayBeSilent, label } = act(side, kind)
+  const { shown, shows, mayBeSilent, label, next } = send()
   const action = `${side.name}, ${kind}${label ? ` of "${label}"` : ''}`
   const late = Promise.withResolvers<undefined>()
   const timer = setTimeout(() => late.resolve(undefined), LATE_MS)
@@ -124,6 +129,7 @@ async function one(side: Side, kind: Kind): Promise<void> {
       return failed(`${action}: no answer within ${LATE_MS / 1000} s`)
     }
     took.push(performance.now() - started)
+    if (next) return one(side, kind, () => next(answer))
     const wrong = wrongWith(answer, shows)
     if (wrong !== undefined) return failed(`${action}: ${wrong}`, answer.card)
     answered++
