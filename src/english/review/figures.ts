@@ -184,6 +184,12 @@ function namesOtherEvent(said: string, milestone: string, { review }: Tagged): b
   return event?.line !== undefined || !fits
 }
 
+/** Whether a line of the timeline, other than the recovery, has all of these words. The service's name doesn't count. */
+function namesStep(said: string, { review }: Tagged): boolean {
+  const [line] = matchingLines(said.replace(affectedService(review).name, ''), review, 1)
+  return line?.kind === 'timeline' && line.role !== 'end'
+}
+
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
   // A length that follows from rates is a calculator's.
   if (scan(tagged.message.text).some(({ kind }) => kind === 'rate')) return undefined
@@ -201,14 +207,13 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
   if (detail.startsWith('start') && !isNamed('start', sides[0])) {
     const { role } = namedEventIn(sides[1])
+    const hasOwnVerb = text.includes('it take')
     // "How long did it take to roll back?" sounds like the recovery or the detection, but the timeline may have that step.
-    const [line] = matchingLines(sides[1].replace(affectedService(tagged.review).name, ''), tagged.review, 1)
-    if (!role && line?.kind === 'timeline' && line.role !== 'end' && text.includes('it take'))
+    if (hasOwnVerb && !role && namesStep(sides[1], tagged))
       return measureCall('between', tagged, { from: 'start', to: sides[1] })
     if (detail === 'start-end' || sides[1] === 'it') return measureCall('length', tagged)
     // The tagger takes any such question for one about the detection, unless it knows the verb.
-    const isOfOther = text.includes('it take') && role !== 'detected' && !cuesOf(sides[1]).noticed
-    if (detail === 'start-detected' && isOfOther) return undefined
+    if (hasOwnVerb && detail === 'start-detected' && role !== 'detected' && !cuesOf(sides[1]).noticed) return undefined
   }
   if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
   // "How long did the rollback take?" names one step, and asks for both of its ends.
