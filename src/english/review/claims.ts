@@ -138,10 +138,10 @@ export function meansEverybody(text: string): boolean {
   return (at >= 0 || saysAllFailed([text])) && !isDenied && !said.some((word) => EXCEPT.includes(word))
 }
 
-/** A bare "outage" means everybody until a share comes up. After that, it's only what people call the incident. */
+/** A bare "outage" means everybody until a share comes up. After that, "it was a real outage" only confirms the incident. */
 export const onlyNamesOutage = (text: string, { share, doubts = [] }: Facts): boolean =>
   (share !== undefined || doubts.some((doubt) => doubt.share)) &&
-  words(text).includes('outage') &&
+  ['an outage', 'real outage', 'actual outage'].includes(words(text).slice(-2).join(' ')) &&
   !leavesShareOpen(text) &&
   !meansEverybody(text.toLowerCase().replaceAll('outage', 'one'))
 

@@ -31,6 +31,15 @@ test.each(['it was a real outage', 'this was a real outage', "no that's a real o
   },
 )
 
+test.each(['the outage hit most users', 'the outage hit more users than we thought'])(
+  '%j puts the share in doubt',
+  async (words) => {
+    const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
+
+    expect(reply.answer).toMatchObject({ spentSeconds: 900, doubts: [expect.anything()] })
+  },
+)
+
 test('"it was a full outage" replaces the share', async () => {
   expect((await played(`${TOLD} || actually it was a full outage || ${COST}`)).reply.answer.spentSeconds).toBe(1800)
 })
