@@ -31,14 +31,29 @@ test.each(['it was a real outage', 'this was a real outage', "no that's a real o
   },
 )
 
-test.each(['the outage hit most users', 'the outage hit more users than we thought'])(
-  '%j puts the share in doubt',
-  async (words) => {
-    const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
+test.each([
+  'the outage hit most users',
+  'the outage hit more users than we thought',
+  'the outage hit more people than that',
+  'the outage was bigger than that',
+  'the outage was smaller than that',
+  'the outage was longer than that',
+])('%j puts the cost in doubt', async (words) => {
+  const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
 
-    expect(reply.answer).toMatchObject({ spentSeconds: 900, doubts: [expect.anything()] })
-  },
-)
+  expect(reply.answer).toMatchObject({ spentSeconds: 900, doubts: [expect.anything()] })
+})
+
+test.each([
+  'the queue was bigger than usual',
+  'the outage last year was bigger than this one',
+  'we need more people than that',
+  'was the outage bigger than that?',
+])('%j raises no doubt', async (words) => {
+  const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
+
+  expect([reply.answer.spentSeconds, reply.answer.doubts]).toEqual([900, undefined])
+})
 
 test('"it was a full outage" replaces the share', async () => {
   expect((await played(`${TOLD} || actually it was a full outage || ${COST}`)).reply.answer.spentSeconds).toBe(1800)
