@@ -39,8 +39,8 @@ const REFUSALS = [
   { status: 200, headers: {}, body: { ok: false, error: 'invalid_blocks' } },
 ] as const
 
-/** One message in `oneIn` is turned away; none if it is 0. */
-export async function openSlack(random: () => number, oneIn = 0): Promise<SlackSide> {
+/** One message in `oneIn` is turned away; none if it is 0. `failed` hears of each method that this side doesn't know. */
+export async function openSlack(random: () => number, failed: (what: string) => void, oneIn = 0): Promise<SlackSide> {
   const waiting = new Map<string, (card: Fields) => void>()
   /** The channel of each pressed Share, by its key. A shared answer is posted there, not to its response URL. */
   const sharing = new Map<string, string>()
@@ -72,6 +72,10 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
       response.writeHead(status, { 'content-type': 'application/json', ...headers }).end(JSON.stringify(answer))
       return
     }
+    if (door === 'upload') {
+      response.end('ok')
+      return
+    }
     if (door === 'response') {
       const card = JSON.parse(body) as Fields
       if (card.blocks !== undefined) came(name, card)
@@ -80,10 +84,12 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
     }
     const fields = Object.fromEntries(new URLSearchParams(body))
     const sharer = () => sharing.entries().find(([, channel]) => channel === fields.channel)?.[0]
-    if (name.startsWith('chat.'))
+    // An uploaded file may have the rest of the answer as its comment.
+    if (name.startsWith('chat.') || (name === 'files.completeUploadExternal' && fields.blocks))
       came(fields.thread_ts ?? sharer(), { text: fields.text, blocks: JSON.parse(fields.blocks ?? '[]') as unknown })
     if (name === 'views.open') came(fields.trigger_id, JSON.parse(fields.view ?? '{}') as Fields)
-    const answer = answerOf(name, fields)
+    const answer = answerOf(name, fields, base)
+    if (!answer.ok) failed(`the bot called ${name}, which the soak's Slack doesn't have`)
     if (name.startsWith('chat.'))
       onWritten({ id: String(answer.ts), thread: fields.thread_ts, text: fields.blocks ?? '' })
     response.setHeader('content-type', 'application/json').end(JSON.stringify(answer))
@@ -200,11 +206,19 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
   }
 }
 
-/** As much of the Web API's answers as the bot reads. */
-function answerOf(method: string, { channel = '', user = '', ts = stamp() }: Readonly<Record<string, string>>): Fields {
+/** As much of the Web API's answers as the bot reads. One that lacks a field would make the bot retry, and its answer seem slow. */
+function answerOf(
+  method: string,
+  { channel = '', user = '', ts = stamp() }: Readonly<Record<string, string>>,
+  base: string,
+): Fields {
   if (method === 'users.info')
     return { ok: true, user: { id: user, name: user, tz: 'Europe/Berlin', profile: { display_name: user } } }
   if (method === 'conversations.info') return { ok: true, channel: { id: channel, is_member: true } }
   if (method.startsWith('chat.')) return { ok: true, channel, ts, message_ts: stamp() }
-  return { ok: true, user_id: BOT, bot_id: 'B0NINES', team_id: 'T0' }
+  if (method === 'auth.test') return { ok: true, user_id: BOT, bot_id: 'B0NINES', team_id: 'T0' }
+  if (method === 'files.getUploadURLExternal') return { ok: true, upload_url: `${base}/upload`, file_id: `F${ts}` }
+  return ['files.completeUploadExternal', 'views.open'].includes(method)
+    ? { ok: true }
+    : { ok: false, error: 'unknown_method' }
 }

@@ -44,14 +44,14 @@ const archive = mkdtempSync(join(tmpdir(), 'nines-documents-'))
 process.once('exit', () => rmSync(archive, { recursive: true }))
 writeArchive(archive, DOCS_MB)
 const asks = await openAsks(readdirSync(archive).map((name) => readFileSync(join(archive, name), 'utf8')))
-const slack = await openSlack(asks.random, REFUSED)
-const discord = await openDiscord(asks.random, REFUSED)
 const errors = new Map<string, number>()
 /** The first of each kind is printed at once, so that nobody waits for the end of a run that has failed. */
 const failed = (what: string, card = ''): void => {
   if (!errors.has(what) && errors.size < MOST_ERRORS_SHOWN) console.log(`error: ${what} ${card.slice(0, 500)}`)
   errors.set(what, (errors.get(what) ?? 0) + 1)
 }
+const slack = await openSlack(asks.random, failed, REFUSED)
+const discord = await openDiscord(asks.random, REFUSED)
 const wrongs = (): number => [...errors.values()].reduce((sum, each) => sum + each, 0)
 const documents = DOCS_MB > 0 ? { dir: archive, workspaces: [...slack.workspaces, ...discord.workspaces] } : undefined
 const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, documents, (line) =>
