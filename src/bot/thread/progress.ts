@@ -63,9 +63,10 @@ export function createProgress(
       store().then(({ messages }) => use(messages)),
     ).catch(onStoreProblem)
 
-  async function keepMessage(reply: string): Promise<void> {
-    const mayKeep = key && id && model?.keepsMessages
-    if (!mayKeep || (!message && !reply)) return
+  async function keepMessage(outcome?: Outcome): Promise<void> {
+    if (!key || !id || !model?.keepsMessages) return
+    const reply = outcome ? publicReply(outcome, results) : ''
+    if (!message && !reply) return
     const text = cut(message ?? '', LONGEST_PASTE)
     const isForeign =
       asker.readOnly !== undefined ||
@@ -95,7 +96,7 @@ export function createProgress(
     },
     async beforeWaiting(thread) {
       if (hasWaited) return
-      await Promise.all([thread !== saved && save(thread).catch(onStoreProblem), keepMessage('')])
+      await Promise.all([thread !== saved && save(thread).catch(onStoreProblem), keepMessage()])
       hasWaited = true
       letPass()
     },
@@ -108,7 +109,7 @@ export function createProgress(
       const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
       const isEdit = 'edited' in input
       const keepsOldReply = isEdit && reply.answer.type === 'refusal'
-      if (isEdit || !isPersonal) await keepMessage(keepsOldReply ? '' : publicReply(outcome, results))
+      if (isEdit || !isPersonal) await keepMessage(keepsOldReply ? undefined : outcome)
       return isSaved === true
     },
   }

@@ -160,7 +160,7 @@ function createLibrary(
     search,
     entriesOfHit: (hit) => pairOfHit(hit, tools) ?? byKey(hit),
     answers,
-    namesIn: (text) => namesIn(words(text), concepts, names),
+    namesIn: cacheRecent((text) => namesIn(words(text), concepts, names)),
     teamTerms,
     withTerms: (rows) => (rows.length + teamTerms.length === 0 ? library : withTerms(rows)),
     teamTerm(text) {

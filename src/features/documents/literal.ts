@@ -1,6 +1,7 @@
 // Finds words of a query that a passage has just as they were written. Only then does a reply claim a match, since no score tells a right
 // hit from a near one.
 
+import { cachePerObject } from '../../runtime/recent.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { isSubject, type Query } from './query.ts'
 import { termsOf, termsOfWord, WORD, wordsIn } from './terms.ts'
@@ -16,12 +17,12 @@ const LONGEST_PASSAGE = 10_000
 const lowerWords = (text: string): string[] => wordsIn(text).map((word) => word.toLowerCase())
 const wordLine = (text: string): string => ` ${lowerWords(text).join(' ')} `
 
-const queryLines = new WeakMap<Query, string>()
+const wordsOfQuery = cachePerObject(({ text }: Query) => ({ line: wordLine(text), count: wordsIn(text).length }))
 
 /** The longest run of the passage's words that the query has too, as the passage writes it. */
 function longestRun(passage: string, query: Query): string {
-  const line = queryLines.get(query) ?? wordLine(query.text)
-  queryLines.set(query, line)
+  const { line, count } = wordsOfQuery(query)
+  if (count < LEAST.words) return ''
   const words = matchesOf(passage, WORD)
   const lower = words.map(([word]) => word.toLowerCase())
   let [longest, length] = ['', LEAST.words]

@@ -18,6 +18,7 @@ export const headingsOver = (piece: Piece | undefined): string[] =>
   trailOf(piece?.section).map(({ heading }) => heading)
 
 const termsOfPiece = cachePerObject(({ text }: Piece) => termLine(text))
+const termsOfHeadings = cachePerObject((piece: Piece) => termLine(headingsOver(piece).join('\n')))
 
 const piecesIn = (outline: Outline, { offset, end }: Passage): Piece[] =>
   outline.slice(pieceAt(outline, offset), pieceAt(outline, end - 1) + 1)
@@ -48,7 +49,7 @@ export function locate(document: Document, passages: readonly Passage[], query: 
     passages.slice(0, MOST.passages).flatMap((passage) => piecesIn(outline, passage).slice(0, MOST.pieces)),
   )
   const scored = [...Map.groupBy(candidates, ({ section }) => section).values()].flatMap((pieces) => {
-    const headingTerms = termLine(headingsOver(pieces[0]).join('\n'))
+    const headingTerms = termsOfHeadings(pieces[0] as Piece)
     const lines = pieces.map(termsOfPiece)
     const ofSection = BONUS.section * coverageOf(headingTerms + lines.join(''), within)
     return pieces.map(({ index, text }, at) => {

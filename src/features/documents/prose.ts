@@ -80,7 +80,7 @@ function tidy(words: readonly Words[]): Text {
 }
 
 /** A line break inside a sentence, where an editor has wrapped it. Any other stays, since it may part two commands. */
-const WRAPPED = /(?<=^.{50,}[ ]\p{L}+,? \p{L}+[,.]?) ?\n[ \t]*(?=\p{L}+[,.]?(?: \p{L}+[,.]?(?: |$)|$))/gmu
+const WRAPPED = /(?= ?\n)(?<=^.{50,}[ ]\p{L}+,? \p{L}+[,.]?) ?\n[ \t]*(?=\p{L}+[,.]?(?: \p{L}+[,.]?(?: |$)|$))/gmu
 
 /** One line that starts with a letter and has no sign of markup. Most prose is like that, and the parser is slow to start. */
 const UNMARKED = /^\p{L}[^\p{Cc}*_`[<&\\]*(?<!\s)$/u

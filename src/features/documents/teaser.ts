@@ -1,6 +1,7 @@
 // Picks one sentence of a document for a list of hits. It's never a command, because that hit may be about something else.
 
 import { oneLine, shortened } from '../../format/text.ts'
+import type { Document } from './document.ts'
 import { outlineOf, type Piece } from './outline.ts'
 import { termLine } from './passages.ts'
 import { proseSpans } from './prose.ts'
@@ -18,7 +19,7 @@ const CODE = '$'
 const PROSE = /^[\p{Lu}\p{Lo}\d](?:(?! [-./~]+\w|\w\/\w+\/)[^|$<>=\\{}`*;]){15,}[^:]$/u
 const tellsToRun = hasAnyOf('run, ran, running, execute, type, sudo')
 
-function sentencesOf({ kind, text }: Piece, { item }: DocumentHit): string[] {
+function sentencesOf({ kind, text }: Piece, item: Document): string[] {
   if (kind !== 'prose') return []
   const words = proseSpans(text, item).map((span) =>
     span.kind === 'code' ? CODE : span.kind === 'link' || !('text' in span) ? '' : span.text,
@@ -38,8 +39,8 @@ function sentencesOf({ kind, text }: Piece, { item }: DocumentHit): string[] {
 /** The sentence near the match that has most of the query, or else the document's first. Empty if it has no prose there. */
 export function teaserOf(hit: DocumentHit, query: Query): string {
   const outline = outlineOf(hit.item)
-  const pieces = [...outline.slice(hit.at, hit.at + MOST_PIECES), ...outline.slice(0, MOST_PIECES)]
-  const sentences = pieces.flatMap((piece) => sentencesOf(piece, hit))
+  const pieces = new Set([...outline.slice(hit.at, hit.at + MOST_PIECES), ...outline.slice(0, MOST_PIECES)])
+  const sentences = [...pieces].flatMap((piece) => sentencesOf(piece, hit.item))
   const scored = sentences.map((sentence) => ({ sentence, score: coverageOf(termLine(sentence), query) }))
   return shortened(scored.sort(byScore)[0]?.sentence ?? '', LONGEST)
 }

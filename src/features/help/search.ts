@@ -51,48 +51,54 @@ function vectorOf(text: string): Vector {
   return new Map(terms.map((term) => [term, weightOf(term) / length]))
 }
 
-const index = ENTRIES.map((entry) => {
-  const { title, answer, asked, keywords } = entry
-  const terms = [title, answer, ...asked, ...keywords].flatMap((text) => [...termsOf(text)])
-  const postings = asked.flatMap((text, question) =>
-    Array.from(vectorOf(text), ([term, weight]) => ({ term, question, weight })),
-  )
-  return {
-    entry,
-    postings: Map.groupBy(postings, ({ term }) => term),
-    keywords: termsOf(keywords.join(' ')),
-    mentions: Map.groupBy(terms, (term) => term),
-  }
-})
+/** Every entry's questions in one list, each with the position of its entry. */
+const questions = ENTRIES.flatMap(({ asked }, entry) => asked.map((text) => ({ entry, text })))
+const questionsWith = Map.groupBy(
+  questions.flatMap(({ entry, text }, question) =>
+    Array.from(vectorOf(text), ([term, weight]) => ({ term, entry, question, weight })),
+  ),
+  ({ term }) => term,
+)
 
-type IndexedEntry = (typeof index)[number]
+const entriesWith = Map.groupBy(
+  ENTRIES.flatMap(({ title, answer, asked, keywords }, entry) => {
+    const terms = [title, answer, ...asked, ...keywords].flatMap((text) => [...termsOf(text)])
+    const keyTerms = termsOf(keywords.join(' '))
+    // An entry may have a word by chance, and each further mention halves that doubt.
+    return Array.from(
+      Map.groupBy(terms, (term) => term),
+      ([term, { length }]) => ({ term, entry, certainty: 1 - 0.5 ** length, isKeyword: keyTerms.has(term) }),
+    )
+  }),
+  ({ term }) => term,
+)
 
-/** The cosine between the query and the entry's nearest question. */
-function highestCosine(query: Vector, { entry, postings }: IndexedEntry): number {
-  const cosines = new Float64Array(entry.asked.length)
-  let highest = 0
+/** For each entry, the cosine between the query and its nearest question. */
+function highestCosines(query: Vector): Float64Array {
+  const [cosines, highest] = [new Float64Array(questions.length), new Float64Array(ENTRIES.length)]
   for (const [term, queryWeight] of query)
-    for (const { question, weight } of postings.get(term) ?? []) {
+    for (const { entry, question, weight } of questionsWith.get(term) ?? []) {
       cosines[question] = (cosines[question] as number) + weight * queryWeight
-      highest = Math.max(highest, cosines[question])
+      highest[entry] = Math.max(highest[entry] as number, cosines[question])
     }
   return highest
 }
 
-function scoreOf(query: Vector, indexed: IndexedEntry): number {
-  const { keywords, mentions } = indexed
-  let covered = 0
-  // An entry may have a word by chance, and each further mention halves that doubt.
-  for (const [term, weight] of query) {
-    const times = mentions.get(term)?.length
-    if (times) covered += weight ** 2 * (1 - 0.5 ** times)
-  }
-  if (covered === 0) return 0
-  const nearest = highestCosine(query, indexed)
-  const score = NEAREST_WEIGHT * nearest + (1 - NEAREST_WEIGHT) * covered
-  const gain = keywords.isDisjointFrom(query) ? 0 : KEYWORD_GAIN * score * (1 - score)
-  // A question that is nearly one of the entry's own needs no other evidence.
-  return Math.max(nearest ** 2, Math.min(score + gain, MOST_BY_WORDS))
+/** For each entry. */
+function scoresOf(query: Vector): Float64Array {
+  const covered = new Float64Array(ENTRIES.length)
+  const withKeyword = new Set<number>()
+  for (const [term, weight] of query)
+    for (const { entry, certainty, isKeyword } of entriesWith.get(term) ?? []) {
+      covered[entry] = (covered[entry] as number) + weight ** 2 * certainty
+      if (isKeyword) withKeyword.add(entry)
+    }
+  return highestCosines(query).map((nearest, entry) => {
+    const score = NEAREST_WEIGHT * nearest + (1 - NEAREST_WEIGHT) * (covered[entry] as number)
+    const gain = withKeyword.has(entry) ? KEYWORD_GAIN * score * (1 - score) : 0
+    // A question that is nearly one of the entry's own needs no other evidence.
+    return Math.max(nearest ** 2, Math.min(score + gain, MOST_BY_WORDS))
+  })
 }
 
 /** How much a clause that fits better than its whole message counts: "I'm new here, where do I start?". */
@@ -100,16 +106,17 @@ const CLAUSE_WEIGHT = 0.6
 
 /** All entries, the best first. */
 export function rankEntries(question: string): HelpHit[] {
-  const whole = vectorOf(question)
+  const whole = scoresOf(vectorOf(question))
   const clauses = question
     .split(/[,.!?:;] /)
     .filter((clause) => clause !== question)
     .map(vectorOf)
     .filter(({ size }) => size > 2)
-  const hits = index.map((indexed) => {
-    const ofWhole = scoreOf(whole, indexed)
-    const ofClause = Math.max(ofWhole, ...clauses.map((clause) => scoreOf(clause, indexed)))
-    return { entry: indexed.entry, score: ofWhole + CLAUSE_WEIGHT * (ofClause - ofWhole) }
+    .map(scoresOf)
+  const hits = ENTRIES.map((entry, at) => {
+    const ofWhole = whole[at] as number
+    const ofClause = Math.max(ofWhole, ...clauses.map((scores) => scores[at] as number))
+    return { entry, score: ofWhole + CLAUSE_WEIGHT * (ofClause - ofWhole) }
   })
   return hits.sort((a, b) => b.score - a.score)
 }

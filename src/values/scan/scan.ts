@@ -3,9 +3,9 @@
 // It doesn't decide what a quantity is for: "2 of 3" is two numbers, and whether they are regions that failed or nodes that are needed is
 // learned from the words around them. So digits inside names ("p99", "us-east-1") are found too.
 
-import { LRUCache } from 'lru-cache'
 import type { ScannedValue } from '../../declarations/values.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
 import { exact, isThousands, WORDS } from './numbers.ts'
 import { RULES, type Rule } from './rules.ts'
 import { MONTH, WEEKDAY } from './times.ts'
@@ -21,11 +21,8 @@ const CLOCKED = /\d[:T]\d|\d\s?[ap]\.?m|noon|midday|midnight|(?:from|between) \d
 
 const TIMELESS = RULES.filter(({ kind }) => kind !== 'range' && kind !== 'time')
 
-/** Several readers scan the same message, one after another. */
-const recent = new LRUCache<string, readonly ScannedValue[]>({ max: 4, memoMethod: scanAnew })
-
-/** All quantities of a text, in order; none overlaps another. */
-export const scan = (text: string): readonly ScannedValue[] => recent.memo(text)
+/** All quantities of a text, in order; none overlaps another. Several readers scan the same message, and each of its clauses. */
+export const scan = cacheRecent(scanAnew, 16)
 
 function scanAnew(text: string): readonly ScannedValue[] {
   const rules = CLOCKED.test(text) ? RULES : TIMELESS

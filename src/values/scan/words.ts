@@ -20,14 +20,13 @@ const stems = new Map<string, string>()
 
 /** The stem of one lower-case word. Short words and words with digits stay as they are. */
 export function stem(word: string): string {
-  if (word.length < 4 || /\d/.test(word))
-    return word.length === 4 && word.endsWith('s') && !word.endsWith('ss') ? word.slice(0, -1) : word
-  let known = stems.get(word)
-  if (known === undefined) {
-    known = stemmer(word)
-    if (stems.size < 50_000) stems.set(word, known)
-  }
-  return known
+  if (word.length < 4) return word
+  const known = stems.get(word)
+  if (known !== undefined) return known
+  if (/\d/.test(word)) return word.length === 4 && word.endsWith('s') && !word.endsWith('ss') ? word.slice(0, -1) : word
+  const found = stemmer(word)
+  if (stems.size < 50_000) stems.set(word, found)
+  return found
 }
 
 const NEEDS_CARE = /[^ -&(-~]|[a-z][A-Z]/
