@@ -64,7 +64,7 @@ function benchAsk(): Row[] {
 }
 
 async function startService(): Promise<Sizes> {
-  const [slack, discord] = [await openSlack(Math.random), await openDiscord(Math.random)]
+  const [slack, discord] = [await openSlack(Math.random, console.error), await openDiscord(Math.random)]
   const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, undefined, console.error)
   const sizes = await bot.measure()
   await bot.stop()
