@@ -18,7 +18,7 @@ import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
-import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { type ChatValue, wordSet } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
@@ -168,10 +168,8 @@ function sidesOf(text: string): [from: string, to: string] {
   const opening = namedEventIn(said.slice(0, lead).join(' ')).role === 'start' ? ['end'] : said.slice(0, lead)
   const to = joint < 0 && lead > 0 ? opening : said.slice(joint + 1)
   // In "how long did it take us to take the node out?", the step only begins after the first "to".
-  const verb = said.findIndex((word, at) => word === 'take' && said[at - 1] === 'it')
-  const ownTo = lead < 0 && verb > 0 ? said.slice(verb, verb + 3).indexOf('to') : -1
-  const step = ownTo > 0 ? said.slice(verb + ownTo + 1) : to.filter((word) => word !== 'take')
-  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), step.join(' ')]
+  const step = (lead < 0 && ownStep(text)) || to.filter((word) => word !== 'take').join(' ')
+  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), step]
 }
 
 /** Whether a phrase names something else than this milestone, be it in the timeline or not. */
@@ -184,10 +182,35 @@ function namesOtherEvent(said: string, milestone: string, { review }: Tagged): b
   return event?.line !== undefined || !fits
 }
 
-/** Whether a line of the timeline, other than the recovery, has all of these words. The service's name doesn't count. */
-function namesStep(said: string, { review }: Tagged): boolean {
-  const [line] = matchingLines(said.replace(affectedService(review).name, ''), review, 1)
-  return line?.kind === 'timeline' && line.role !== 'end'
+/** A line with one of these may only talk about its step. */
+const NOT_TAKEN = wordSet('suggested suggests proposed proposes considered discussed should not')
+
+/**
+ * "How long did it take to roll back?" sounds like the recovery or the detection, but a line other than the recovery may have all of
+ * those words. The service's name doesn't count.
+ */
+function stepCall(from: string, step: string, tagged: Tagged): Call | undefined {
+  const { review } = tagged
+  const [line] = matchingLines(step.replace(affectedService(review).name, ''), review, 1)
+  if (namedEventIn(step).role || line?.kind !== 'timeline' || line.role === 'end') return undefined
+  if (words(line.text).some((word) => NOT_TAKEN.has(word))) return sloCall('recall', { question: step })
+  return measureCall('between', tagged, { from, to: step })
+}
+
+/** "roll back" of "how long did it take us to roll back after the alert?". */
+function ownStep(text: string): string {
+  const said = text.replace('?', '').split(' ')
+  const verb = said.findIndex((word, at) => word === 'take' && said[at - 1] === 'it')
+  const to = verb > 0 ? said.slice(verb, verb + 3).indexOf('to') : -1
+  const step = to > 0 ? said.slice(verb + to + 1) : []
+  const lead = step.findIndex((word) => word === 'after' || word === 'once')
+  return step.slice(0, lead < 0 ? undefined : lead).join(' ')
+}
+
+/** "the alert" of "…to roll back after the alert?", or of "after the alert, how long…?". */
+function countedFrom(question: string): string | undefined {
+  const [, clause] = ` ${question.toLowerCase()}`.replace(' once ', ' after ').split(' after ')
+  return clause?.split(/[,?]/)[0]
 }
 
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
@@ -205,12 +228,13 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   // "From the vendor's call" names its own event, whichever end the tagger takes it for.
   const isNamed = (end: string, said: string): boolean =>
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
-  if (detail.startsWith('start') && !isNamed('start', sides[0])) {
+  const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
+  const hasOwnVerb = text.includes('it take')
+  const since = countedFrom(tagged.message.text) ?? (isFromStart && 'start')
+  const toStep = hasOwnVerb && since && stepCall(since, ownStep(text) || sides[1], tagged)
+  if (toStep) return toStep
+  if (isFromStart) {
     const { role } = namedEventIn(sides[1])
-    const hasOwnVerb = text.includes('it take')
-    // "How long did it take to roll back?" sounds like the recovery or the detection, but the timeline may have that step.
-    if (hasOwnVerb && !role && namesStep(sides[1], tagged))
-      return measureCall('between', tagged, { from: 'start', to: sides[1] })
     if (detail === 'start-end' || sides[1] === 'it') return measureCall('length', tagged)
     // The tagger takes any such question for one about the detection, unless it knows the verb.
     if (hasOwnVerb && detail === 'start-detected' && role !== 'detected' && !cuesOf(sides[1]).noticed) return undefined
