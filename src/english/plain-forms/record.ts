@@ -1,6 +1,6 @@
 // The plain forms for an incident while it runs, its phases, its severity and lead, and an action's ticket.
 
-import { allOf, type Call, defined, sloCall } from '../../declarations/call.ts'
+import { allOf, type Call, defined, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
@@ -19,6 +19,7 @@ import { clausesIn } from '../../values/outage/clauses.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
+import { reviewGoingOn } from '../review/read.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
 /** After a longer quiet, it's a new incident. */
@@ -67,6 +68,13 @@ function unlessStranger(
 const nowText = ({ clock }: ReaderContext): string => utcText(clock.now.epochMilliseconds)
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
+
+/** A comparison says that a figure is wrong, but not what's right. Undefined unless a review has just one outage, and that's over. */
+async function doubtOf(slot: 'length' | 'share', readerContext: ReaderContext): Promise<Call | undefined> {
+  const review = await reviewGoingOn(readerContext)
+  const isClear = review?.incidents.length === 1 && !isRunning(review)
+  return isClear ? sloCall('facts', { doubts: printJson([{ unplaced: slot }]) }) : undefined
+}
 
 export const RECORD_FORMS: readonly PlainForm[] = [
   {
@@ -125,6 +133,23 @@ export const RECORD_FORMS: readonly PlainForm[] = [
         unlessStranger(name, sloCall('edit', { ...which, ...values }), 'Should I reopen the outage?', readerContext)
       )
     },
+  },
+  {
+    does: 'Puts its length in doubt',
+    templates: ['[<sorry>] (it|the (outage|incident)) (was|lasted|went on) <much> (longer|shorter) <than-told>'],
+    examples: ['it was longer than we thought'],
+    after: LOGGED,
+    read: (_, __, readerContext) => doubtOf('length', readerContext),
+  },
+  {
+    does: 'Puts its share in doubt',
+    templates: [
+      '[<sorry>] (it|the (outage|incident)) was <much> (bigger|larger|wider|smaller) <than-told>',
+      '[<sorry>] (it|the (outage|incident)) (hit|affected) <much> (more|fewer) (people|users|customers|requests) <than-told>',
+    ],
+    examples: ['it hit more people than that'],
+    after: LOGGED,
+    read: (_, __, readerContext) => doubtOf('share', readerContext),
   },
   {
     does: 'Gives a part of it its own share',

@@ -125,8 +125,8 @@ const ALL =
     ' ',
   )
 const EXCEPT = ['only', 'except', 'some', 'almost', 'nearly', 'but', 'partial']
-/** Before one of these, "no" is an answer, unlike in "no requests got through". */
-const AFTER_ANSWER = ['it', "it's", 'that', "that's", 'this', 'the', 'we']
+/** Before one of these, "no" is an answer or compares, unlike in "no requests got through". */
+const AFTER_ANSWER = ['it', "it's", 'that', "that's", 'this', 'the', 'we', 'more', 'fewer', 'less']
 
 /** "Everybody" is a share as much as "a third" is, unless it's denied or has an exception. */
 export function meansEverybody(text: string): boolean {
@@ -144,22 +144,6 @@ export const onlyNamesOutage = (text: string, { share, doubts = [] }: Facts): bo
   ['an outage', 'real outage', 'actual outage'].includes(words(text).slice(-2).join(' ')) &&
   !leavesShareOpen(text) &&
   !meansEverybody(text.toLowerCase().replaceAll('outage', 'one'))
-
-const COMPARED: Readonly<Record<'share' | 'length', ReadonlySet<string>>> = {
-  share: wordSet('bigger larger wider smaller people users customers requests'),
-  length: wordSet('longer shorter'),
-}
-
-/** The slot that a clause corrects without a value: "it was bigger than that", "it hit fewer people than we thought". */
-function comparedSlot({ kind, text }: MessagePart, facts: Facts): ValueRole | undefined {
-  const said = words(text)
-  const than = said.indexOf('than')
-  const isOfRecord = ['that', 'we thought', 'i thought', 'i said'].includes(said.slice(than + 1).join(' '))
-  if (than < 0 || !isOfRecord || (kind !== 'share' && kind !== 'outage') || chatValuesIn(text)[0]) return undefined
-  const has = (slot: keyof typeof COMPARED): boolean => said.some((word) => COMPARED[slot].has(word))
-  if (has('length')) return isMissing('length', facts) ? undefined : 'length'
-  return has('share') && facts.share !== undefined ? 'share' : undefined
-}
 
 /** "It didn't end at 14:55" gives no end, unlike "it didn't end until 14:55" and "pages didn't load at 14:05". */
 function isDenied({ value, role, part }: RoledValue, text: string): boolean {
@@ -246,8 +230,6 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       !isAsked(part, message.text)
     )
       return [{ ...shareInWords({ ...part, kind: 'share' }), part, from: part.from }]
-    const compared = !values[0] && !isAsked(part, message.text) && comparedSlot(part, known)
-    if (compared) return [{ role: compared, text: UNPLACED, part, from: part.from }]
     const least = ['share', 'sharenow', 'relapse'].includes(part.kind) ? OFFERED : LIKELY
     if (part.chance < least || !isOf('fact', part) || isAsked(part, message.text)) return []
     const has = (...roles: ValueRole[]): boolean =>

@@ -143,6 +143,12 @@ function withoutLastTime(text: string): string {
   return AWAITS_TIME.test(before) || !before.endsWith(' ') ? text : before.trim()
 }
 
+/** The same goes for "08:20 tried a restart". */
+function withoutFirstTime(text: string): string {
+  const [time] = chatValuesIn(text)
+  return time?.kind === 'time' && time.from === 0 ? text.slice(time.to).replace(/^[\s:,–-]+/, '') : text
+}
+
 /** A part with the heading that it's kept under, and what it changes besides. */
 interface SortedPart extends Piece {
   readonly part: AssignedPart
@@ -249,7 +255,7 @@ function keepCall(
   if (kind === 'action') return withArguments(newAction(part, tagged, text), { incident })
   if (kind === 'note' && keywords(part.text).length < 2) return undefined
   const call = sloCall('note', {
-    text: kind === 'timeline' ? withoutLastTime(text) : text,
+    text: kind === 'timeline' ? withoutLastTime(text) : kind === 'tried' && time ? withoutFirstTime(text) : text,
     kind: kind === 'ruled-out' && !isNamed ? 'guess' : kind,
     time,
     incident,

@@ -11,6 +11,8 @@ export const PHRASES: Readonly<Record<string, string>> = {
   when: '[,] ([on] {day}|[at|on|from] {moment})',
   users: '{share} [of [the|our] (users|customers|requests|traffic)]',
   details: '[<when>] [(,|at) <users>] [, planned]',
+  much: '[actually] [even|much|way|far|a (lot|bit)]',
+  'than-told': 'than (that|(we|I) (thought|said)) [[,] (sorry|tbh|though|actually)]',
   left: "(,|.) (what's|what is|how much [budget] is) left [?]",
   action: '(action [item] [#] {number}|the (first|second|third|last) action [item])',
   reword: '((change|reword|update|correct|edit) <line> to [say]|replace <line> with)',

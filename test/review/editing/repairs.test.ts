@@ -38,6 +38,11 @@ test.each([
   'the outage was bigger than that',
   'the outage was smaller than that',
   'the outage was longer than that',
+  'it was longer than we thought',
+  'it was bigger than that',
+  'the outage was bigger than that tbh',
+  'actually it was shorter than I said',
+  'it hit fewer people than we thought',
 ])('%j puts the cost in doubt', async (words) => {
   const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
 
@@ -48,11 +53,30 @@ test.each([
   'the queue was bigger than usual',
   'the outage last year was bigger than this one',
   'we need more people than that',
+  'it lasted no longer than that',
   'was the outage bigger than that?',
 ])('%j raises no doubt', async (words) => {
   const { reply } = await played(`${TOLD} || ${words} || ${COST}`)
 
   expect([reply.answer.spentSeconds, reply.answer.doubts]).toEqual([900, undefined])
+})
+
+test('"no more users" is not everybody', async () => {
+  const { reply } = await played(`${TOLD} || the outage hit no more users than that || ${COST}`)
+
+  expect(reply.answer.spentSeconds).toBe(900)
+})
+
+test.each(['it started at 13:30', 'it ended at 15:00'])('%j settles that it was longer', async (words) => {
+  const { reply } = await played(`${TOLD} || it was longer than that || ${words} || ${COST}`)
+
+  expect([reply.answer.spentSeconds, reply.answer.doubts]).toEqual([1800, undefined])
+})
+
+test('a step that was tried has its time once', async () => {
+  const { reply } = await played(`${TOLD} || 14:20 tried to restart the cache, didn't work || show the timeline`)
+
+  expect(reply.text).toMatch(/14:20: [^\d\n]*tried to restart the cache/)
 })
 
 test('"it was a full outage" replaces the share', async () => {

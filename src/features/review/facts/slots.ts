@@ -207,6 +207,8 @@ function strongEnough(texts: SlotTexts, facts: Facts): SlotTexts {
 function settles(slot: Slot, doubt: Raw): boolean {
   const about = doubt.unplaced ?? ['relapse', 'since'].find((each) => each in doubt)
   const names = about ? [about] : Object.keys(doubt)
+  // "It was longer" doesn't say at which end.
+  if (slot === 'start' && doubt.unplaced === 'length') return true
   return (
     names.includes(slot) || (slot === 'end' && names.includes('length')) || (slot === 'length' && names.includes('end'))
   )
