@@ -24,12 +24,14 @@ export function denialClauses(text: string): string[] {
 }
 
 const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
-const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt")
+const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly")
 const SUBJECTS = hashesOf('it its this that thats we i')
 /** The "no" in "no it was real" is an answer, and negates nothing. */
 const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
 /** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
-const LINKS = hashesOf('of about think say said sure')
+const LINKS = hashesOf('of about think thinks thought believe believes say said sure')
+/** What somebody didn't notice was there all the same. */
+const PERCEIVES = hashesOf('notice noticed spot spotted catch caught')
 const [NO, BUT, JUST] = hashesOf('no but just')
 
 /** A negation turns the rest of its clause around: "not real" takes an outage back, and "not a drill" confirms it. */
@@ -42,7 +44,7 @@ export function denialFeatures(text: string): number[] {
     const isRunOn = SUBJECTS.includes(word)
       ? !LINKS.includes(before)
       : word === BUT || (word === JUST && !NEGATIONS.includes(before))
-    if (isRunOn || clause !== tokens[at - 1]?.clause) isNegated = false
+    if (isRunOn || PERCEIVES.includes(before) || clause !== tokens[at - 1]?.clause) isNegated = false
     const features = isNegated ? [mix(8, word), mix(9, stem)] : [mix(10, word), mix(11, stem)]
     isNegated ||= NEGATIONS.includes(word) && !(word === NO && AFTER_ANSWER.includes(after))
     return features

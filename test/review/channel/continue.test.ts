@@ -341,6 +341,9 @@ test.each([
   'no real impact numbers yet',
   'this is no false alarm',
   'this is not a false alarm',
+  'hardly a false alarm',
+  'nobody thinks this was a test',
+  "we didn't notice the real outage",
 ])('%j takes nothing back, above a timeline or afterwards', async (words) => {
   const { thread, spent } = await open()
   await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)
