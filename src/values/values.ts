@@ -175,7 +175,7 @@ const RETRACTED =
 export const withoutRetracted = (text: string): string => text.replace(RETRACTED, 'otherwise')
 
 const DENIED = [
-  /\b(?:not|wasn'?t|instead of|rather than|scratch(?= \d))\s+(?:at |on )?(?=\d|every|all\b|half|today|yesterday|\w+day\b|theservice).*?(?=[,;]|\. | but | it was |$)/gi,
+  /\b(?:not|wasn'?t|instead of|rather than|scratch(?= \d))\s+(?:at |on )?(?=\d|every|all\b|half|\w+day\b|theservice).*?(?=[,;]|\. | but | it was |$)/gi,
   /\bfrom (?:[\d.]+ ?(?:%|m|min|minutes)|9\d[\d.]*|\d+(?= to \d+ ?(?:%|m))) (?=to [\d.]+(?![\d:]| ?[ap]m))/gi,
   RETRACTED,
   /\d[\d.]{0,15} ?[a-z]{1,7},? (?:no,? wait|sorry|i mean),? (?=\d)/gi,

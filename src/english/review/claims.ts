@@ -141,7 +141,11 @@ export function meansEverybody(text: string): boolean {
 /** A bare "outage" means everybody until a share comes up. After that, "it was a real outage" only confirms the incident. */
 export const onlyNamesOutage = (text: string, { share, doubts = [] }: Facts): boolean =>
   (share !== undefined || doubts.some((doubt) => doubt.share)) &&
-  ['an outage', 'real outage', 'actual outage'].includes(words(text).slice(-2).join(' ')) &&
+  ['an outage', 'real outage', 'actual outage'].includes(
+    words(text.split(', not ')[0] ?? '')
+      .slice(-2)
+      .join(' '),
+  ) &&
   !leavesShareOpen(text) &&
   !meansEverybody(text.toLowerCase().replaceAll('outage', 'one'))
 

@@ -22,7 +22,7 @@ import { type ChatValue, wordSet } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
-import { COMPONENT } from '../../values/timeline/words.ts'
+import { COMPONENT, REMEDY } from '../../values/timeline/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { ASKS_WHEN, RECOVERS, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
@@ -189,12 +189,16 @@ const NOT_TAKEN = wordSet('suggested suggests proposed proposes considered discu
  * "How long did it take to roll back?" sounds like the recovery or the detection, but a line other than the recovery may have all of
  * those words. The service's name doesn't count.
  */
-function stepCall(from: string, step: string, tagged: Tagged): Call | undefined {
+function stepCall(from: string | false, step: string, tagged: Tagged): Call | undefined {
   const { review } = tagged
+  if (namedEventIn(step).role) return undefined
   const [line] = matchingLines(step.replace(affectedService(review).name, ''), review, 1)
-  if (namedEventIn(step).role || line?.kind !== 'timeline' || line.role === 'end') return undefined
-  if (words(line.text).some((word) => NOT_TAKEN.has(word))) return sloCall('recall', { question: step })
-  return measureCall('between', tagged, { from, to: step })
+  // The time of the recovery, or of another restart, would pass for that of a step which nobody has told of.
+  const isUntold = line ? words(line.text).some((word) => NOT_TAKEN.has(word)) : REMEDY.test(step)
+  if (isUntold) return sloCall('recall', { question: step })
+  return from && line?.kind === 'timeline' && line.role !== 'end'
+    ? measureCall('between', tagged, { from, to: step })
+    : undefined
 }
 
 /** "roll back" of "how long did it take us to roll back after the alert?". */
@@ -231,7 +235,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
   const hasOwnVerb = text.includes('it take')
   const since = countedFrom(tagged.message.text) ?? (isFromStart && 'start')
-  const toStep = hasOwnVerb && since && stepCall(since, ownStep(text) || sides[1], tagged)
+  const toStep = hasOwnVerb && stepCall(since, ownStep(text) || sides[1], tagged)
   if (toStep) return toStep
   if (isFromStart) {
     const { role } = namedEventIn(sides[1])

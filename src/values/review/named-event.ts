@@ -17,7 +17,7 @@ const EVENT_WORDS: readonly (readonly [LineRole, RegExp, string])[] = [
   ],
   [
     'end',
-    /\b(?:end\w*|recover\w*|resol\w+|(?<!roll\w* )back|fix\w*|mitigat\w+|restored|repair\w*|over|normal|all clear)\b/gi,
+    /\b(?:end\w*|recover\w*|resol\w+|(?<!roll\w* )back|fix\w*|mitigat\w+|restored|repair\w*|(?<!fail\w* )over|normal|all clear)\b/gi,
     'it ended',
   ],
   ['start', /\b(?:start\w*|beg[aiu]n\w*|onset|impact|outage|incident|down|break\w*|broke)\b/gi, 'it started'],

@@ -18,18 +18,20 @@ test('a share from after the end stays with the cost as a doubt', async () => {
   expect([answer.spentSeconds, answer.doubts]).toEqual([1500, undefined])
 })
 
-test.each(['it was a real outage', 'this was a real outage', "no that's a real outage"])(
-  '%j leaves the share as it is',
-  async (words) => {
-    const told = await played(`${TOLD} || ${words} || ${COST}`)
-    const doubted = await played(
-      `/slo set checkout 99.9 30d || checkout failed for 40% of requests from 08:02 to 08:59 today || ${words}`,
-    )
+test.each([
+  'it was a real outage',
+  'this was a real outage',
+  'it was a real outage, not a false alarm',
+  "no that's a real outage",
+])('%j leaves the share as it is', async (words) => {
+  const told = await played(`${TOLD} || ${words} || ${COST}`)
+  const doubted = await played(
+    `/slo set checkout 99.9 30d || checkout failed for 40% of requests from 08:02 to 08:59 today || ${words}`,
+  )
 
-    expect([told.reply.answer.spentSeconds, told.reply.answer.doubts]).toEqual([900, undefined])
-    expect((await doubted.chat.say(COST)).text).toMatch(/^(?!.*at 100%).*40% of requests/s)
-  },
-)
+  expect([told.reply.answer.spentSeconds, told.reply.answer.doubts]).toEqual([900, undefined])
+  expect((await doubted.chat.say(COST)).text).toMatch(/^(?!.*at 100%).*40% of requests/s)
+})
 
 test.each([
   'the outage hit most users',
