@@ -30,7 +30,7 @@ const SUBJECTS = hashesOf('it its this that thats we i')
 const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
 /** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
 const LINKS = hashesOf('of about think thinks thought believe believes say said sure')
-/** What somebody didn't notice was there all the same. */
+/** A negation ends after these verbs, because "we didn't notice the outage" doesn't deny the outage. */
 const PERCEIVES = hashesOf('notice noticed spot spotted catch caught')
 const [NO, BUT, JUST] = hashesOf('no but just')
 

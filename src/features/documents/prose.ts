@@ -79,7 +79,10 @@ function tidy(words: readonly Words[]): Text {
   return withLinks(merged)
 }
 
-/** A line break inside a sentence, where an editor has wrapped it. Any other stays, since it may part two commands. */
+/**
+ * A line break inside a sentence, where an editor has wrapped it. Any other stays, since it may part two commands. The first lookahead
+ * saves the slow lookbehind wherever there's no line break.
+ */
 const WRAPPED = /(?= ?\n)(?<=^.{50,}[ ]\p{L}+,? \p{L}+[,.]?) ?\n[ \t]*(?=\p{L}+[,.]?(?: \p{L}+[,.]?(?: |$)|$))/gmu
 
 /** One line that starts with a letter and has no sign of markup. Most prose is like that, and the parser is slow to start. */

@@ -84,7 +84,7 @@ function highestCosines(query: Vector): Float64Array {
   return highest
 }
 
-/** For each entry. */
+/** Scores the query against every entry, in the order of `ENTRIES`. */
 function scoresOf(query: Vector): Float64Array {
   const covered = new Float64Array(ENTRIES.length)
   const withKeyword = new Set<number>()

@@ -27,8 +27,7 @@ function otherField({ library, text, words: said }: Query, match: Match): Some {
 
   const { elsewhere, strange } = library.search.hits(text)
   // The search is sure of any query with a name in it, so the other words are judged alone.
-  const setting = (): string =>
-    said.filter((_, at) => !mentions.some(({ from, to }) => from <= at && at < to)).join(' ')
+  const setting = said.filter((_, at) => !mentions.some(({ from, to }) => from <= at && at < to)).join(' ')
   const hasSetting = isNamed && !match.isJargon && match.pointWithoutProducts.length + asides > 0
   return {
     asides,
@@ -36,7 +35,7 @@ function otherField({ library, text, words: said }: Query, match: Match): Some {
     strange,
     // The search has no lines for a short entry, so it takes its very name for another field's.
     foreign: isNamed && match.isShort ? 0 : elsewhere,
-    foreignSetting: hasSetting ? library.search.hits(setting()).elsewhere : 0,
+    foreignSetting: hasSetting ? library.search.hits(setting).elsewhere : 0,
     rejected: point.length > 0 && !entries.some(isShort) && library.look(text).type === 'unknown',
   }
 }
@@ -99,17 +98,14 @@ const phrasesOf = cachePerObject((entry: Entry): string[][] => {
 })
 
 function symptom({ library, text, stems, weigh, overlap }: Query, match: Match): Some {
+  // An entry has a hundred phrases, and most of them share no word with the query.
   const [said, whole] = [new Set(stems), weigh(stems)]
-  const phrases: string[][] = []
-  let [closest, next] = [0, 0]
-  for (const phrase of match.entries.flatMap(phrasesOf)) {
-    const shared = phrase.filter((stem) => said.has(stem))
-    if (shared.length === 0) continue
-    phrases.push(phrase)
-    const cosine = weigh(shared) / Math.sqrt(whole * weigh(phrase))
-    next = Math.max(next, Math.min(closest, cosine))
-    closest = Math.max(closest, cosine)
-  }
+  const phrases = match.entries.flatMap((entry) =>
+    phrasesOf(entry).filter((each) => each.some((stem) => said.has(stem))),
+  )
+  const [closest = 0, next = 0] = phrases
+    .map((phrase) => weigh(phrase.filter((stem) => said.has(stem))) / Math.sqrt(whole * weigh(phrase)))
+    .sort((a, b) => b - a)
   return {
     symptom: true,
     symptomForeign: library.search.hits(text).elsewhere,
