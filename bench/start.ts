@@ -10,7 +10,7 @@ import { type Sizes, startBot } from './soak-bot.ts'
 import { openDiscord } from './soak-discord.ts'
 import { openSlack } from './soak-slack.ts'
 
-const ROUNDS = 15
+const ROUNDS = 31
 /** Makes a process say what all of its threads have used. */
 const TELL_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
 

@@ -37,8 +37,11 @@ export async function readLibrary(
   { lazyIndex, onProgress }: ReadOptions = {},
 ): Promise<Library> {
   const { files, found, save } = cacheOf(directories, caches)
-  const snapshot = found().find((kept) => 'saved' in kept)
-  if (snapshot) return openLibrary(snapshot)
+  let unindexed: Content | undefined
+  for (const kept of found()) {
+    if ('saved' in kept) return openLibrary(kept)
+    unindexed ??= kept
+  }
 
   async function parse(): Promise<Content> {
     const all = files()
@@ -46,7 +49,7 @@ export async function readLibrary(
     // The Markdown and YAML parsers are loaded only when they are needed.
     return save((await import('../../content/load.ts')).loadContent(all))
   }
-  const content = found().find((kept) => 'concepts' in kept) ?? (await parse())
+  const content = unindexed ?? (await parse())
   function index(): Snapshot {
     onProgress?.('Building the search index. Next time will be faster.')
     return save(makeSnapshot(content))
