@@ -12,21 +12,16 @@ const STEPS = 4
 const STEP_MS = 50
 
 /** What the work comes to. Rejects with a TimeoutError after `ms` milliseconds. */
-export async function within<T>(ms: number, work: Promise<T>): Promise<T> {
-  const late = Promise.withResolvers<never>()
+export function within<T>(ms: number, work: Promise<T>): Promise<T> {
   const step = Math.min(STEP_MS, Math.floor(ms / STEPS))
-  const countDown = (left: number): void => {
-    if (left > 0) timer = setTimeout(countDown, step, left - 1)
-    else late.reject(new TimeoutError(`no answer within ${ms} ms`))
-  }
-  let timer = setTimeout(countDown, ms - STEPS * step, STEPS)
-  // Whichever loses the race may still fail.
-  work.catch(() => {})
-  try {
-    return await Promise.race([work, late.promise])
-  } finally {
-    clearTimeout(timer)
-  }
+  return new Promise((resolve, reject) => {
+    const countDown = (left: number): void => {
+      if (left > 0) timer = setTimeout(countDown, step, left - 1)
+      else reject(new TimeoutError(`no answer within ${ms} ms`))
+    }
+    let timer = setTimeout(countDown, ms - STEPS * step, STEPS)
+    work.then(resolve, reject).then(() => clearTimeout(timer))
+  })
 }
 
 /** How long an answer waits for a detail from the platform, such as a name or a permission. */

@@ -100,7 +100,9 @@ export function createAnswerIndex(concepts: readonly Concept[], topics: readonly
     },
     respell: (word) => speller.near(word, 1).find(({ distance }) => distance <= 1)?.word,
     entriesFor: cacheRecent((text) => {
-      const hits = search(stemsOf(text)).slice(0, MOST_FOUND)
+      const hits = search(stemsOf(text))
+        .sort((a, b) => b.score - a.score)
+        .slice(0, MOST_FOUND)
       const scores = new Map<Entry, number>()
       for (const { id, score } of hits) {
         const entry = indexed[id]?.entry

@@ -14,7 +14,7 @@ export interface Found {
 /** About 4 MB. A term takes as much room as 20 of its scores. */
 const MOST_SCORES = 200_000
 
-/** The returned function finds what `index.search` would for these different terms, in the same order. */
+/** The returned function finds what `index.search` would for these different terms, before it sorts them. */
 export function createTermSearch<T>(index: MiniSearch<T>) {
   const cache = new LRUCache<string, { readonly ids: number[]; readonly scores: number[] }>({
     maxSize: MOST_SCORES,
@@ -57,6 +57,6 @@ export function createTermSearch<T>(index: MiniSearch<T>) {
       })
     }
     for (const found of all) found.score *= found.queryTerms.length
-    return all.sort((a, b) => b.score - a.score)
+    return all
   }
 }

@@ -1,6 +1,7 @@
 // Picks one sentence of a document for a list of hits. It's never a command, because that hit may be about something else.
 
 import { oneLine, shortened } from '../../format/text.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Document } from './document.ts'
 import { outlineOf, type Piece } from './outline.ts'
 import { termLine } from './passages.ts'
@@ -36,11 +37,18 @@ function sentencesOf({ kind, text }: Piece, item: Document): string[] {
     )
 }
 
+/** Parsing a piece takes longer than the search that found it. */
+const termedSentencesOf = cachePerObject((item: Document) =>
+  cachePerObject((piece: Piece) =>
+    sentencesOf(piece, item).map((sentence) => ({ sentence, terms: termLine(sentence) })),
+  ),
+)
+
 /** The sentence near the match that has most of the query, or else the document's first. Empty if it has no prose there. */
 export function teaserOf(hit: DocumentHit, query: Query): string {
   const outline = outlineOf(hit.item)
   const pieces = new Set([...outline.slice(hit.at, hit.at + MOST_PIECES), ...outline.slice(0, MOST_PIECES)])
-  const sentences = [...pieces].flatMap((piece) => sentencesOf(piece, hit.item))
-  const scored = sentences.map((sentence) => ({ sentence, score: coverageOf(termLine(sentence), query) }))
+  const sentences = [...pieces].flatMap(termedSentencesOf(hit.item))
+  const scored = sentences.map(({ sentence, terms }) => ({ sentence, score: coverageOf(terms, query) }))
   return shortened(scored.sort(byScore)[0]?.sentence ?? '', LONGEST)
 }
