@@ -196,7 +196,7 @@ function stepCall(from: string | false, step: string, tagged: Tagged): Call | un
   // The time of the recovery, or of another restart, would pass for that of a step which nobody has told of.
   const isUntold = line ? words(line.text).some((word) => NOT_TAKEN.has(word)) : REMEDY.test(step)
   if (isUntold) return sloCall('recall', { question: step })
-  return from && line?.kind === 'timeline' && line.role !== 'end'
+  return from && line?.happenedAt && line.role !== 'end'
     ? measureCall('between', tagged, { from, to: step })
     : undefined
 }
@@ -234,7 +234,9 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
   const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
   const hasOwnVerb = text.includes('it take')
-  const since = countedFrom(tagged.message.text) ?? (isFromStart && 'start')
+  // "How long did it take to restart it?" names nothing to count from, whatever the tagger supposes.
+  const namesNoOrigin = ownStep(text) !== '' && !words(text).some((word) => word === 'from' || word === 'since')
+  const since = countedFrom(tagged.message.text) ?? ((isFromStart || namesNoOrigin) && 'start')
   const toStep = hasOwnVerb && stepCall(since, ownStep(text) || sides[1], tagged)
   if (toStep) return toStep
   if (isFromStart) {

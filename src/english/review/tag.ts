@@ -10,7 +10,7 @@ import { TROUBLE } from '../../values/outage/roles.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { daysLaterIn } from '../../values/timeline/stamps.ts'
-import { isOf } from '../tagger/kinds.ts'
+import { isOf, type PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
@@ -38,7 +38,7 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
     .flatMap((part) => (isRunning(review) ? withNewShareApart(part) : part))
     .map(
       (part, at): MessagePart =>
-        isFirst && at === 0 && part.kind === 'second' ? { ...part, kind: 'outage' } : asTarget(part),
+        isFirst && at === 0 && part.kind === 'second' ? asKind(part, 'outage') : asTarget(part),
     )
   const found = (review.slo ?? review.target) ? told : withPassingTarget(told, message)
   const lacksCause =
@@ -48,6 +48,13 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const ownZone = (zone !== review.clock.zone && zone) || undefined
   return { ...readerContext, message, parts, review, ownZone }
 }
+
+/** A value's role follows from a part's ranked kinds, so the kind has to change there too. */
+const asKind = (part: MessagePart, kind: PartKind): MessagePart => ({
+  ...part,
+  kind,
+  ranked: part.ranked.map((each) => (each.kind === part.kind ? { ...each, kind } : each)),
+})
 
 /** A pasted log reads like several statements, but is a part of the one that it stands in. */
 const partsOutsideCode = (text: string): readonly MessagePart[] =>
@@ -84,7 +91,7 @@ function withLeadingDay(part: MessagePart, from: number, text: string): MessageP
 /** "It was also down" tells of a relapse, and not of a second service. "It also took search down" does. */
 const asSameService = (part: MessagePart): MessagePart =>
   part.kind === 'second' && part.text.toLowerCase().startsWith('it was ')
-    ? { ...part, kind: 'relapse', chance: 1 }
+    ? { ...asKind(part, 'relapse'), chance: 1 }
     : part
 
 /** In "the cron ran again at 10:20", what happened again isn't the outage. */

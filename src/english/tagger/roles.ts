@@ -9,6 +9,7 @@ import type { LinearModel } from '../../math/regression.ts'
 import { chancesOf } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
+import { sideOf } from '../../values/outage/share.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
@@ -165,6 +166,26 @@ export const roleValuesIn = (text: string): ChatValue[] => chatValuesIn(text).fi
 /** A value with this chance is offered, and not written. */
 const UNSURE = 0.4
 
+/**
+ * The side of a share in "it worked for 40%" and "it failed for all but 10%". The regression has seen few of these, and takes both for
+ * the share that failed. Undefined for any other wording.
+ */
+function senseByWords({ kind, from, to }: ChatValue, text: string): RoledValue['sense'] | undefined {
+  if (kind !== 'share') return undefined
+  const lead = text.slice(0, from).toLowerCase().split(/[,.;]/).at(-1)?.trim().split(' ') ?? []
+  const near = lead.slice(-4)
+  const isException = near.some(
+    (word, at) =>
+      ['except', 'spared'].includes(word) ||
+      (word === 'but' && ['all', 'everyone', 'everybody'].includes(near[at - 1] ?? '')),
+  )
+  const joint = lead.lastIndexOf('for')
+  const isJoined = joint > 0 && lead.length - joint <= (isException ? 5 : 2)
+  const isGoodBefore = isJoined && sideOf('', lead.slice(0, joint).slice(-3).join(' ')) === 'good'
+  if (!isException) return isGoodBefore ? 'fine' : undefined
+  return isGoodBefore || sideOf('', text.slice(to).split(/[,.;]/)[0] ?? '') === 'good' ? 'plain' : 'fine'
+}
+
 export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
 
 export function rolesOf(text: string, parts: readonly MessagePart[], told: Told): RoledValue[] {
@@ -182,12 +203,14 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     })
     const chance = Math.max(...chances.slice(1))
     const senses = chancesOf(ofSenses, features)
-    const sense = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
+    const learned = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
+    const sense = ((learned === 'plain' || learned === 'fine') && senseByWords(value, text)) || learned
     const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
     // Whatever its part is called, the far end of a range is no start.
     const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
     // Taking the share that failed for the one that didn't is the worst of misreadings.
-    const mayBeReversed = Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
+    const mayBeReversed =
+      sense !== learned || Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
     return {
       value,
       part,

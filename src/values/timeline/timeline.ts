@@ -35,7 +35,9 @@ const LONGEST_LABEL = 60
 
 /** "14:02 errors start", short enough for a button. */
 export function lineLabel({ at, text }: TimedLine, zone: string): string {
-  const time = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainTime()
-  const label = `${time.toString({ smallestUnit: 'minute' })} ${text.replace(/\.$/, '')}`
+  const local = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone)
+  const time = local.toPlainTime().toString({ smallestUnit: 'minute' })
+  // A step that was only tried keeps its time in its words.
+  const label = `${text.includes(`at ${time}`) ? '' : `${time} `}${text.replace(/\.$/, '')}`
   return label.length > LONGEST_LABEL ? `${cut(label, LONGEST_LABEL - 1)}…` : label
 }

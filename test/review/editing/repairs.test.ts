@@ -26,7 +26,7 @@ test.each([
 ])('%j leaves the share as it is', async (words) => {
   const told = await played(`${TOLD} || ${words} || ${COST}`)
   const doubted = await played(
-    `/slo set checkout 99.9 30d || checkout failed for 40% of requests from 08:02 to 08:59 today || ${words}`,
+    `/slo set checkout 99.9 30d || checkout only worked for 60% of requests from 08:02 to 08:59 today || ${words}`,
   )
 
   expect([told.reply.answer.spentSeconds, told.reply.answer.doubts]).toEqual([900, undefined])

@@ -10,6 +10,8 @@ const COST = 'what did that cost us?'
 
 test.each([
   [`${TIMES} || 99.9%`, 36],
+  [`${SLO} || checkout was failing for 30% of requests from 09:12 to 09:52 today`, 12],
+  [`${SLO} || checkout failed for 40% of requests from 09:12 to 09:52 today`, 16],
   [`${HALF} || our slo is 99.9% of requests`, 18],
   [`${HALF} || actually it was fully down`, 36],
   [`${HALF} || it didn't actually end at 14:55`, 18],
@@ -33,6 +35,39 @@ test('a share in vague words is a doubt until it gets a number', async () => {
 
   const settled = await chat.say(`80% || ${COST}`)
   expect([settled.answer.spentSeconds, settled.answer.doubts]).toEqual([1728, undefined])
+})
+
+test.each([
+  ['checkout failed for all but 10% of requests from 09:12 to 09:52 today', 90],
+  ['checkout was down from 09:12 to 09:52 today for everyone except about 20% of users', 80],
+  ['checkout had an outage from 09:12 to 09:52 today, it spared 70% of users', 30],
+  ['checkout only worked for 30% of users from 09:12 to 09:52 today', 70],
+])('%j names the side that was fine, so %d percent is offered', async (report, percent) => {
+  const { chat, reply } = await played(`${SLO} || ${report}`)
+  expect(reply.text).toContain(`Was it ${percent}% of`)
+
+  expect((await chat.say(`yes || ${COST}`)).answer.spentSeconds).toBeCloseTo(24 * percent)
+})
+
+test('a share that is in doubt has been said', async () => {
+  const { chat } = await played(`${SLO} || checkout failed for all but 10% of requests from 09:12 to 09:52 today`)
+
+  for (const question of [COST, 'write the postmortem'])
+    expect((await chat.say(question)).text).toMatch(/^(?!.*nobody has said).*Was it 90% of requests\?/is)
+})
+
+test("a timeline doesn't say that a service went down while its share is open", async () => {
+  const { reply } = await played(`${SLO} || checkout threw errors from 09:00 to 09:10 today || write the postmortem`)
+
+  expect(reply.text).toContain('09:00: the incident began')
+})
+
+test('the time to a step that was only tried counts from the start', async () => {
+  const { reply } = await played(
+    `${HALF} || at 14:30 we restarted the indexer, that didn't help || how long did it take to restart the indexer?`,
+  )
+
+  expect(reply.text).toMatch(/^25 minutes, from .* to “at 14:30 we restarted the indexer/)
 })
 
 test('a doubt is the only question of its reply', async () => {

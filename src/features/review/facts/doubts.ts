@@ -26,7 +26,7 @@ import { missingSlots, placeMoment, placeSpells, SLOTS } from '../record/facts.t
 import { noOutage, pointerTo } from '../record/find.ts'
 import { likeliestLine, namedLines } from '../record/findings.ts'
 import type { Review } from '../record/review.ts'
-import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
+import { affectedService, hasSeveralServices, isShareDoubted, linesOfKind } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
 import {
   alternativeText,
@@ -195,7 +195,8 @@ export async function withBasis(
     document: `Check what I read: ${basis}.${cause[0] ? ` ${named[0] ? 'Cause' : 'Likeliest cause'}: ${listText(cause)}.` : ''}${unsorted ? ` I left out ${plural(unsorted, 'unsorted note')}.` : ''}`,
   }
   const leftOut = use === 'draft' ? [] : outages.map(({ facts }) => failedBeforeText(facts))
-  const open = incidents.some(isShareOpen) ? [{ slot: 'share', text: 'Nobody has said how many requests failed.' }] : []
+  const isUnsaid = incidents.some(isShareOpen) && !isShareDoubted(review)
+  const open = isUnsaid ? [{ slot: 'share', text: 'Nobody has said how many requests failed.' }] : []
   const listed = [...doubts.map(({ choice, ...fields }) => fields), ...open]
   return withParts(
     listed[0] ? { ...reply, answer: { ...reply.answer, doubts: listed } } : reply,

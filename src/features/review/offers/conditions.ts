@@ -36,6 +36,7 @@ import { balanceInSeconds } from '../../slo/status.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { withBasis } from '../facts/doubts.ts'
 import { threadReview } from '../record/load.ts'
+import { isShareDoubted } from '../record/review.ts'
 import { uncountedLabels } from '../record/waiting.ts'
 
 type Basis = NonNullable<Reply['restsOn']>
@@ -94,7 +95,12 @@ interface Doubt {
   readonly choices: readonly (Choice | false | undefined)[]
 }
 
-function shareDoubt({ incidents, status, needsNoShare }: Basis, isCalculated: boolean): Doubt | undefined {
+/** @param isAsked the reply already asks whether some share is right */
+function shareDoubt(
+  { incidents, status, needsNoShare }: Basis,
+  isCalculated: boolean,
+  isAsked: boolean,
+): Doubt | undefined {
   const open = incidents.filter(isShareOpen)
   if (!open[0] || needsNoShare || (status && !isUpperBound(status))) return undefined
   const mentioned = mentionedShare(incidents)
@@ -112,7 +118,7 @@ function shareDoubt({ incidents, status, needsNoShare }: Basis, isCalculated: bo
   return {
     // A balance in time says "at most" itself.
     condition: status && !status.traffic ? undefined : 'all requests failed',
-    caveats: [otherwise || `Nobody has said how many requests failed.${above ?? ''}`],
+    caveats: [otherwise || (isAsked ? above?.trim() : `Nobody has said how many requests failed.${above ?? ''}`)],
     choices: canSettle
       ? [
           mentioned?.percent
@@ -181,7 +187,7 @@ function stillWaiting(thread: Thread, call: Call, { incidents }: Basis, clock: C
   return { ...thread, waiting: thread.waiting?.filter((entry) => !isTakenUp(entry)) }
 }
 
-async function withAssumed(reply: Reply, candidate: Candidate, context: Context): Promise<Reply> {
+async function withAssumed(reply: Reply, candidate: Candidate, context: Context, asksForShare = false): Promise<Reply> {
   const { thread, asker, commands } = context
   const { call } = candidate
   const mayDoubt = reply.restsOn ?? thread.subject
@@ -191,7 +197,7 @@ async function withAssumed(reply: Reply, candidate: Candidate, context: Context)
   if (!basis) return reply
   const { status } = basis
   const isCalculated = isCalculation(commands, call) && thread.subject?.review === undefined
-  const [proposal, share] = [proposalDoubt(basis, call, context, clock), shareDoubt(basis, isCalculated)]
+  const [proposal, share] = [proposalDoubt(basis, call, context, clock), shareDoubt(basis, isCalculated, asksForShare)]
   const isDocument = ['postmortem', 'write'].includes(call.form)
   const uncounted =
     call.raw.unsure || isDocument ? [] : uncountedLabels(stillWaiting(thread, call, basis, clock), asker.now, status)
@@ -244,5 +250,5 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
   if (!use) return withAssumed(reply, candidate, context)
   const review = await threadReview(context)
   const based = await withBasis(review.facts && review.slo ? withLedgerFigures(reply) : reply, review, use, context)
-  return withAssumed(based, candidate, context)
+  return withAssumed(based, candidate, context, isShareDoubted(review))
 }

@@ -171,3 +171,7 @@ export const joinedCauses = (review: Review): string =>
   [...linesOfKind(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
     .filter(Boolean)
     .join('. ')
+
+/** Somebody has given a share, but it waits for a yes. */
+export const isShareDoubted = ({ facts = [] }: Pick<Review, 'facts'>): boolean =>
+  facts.some(({ doubts = [] }) => doubts.some(({ share }) => share))

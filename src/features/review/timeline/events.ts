@@ -6,6 +6,7 @@ import { dateText } from '../../../values/day.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { REMEDIES } from '../../../values/review/kinds.ts'
 import type { LineRole, TimelineLine } from '../../../values/timeline/roles.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
@@ -28,6 +29,13 @@ export interface TimelineEvent extends TimelineLine {
 const serviceName = (review: Review, incident: ReviewedIncident): string =>
   affectedService(review, incident).name || 'the service'
 
+/** A service only "went down" if somebody has said that everybody was hit. */
+function startText(review: Review, incident: ReviewedIncident): string {
+  const first = splitIntoPhases(incident)[0] as Incident
+  if (!isShareOpen(incident) || first.share !== '1/1') return effectText(first, serviceName(review, incident), 'began')
+  return hasSeveralServices(review) ? `the incident on ${serviceName(review, incident)} began` : 'the incident began'
+}
+
 export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) === Math.floor(b / 60_000)
 
 /** The timeline's events, with each line at its own time. A start, a detection or an end without a line at its time gets an event too. */
@@ -37,11 +45,7 @@ export function timelineEvents(review: Review, lines = linesOfKind(review, 'time
     .flatMap((incident) =>
       (
         [
-          [
-            'start',
-            incident.startsAt,
-            effectText(splitIntoPhases(incident)[0] as Incident, serviceName(review, incident), 'began'),
-          ],
+          ['start', incident.startsAt, startText(review, incident)],
           ['detected', detectedAt(review, incident), 'it was detected'],
           ['end', incident.endsAt, `${serviceName(review, incident)} was back`],
         ] as const

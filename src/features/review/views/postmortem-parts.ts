@@ -44,6 +44,7 @@ import {
   byService,
   hasSeveralServices,
   incidentNotes,
+  isShareDoubted,
   linesOfKind,
   type Review,
 } from '../record/review.ts'
@@ -189,10 +190,9 @@ export function impactBlocks(review: Review, more: readonly (string | Text)[]): 
   const [first] = phases as [Incident]
   const soFar = phases.some(({ endsAt }) => endsAt === null) ? ' so far' : ''
   const duration = `Duration: ${minutesText(totalDowntime(review))}${soFar}`
+  const open = isShareDoubted(review) ? "the share isn't confirmed yet" : 'nobody has said how many requests failed'
   // The team's own words may say that the service was only slow, so don't call it a full outage then.
-  const whole = isShareOpen(first)
-    ? 'nobody has said how many requests failed'
-    : !hasOwnImpact(review) && 'a full outage'
+  const whole = isShareOpen(first) ? open : !hasOwnImpact(review) && 'a full outage'
   const extent = first.share === '1/1' ? whole : extentText(first)
   const parts = hasSeveralServices(review)
     ? `across ${byService(review).length} services`
