@@ -192,14 +192,19 @@ const NOT_TAKEN = wordSet('suggested suggests proposed proposes considered discu
 function stepCall(from: string | false, step: string, tagged: Tagged): Call | undefined {
   const { review } = tagged
   if (namedEventIn(step).role) return undefined
-  const [line] = matchingLines(step.replace(affectedService(review).name, ''), review, 1)
+  const lines = matchingLines(step.replace(affectedService(review).name, ''), review, 1)
+  // A fix may be kept twice, and only its line in the timeline has the time.
+  const line = lines.find(({ happenedAt }) => happenedAt) ?? lines[0]
   // The time of the recovery, or of another restart, would pass for that of a step which nobody has told of.
   const isUntold = line ? words(line.text).some((word) => NOT_TAKEN.has(word)) : REMEDY.test(step)
   if (isUntold) return sloCall('recall', { question: step })
-  return from && line?.happenedAt && line.role !== 'end'
+  return from && line?.happenedAt && (line.role !== 'end' || REMEDY.test(step))
     ? measureCall('between', tagged, { from, to: step })
     : undefined
 }
+
+/** These open the words that a question counts from. */
+const ORIGINS = wordSet('after once since from when following')
 
 /** "roll back" of "how long did it take us to roll back after the alert?". */
 function ownStep(text: string): string {
@@ -207,14 +212,19 @@ function ownStep(text: string): string {
   const verb = said.findIndex((word, at) => word === 'take' && said[at - 1] === 'it')
   const to = verb > 0 ? said.slice(verb, verb + 3).indexOf('to') : -1
   const step = to > 0 ? said.slice(verb + to + 1) : []
-  const lead = step.findIndex((word) => word === 'after' || word === 'once')
+  const lead = step.findIndex((word) => ORIGINS.has(word))
   return step.slice(0, lead < 0 ? undefined : lead).join(' ')
 }
 
 /** "the alert" of "…to roll back after the alert?", or of "after the alert, how long…?". */
 function countedFrom(question: string): string | undefined {
-  const [, clause] = ` ${question.toLowerCase()}`.replace(' once ', ' after ').split(' after ')
-  return clause?.split(/[,?]/)[0]
+  const said = question.toLowerCase().split(' ')
+  const lead = said.findIndex((word) => ORIGINS.has(word))
+  const [clause = ''] = said
+    .slice(lead + 1)
+    .join(' ')
+    .split(/[,?]/)
+  return lead < 0 ? undefined : clause.split(' did ')[0]?.split(' to ')[0]
 }
 
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
@@ -234,8 +244,8 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
   const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
   const hasOwnVerb = text.includes('it take')
-  // "How long did it take to restart it?" names nothing to count from, whatever the tagger supposes.
-  const namesNoOrigin = ownStep(text) !== '' && !words(text).some((word) => word === 'from' || word === 'since')
+  // "How long did it take to restart it?" names nothing to count from, whatever the tagger supposes. A sentence before it may.
+  const namesNoOrigin = ownStep(text) !== '' && !tagged.parts[1]
   const since = countedFrom(tagged.message.text) ?? ((isFromStart || namesNoOrigin) && 'start')
   const toStep = hasOwnVerb && stepCall(since, ownStep(text) || sides[1], tagged)
   if (toStep) return toStep

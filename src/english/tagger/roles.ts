@@ -9,9 +9,11 @@ import type { LinearModel } from '../../math/regression.ts'
 import { chancesOf } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { sideOf } from '../../values/outage/share.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
-import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { type ChatValue, wordSet } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
 import type { Token } from './features.ts'
 import { QUESTION_MARK, tokensOf } from './features.ts'
@@ -166,24 +168,36 @@ export const roleValuesIn = (text: string): ChatValue[] => chatValuesIn(text).fi
 /** A value with this chance is offered, and not written. */
 const UNSURE = 0.4
 
+/** These may stand between a share and the word that gives its side. */
+const FILLERS = wordSet('for from than only just about around roughly some the')
+const EXCEPTS = wordSet('except apart other')
+const WHOLES = wordSet('all every everyone everybody')
+const CEASES = wordSet('quit ceased')
+
 /**
- * The side of a share in "it worked for 40%" and "it failed for all but 10%". The regression has seen few of these, and takes both for
- * the share that failed. Undefined for any other wording.
+ * Whether a share is the one that was fine, in "it worked for 40%", "20% were spared" and "it failed for all but 10%". The regression has
+ * seen few of these, and takes them for the share that failed. Undefined for any other wording.
  */
-function senseByWords({ kind, from, to }: ChatValue, text: string): RoledValue['sense'] | undefined {
-  if (kind !== 'share') return undefined
-  const lead = text.slice(0, from).toLowerCase().split(/[,.;]/).at(-1)?.trim().split(' ') ?? []
-  const near = lead.slice(-4)
-  const isException = near.some(
-    (word, at) =>
-      ['except', 'spared'].includes(word) ||
-      (word === 'but' && ['all', 'everyone', 'everybody'].includes(near[at - 1] ?? '')),
+function isFineByWords({ from, to }: ChatValue, text: string): boolean | undefined {
+  const sentence = text.slice(0, from).split('. ').at(-1) ?? ''
+  const after = text.slice(to).split(/[,.;]/)[0] ?? ''
+  const said = words(sentence)
+  const at = said.findLastIndex((word) => !FILLERS.has(word))
+  const [lead = '', ownSide] = [said[at], sideOf('', after)]
+  // An exception has the other side than the rest: "it worked for all but 10%" tells who failed.
+  if (
+    lead === 'but' &&
+    said
+      .slice(0, at)
+      .slice(-3)
+      .some((word) => WHOLES.has(word))
   )
-  const joint = lead.lastIndexOf('for')
-  const isJoined = joint > 0 && lead.length - joint <= (isException ? 5 : 2)
-  const isGoodBefore = isJoined && sideOf('', lead.slice(0, joint).slice(-3).join(' ')) === 'good'
-  if (!isException) return isGoodBefore ? 'fine' : undefined
-  return isGoodBefore || sideOf('', text.slice(to).split(/[,.;]/)[0] ?? '') === 'good' ? 'plain' : 'fine'
+    return ownSide ? ownSide === 'bad' : TROUBLE.test(sentence)
+  if (EXCEPTS.has(lead)) return ownSide ? ownSide === 'good' : TROUBLE.test(sentence)
+  if (lead === 'spared' || (!ownSide && words(after).includes('spared'))) return true
+  const clause = sentence.split(',').at(-1)?.split(' but ').at(-1) ?? ''
+  const worked = said[at + 1] === 'for' && sideOf('', clause) === 'good' && !said.some((word) => CEASES.has(word))
+  return worked || undefined
 }
 
 export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
@@ -204,11 +218,13 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     const chance = Math.max(...chances.slice(1))
     const senses = chancesOf(ofSenses, features)
     const learned = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
-    const sense = ((learned === 'plain' || learned === 'fine') && senseByWords(value, text)) || learned
+    const isFine =
+      value.kind === 'share' && ['plain', 'fine'].includes(learned) ? isFineByWords(value, text) : undefined
+    const sense = isFine === undefined ? learned : isFine ? 'fine' : 'plain'
     const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
     // Whatever its part is called, the far end of a range is no start.
     const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
-    // Taking the share that failed for the one that didn't is the worst of misreadings.
+    // Taking the share that failed for the one that didn't is the worst of misreadings, so any doubt about it is asked.
     const mayBeReversed =
       sense !== learned || Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
     return {

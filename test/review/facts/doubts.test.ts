@@ -10,6 +10,9 @@ const COST = 'what did that cost us?'
 
 test.each([
   [`${TIMES} || 99.9%`, 36],
+  [`${SLO} || checkout quit working for 30% of users from 09:12 to 09:52 today`, 12],
+  [`${SLO} || checkout returned errors instead of OK for 30% of requests from 09:12 to 09:52 today`, 12],
+  [`${SLO} || from 09:12 to 09:52 today checkout was up for everyone except 5% of users`, 2],
   [`${SLO} || checkout was failing for 30% of requests from 09:12 to 09:52 today`, 12],
   [`${SLO} || checkout failed for 40% of requests from 09:12 to 09:52 today`, 16],
   [`${HALF} || our slo is 99.9% of requests`, 18],
@@ -42,6 +45,10 @@ test.each([
   ['checkout was down from 09:12 to 09:52 today for everyone except about 20% of users', 80],
   ['checkout had an outage from 09:12 to 09:52 today, it spared 70% of users', 30],
   ['checkout only worked for 30% of users from 09:12 to 09:52 today', 70],
+  ['checkout worked for only about 70% of users from 09:12 to 09:52 today', 30],
+  ['checkout was down from 09:12 to 09:52 today, 20% of users were spared', 80],
+  ['checkout was down for all users but 10% from 09:12 to 09:52 today', 90],
+  ['checkout was down for everyone apart from 10% of users from 09:12 to 09:52 today', 90],
 ])('%j names the side that was fine, so %d percent is offered', async (report, percent) => {
   const { chat, reply } = await played(`${SLO} || ${report}`)
   expect(reply.text).toContain(`Was it ${percent}% of`)
@@ -54,6 +61,7 @@ test('a share that is in doubt has been said', async () => {
 
   for (const question of [COST, 'write the postmortem'])
     expect((await chat.say(question)).text).toMatch(/^(?!.*nobody has said).*Was it 90% of requests\?/is)
+  expect((await chat.say('how many requests failed?')).text).toContain("It isn't confirmed yet how many")
 })
 
 test("a timeline doesn't say that a service went down while its share is open", async () => {
@@ -68,6 +76,26 @@ test('the time to a step that was only tried counts from the start', async () =>
   )
 
   expect(reply.text).toMatch(/^25 minutes, from .* to “at 14:30 we restarted the indexer/)
+})
+
+const STEPS = [
+  `${SLO} || checkout failed for 30% of requests from 09:12 to 09:52 today || we got paged at 09:19`,
+  "at 09:30 we restarted the indexer, that didn't help || timeline: 09:40 failed over to the standby",
+  'Kim fixed it by rolling back the deploy at 09:50',
+].join(' || ')
+
+test.each([
+  ['how long did it take to roll back?', 38],
+  ['how long did it take to roll back the deploy?', 38],
+  ['how long did it take to roll back from the page?', 31],
+  ['how long did it take to roll back after the page?', 31],
+  ['when we got paged, how long did it take to restart the indexer?', 11],
+  ['how long after the page did it take to restart the indexer?', 11],
+  ['since the alert, how long did it take to fail over?', 21],
+  ['how long did it take to fail over following the alert?', 21],
+  ['how long did it take from the page to the restart?', 11],
+])('%j is %d minutes', async (question, minutes) => {
+  expect((await played(`${STEPS} || ${question}`)).reply.text).toMatch(new RegExp(`^${minutes} minutes`))
 })
 
 test('a doubt is the only question of its reply', async () => {

@@ -22,7 +22,7 @@ import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { isRunning, linesOfKind, openActions } from '../record/review.ts'
+import { isRunning, isShareDoubted, linesOfKind, openActions } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
 import { lastStep, sharedWords, timelineEvents } from '../timeline/events.ts'
@@ -97,9 +97,10 @@ function recallFact(what: keyof typeof OF_FACTS, question: string, review: Revie
   if (what !== 'share' && !namedEventIn(question).role && lines[0]?.happenedAt) return quotesOr('', lines, review)
   const own = timelineEvents(review).flatMap(({ role, line }) => (role === what && line) || [])
   const lead = factText(what, review)
+  const lack = what === 'share' && isShareDoubted(review) ? "It isn't confirmed yet" : 'Nobody has told me'
   return lead
     ? { lead, lines: [...new Set([...own, ...lines])].slice(0, MOST_QUOTES) }
-    : quotesOr(`Nobody has told me ${OF_FACTS[what]}`, matchingLines(question, review), review)
+    : quotesOr(`${lack} ${OF_FACTS[what]}`, matchingLines(question, review), review)
 }
 
 function recallFix(question: string, review: Review): Recalled {
