@@ -227,6 +227,11 @@ function countedFrom(question: string): string | undefined {
   return lead < 0 ? undefined : clause.split(' did ')[0]?.split(' to ')[0]
 }
 
+/** "How long did it take to restart it?" counts from the start, whatever the tagger supposes. But a sentence before it may name an origin. */
+function originOf(question: string, isFromStart: boolean, { message, parts }: Tagged): string | false {
+  return countedFrom(message.text) ?? ((isFromStart || (ownStep(question) !== '' && !parts[1])) && 'start')
+}
+
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
   // A length that follows from rates is a calculator's.
   if (scan(tagged.message.text).some(({ kind }) => kind === 'rate')) return undefined
@@ -244,9 +249,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
   const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
   const hasOwnVerb = text.includes('it take')
-  // "How long did it take to restart it?" names nothing to count from, whatever the tagger supposes. A sentence before it may.
-  const namesNoOrigin = ownStep(text) !== '' && !tagged.parts[1]
-  const since = countedFrom(tagged.message.text) ?? ((isFromStart || namesNoOrigin) && 'start')
+  const since = originOf(text, isFromStart, tagged)
   const toStep = hasOwnVerb && stepCall(since, ownStep(text) || sides[1], tagged)
   if (toStep) return toStep
   if (isFromStart) {
