@@ -13,6 +13,7 @@ import { createChannels } from './channels.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
 import { reasonOf, tokenProblem } from './errors.ts'
+import { createFetch } from './fetch.ts'
 import { downloadFiles } from './files.ts'
 import { connectByHttp } from './http.ts'
 import { scopesOf } from './manifest.ts'
@@ -39,7 +40,7 @@ export interface SlackAdapter extends Adapter {
 export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   const { bot, config, claims, store, log, onLimited } = options
   const { apiUrl, mode } = config
-  const fetch: typeof globalThis.fetch = reportingRateLimits((...args) => globalThis.fetch(...args), onLimited)
+  const fetch = reportingRateLimits(createFetch(), onLimited)
   const clientOptions: webApi.WebClientOptions = {
     slackApiUrl: apiUrl,
     fetch,

@@ -84,7 +84,7 @@ export type Respond = (url: string, message: Readonly<Record<string, unknown>>) 
 
 /** Posts to a response URL, which works five times. Throws a ResponseError if Slack refuses the message. */
 export const createRespond =
-  (request: typeof fetch): Respond =>
+  (request: webApi.FetchFunction): Respond =>
   async (url, message) => {
     const response = await request(url, {
       method: 'POST',

@@ -1,0 +1,28 @@
+// Sends the requests to Slack. It's the part of `fetch` that the SDK asks for, without the web streams that take most of its CPU time.
+
+import type { webApi } from '@slack/bolt'
+import { Agent, EnvHttpProxyAgent, request } from 'undici'
+import { usesProxy } from '../../src/runtime/proxy.ts'
+
+/** It follows no redirect, so a token only goes where it was sent. */
+export function createFetch(): webApi.FetchFunction {
+  const dispatcher = new (usesProxy() ? EnvHttpProxyAgent : Agent)({ allowH2: false })
+  return async (url, init = {}) => {
+    const { method = 'GET', headers = {}, body = null, signal = null } = init
+    if (body instanceof FormData) return fetch(url, init)
+    const response = await request(url, { dispatcher, method, headers, body, signal })
+    const bytes = await response.body.arrayBuffer()
+    const text = new TextDecoder().decode(bytes)
+    const received = new Map(Object.entries(response.headers).map(([name, value]) => [name, String(value)]))
+    return {
+      ok: response.statusCode >= 200 && response.statusCode < 300,
+      status: response.statusCode,
+      statusText: response.statusText,
+      url: String(url),
+      headers: { get: (name) => received.get(name.toLowerCase()) ?? null, entries: () => received.entries() },
+      text: async () => text,
+      json: async () => JSON.parse(text),
+      arrayBuffer: async () => bytes,
+    }
+  }
+}
