@@ -173,8 +173,8 @@ const AKIN: readonly (readonly (AspectName | undefined)[])[] = [
   ['how', 'choice', 'formula', 'prevent', 'fix'],
 ]
 
-export const areAkin = (a: AspectName | undefined, b: AspectName | undefined): boolean =>
-  AKIN.some((group) => group.includes(a) && group.includes(b))
+export const aspectsAkinTo = (aspect: AspectName | undefined): ReadonlySet<AspectName | undefined> =>
+  new Set(AKIN.filter((group) => group.includes(aspect)).flat())
 
 const patternOf = (cue: string): RegExp =>
   new RegExp(
@@ -185,22 +185,25 @@ const patternOf = (cue: string): RegExp =>
       .replaceAll(' * ', ' (?:\\S+ ){0,8}'),
   )
 
-/** A line without it can't have the cue, and looking for a word is much quicker than trying a pattern. */
+/** A line without this word, or its plural, can't have the cue. */
 const longestWord = (cue: string): string =>
   (cue.replace(/\bwe\b/g, '').match(/\w+/g) ?? []).reduce(
     (longest, word) => (word.length > longest.length ? word : longest),
     '',
   )
 
-const CUES = Object.entries(ASPECTS).flatMap(([aspect, { cues }]) =>
-  cues
-    .split(/,\s+/)
-    .map((cue) => ({ aspect: aspect as AspectName, cue, word: longestWord(cue), pattern: patternOf(cue) })),
-)
+const CUES = Object.entries(ASPECTS)
+  .flatMap(([aspect, { cues }]) => cues.split(/,\s+/).map((cue) => ({ aspect: aspect as AspectName, cue })))
+  .map((each, place) => ({ ...each, place, pattern: patternOf(each.cue) }))
+const CUES_BY_WORD = Map.groupBy(CUES, ({ cue }) => longestWord(cue))
 
 /** The aspect that lower-case words without punctuation ask for, and the phrases that say so. */
 export function cueIn(line: string): { readonly aspect: AspectName | undefined; readonly cue: string } {
-  const found = CUES.filter(({ word, pattern }) => line.includes(word) && pattern.test(` ${line} `))
+  const said = new Set(line.split(' ').flatMap((word) => (word.endsWith('s') ? [word, word.slice(0, -1)] : word)))
+  const found = [...said]
+    .flatMap((word) => CUES_BY_WORD.get(word) ?? [])
+    .filter(({ pattern }) => pattern.test(` ${line} `))
+    .sort((a, b) => a.place - b.place)
   const aspect = found[0]?.aspect
   return { aspect, cue: found.flatMap((each) => (each.aspect === aspect ? each.cue : [])).join(' ') }
 }

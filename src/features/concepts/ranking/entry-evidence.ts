@@ -10,14 +10,15 @@ import type { Evidence } from './weights.ts'
 
 type Some = Partial<Evidence>
 
-export const entryEvidence = (query: Query, match: Match): Some => ({
-  always: true,
-  ...otherField(query, match),
-  ...ownSystem(query, match),
-  ...howFound(query, match),
-  ...(match.isShort && shortEntry(query, match)),
-  ...(query.isSymptom && symptom(query, match)),
-})
+/** In groups. */
+export const entryEvidence = (query: Query, match: Match): readonly Some[] => [
+  { always: true },
+  otherField(query, match),
+  ownSystem(query, match),
+  howFound(query, match),
+  match.isShort ? shortEntry(query, match) : {},
+  query.isSymptom ? symptom(query, match) : {},
+]
 
 /** Signs that the query isn't about our field: "my kitchen circuit breaker". */
 function otherField({ library, text, words: said }: Query, match: Match): Some {
@@ -113,6 +114,6 @@ function symptom({ library, text, stems, weigh, overlap }: Query, match: Match):
     symptomNamedFailure: match.isNamed && match.isFailure,
     symptomShort: match.isShort,
     closestPhrases: closest + next,
-    inPhrases: match.isShort ? overlap(stems, ...phrases) : 0,
+    inPhrases: match.isShort ? overlap(stems, phrases.flat()) : 0,
   }
 }

@@ -29,6 +29,7 @@ export interface Match extends EntryCandidate {
   readonly beyondName: readonly string[]
   /** Those of them that can choose a passage. The others are asides, such as "walk me through". */
   readonly point: readonly string[]
+  readonly pointWeight: number
   /** The products that the query names, unless they're this entry. */
   readonly products: readonly string[]
   readonly pointWithoutProducts: readonly string[]
@@ -81,6 +82,7 @@ export function matchCandidate(query: Query, candidate: EntryCandidate): Match {
     names,
     beyondName,
     point,
+    pointWeight: query.weigh(point),
     products,
     pointWithoutProducts: point.filter((stem) => !products.includes(stem)),
     sections: wantedSections(query, isFailure).filter((each) => passages.some(({ section }) => section === each)),

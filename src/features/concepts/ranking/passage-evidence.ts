@@ -1,7 +1,6 @@
 // The evidence that one passage of an entry answers a query: the words that they share, and whether it's the kind that was asked for.
 
 import { cachePerObject } from '../../../runtime/recent.ts'
-import { areAkin } from '../aspects.ts'
 import type { Library } from '../library.ts'
 import type { Passage, Section } from '../passages.ts'
 import { parseQuestion, stemsOf } from '../question.ts'
@@ -28,6 +27,8 @@ interface Fit {
   readonly passage: Passage
   /** Its place among the sections that were asked for, or -1. */
   readonly rank: number
+  /** The query's stems that it has too. Most passages have few, so this spares going through their own. */
+  readonly shared: readonly string[]
   /** The share of the query's point that it speaks of. */
   readonly covered: number
   /** What its written question asks about, besides the entry. */
@@ -41,15 +42,17 @@ interface Fit {
 export function passageEvidence(query: Query, match: Match, passage: Passage): readonly Some[] | undefined {
   const rank = match.sections.indexOf(passage.section)
   if (rank < 0 && !UNASKED.includes(passage.section)) return undefined
-  const { text, asked, written } = stemsOfPassage(passage)
+  const { all, written } = stemsOfPassage(passage)
+  const shared = query.stems.filter((stem) => all.has(stem))
   const isSameAspect = written !== undefined && written.aspect === query.aspect
   const fit: Fit = {
     passage,
     rank,
-    covered: query.overlap(match.point, asked, text),
+    shared,
+    covered: query.overlap(match.point, shared),
     itsPoint: writtenPoint(passage, match, query.library),
     isSameAspect,
-    isAkinAspect: !isSameAspect && areAkin(written?.aspect, query.aspect),
+    isAkinAspect: !isSameAspect && query.akin.has(written?.aspect),
   }
   if (isBesideThePoint(query, match, fit) || isTooGeneral(query, match, fit)) return undefined
   return [sharedWords, products, writtenQuestion, askedSection, diagnosis].map((group) => group(query, match, fit))
@@ -91,35 +94,37 @@ function isTooGeneral({ stems, overlap }: Query, match: Match, { passage, itsPoi
 
 function sharedWords(query: Query, match: Match, fit: Fit): Some {
   const { stems, figures, weigh, overlap } = query
-  const { covered, itsPoint } = fit
+  const { shared, covered, itsPoint } = fit
   const { asked, text, all } = stemsOfPassage(fit.passage)
   const endsSharedPair = (stem: string, at: number): boolean =>
-    at > 0 && all.has(stem) && [asked, text].some((list) => list[list.indexOf(stem) - 1] === stems[at - 1])
+    at > 0 && shared.includes(stem) && [asked, text].some((list) => list[list.indexOf(stem) - 1] === stems[at - 1])
   // A product's name alone doesn't make it the question that was asked.
   const point = query.isSpecific && !fit.isSameAspect ? match.pointWithoutProducts : match.point
-  const weight = weigh(match.point)
+  const weight = match.pointWeight
   return {
     covered,
-    inQuestion: overlap(point, asked),
+    inQuestion: overlap(
+      point,
+      shared.filter((stem) => asked.includes(stem)),
+    ),
     shared: Math.sqrt(covered * weight),
     lacking: match.isJargon && fit.rank >= 0 ? 0 : Math.sqrt((1 - covered) * weight),
-    unasked: Math.sqrt(weigh(itsPoint.filter((stem) => !stems.includes(stem)))),
-    sharedPairs: Math.sqrt(stems.filter(endsSharedPair).length),
-    echo: overlap(itsPoint, stems),
+    unasked: Math.sqrt(weigh(itsPoint.filter((stem) => !shared.includes(stem)))),
+    sharedPairs: shared.length < 2 ? 0 : Math.sqrt(stems.filter(endsSharedPair).length),
+    echo: overlap(itsPoint, shared),
     figures: figures.length > 1 && figures.some((figure) => !all.has(figure)),
   }
 }
 
 function products({ library, stems, isSpecific, overlap }: Query, match: Match, fit: Fit): Some {
-  const { asked, text } = stemsOfPassage(fit.passage)
   const { pointWithoutProducts: rest, names } = match
   const otherProduct = namedIn(library)(fit.passage).products.some(
     (stem) => !stems.includes(stem) && !names.includes(stem),
   )
   const isOtherAspect = isSpecific && !fit.isSameAspect && !fit.isAkinAspect && fit.rank < 0
   if (isOtherAspect || match.products.length === 0) return { otherProduct }
-  const restCovered = rest.length === 0 ? 1 : overlap(rest, asked, text)
-  return { otherProduct, onProduct: overlap(match.products, asked, text) * restCovered }
+  const restCovered = rest.length === 0 ? 1 : overlap(rest, fit.shared)
+  return { otherProduct, onProduct: overlap(match.products, [...stemsOfPassage(fit.passage).all]) * restCovered }
 }
 
 function writtenQuestion(query: Query, match: Match, { passage, itsPoint, isSameAspect, isAkinAspect }: Fit): Some {

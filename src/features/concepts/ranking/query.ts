@@ -1,7 +1,7 @@
 // Works out what ranking needs to know about a query, once for all of its candidates.
 
 import { words } from '../../../values/scan/words.ts'
-import { ASPECTS, type Aspect, type AspectName } from '../aspects.ts'
+import { ASPECTS, type Aspect, type AspectName, aspectsAkinTo } from '../aspects.ts'
 import { nameStems } from '../candidates.ts'
 import type { Library } from '../library.ts'
 import { LEAST_IN_SYMPTOM, stemsOf, type TermQuestion } from '../question.ts'
@@ -11,6 +11,8 @@ export interface Query extends TermQuestion {
   readonly words: readonly string[]
   /** The row of its aspect, which names the sections that answer it. */
   readonly wanted: Aspect | undefined
+  /** The aspects whose written answers speak to its own too. */
+  readonly akin: ReadonlySet<AspectName | undefined>
   /** Its aspect is narrower than "how" or "why". */
   readonly isSpecific: boolean
   /** It asks a question. "Tell me about quorum" only names a term. */
@@ -25,8 +27,8 @@ export interface Query extends TermQuestion {
   readonly figures: readonly string[]
   /** How much some stems say together: the rarer, the more. */
   weigh(stems: readonly string[]): number
-  /** The share of `stems`, by weight, that one of the lists has too: 0 to 1. */
-  overlap(stems: readonly string[], ...lists: (readonly string[])[]): number
+  /** The share of `stems`, by weight, that the others have too: 0 to 1. */
+  overlap(stems: readonly string[], others: readonly string[]): number
 }
 
 const ABOUT_IDEA: readonly (AspectName | undefined)[] = ['why', 'purpose', 'when', 'when-not', 'difference', 'trap']
@@ -44,6 +46,7 @@ export function describeQuery(question: TermQuestion, library: Library): Query {
     library,
     words: said,
     wanted,
+    akin: aspectsAkinTo(aspect),
     tellsState,
     isSymptom: question.isSymptom && saysMoreThanName(question, tellsState, library),
     isSpecific: wanted !== undefined && !wanted.isBroad,
@@ -52,9 +55,9 @@ export function describeQuery(question: TermQuestion, library: Library): Query {
     products: answers.productsIn(text).flatMap(stemsOf),
     figures: (text.match(/\b\d[\d.]*\b/g) ?? []).flatMap((figure) => stemsOf(figure)[0] ?? []),
     weigh,
-    overlap(list, ...lists) {
+    overlap(list, others) {
       let shared = 0
-      for (const stem of list) if (lists.some((each) => each.includes(stem))) shared += answers.weigh(stem)
+      for (const stem of list) if (others.includes(stem)) shared += answers.weigh(stem)
       return shared === 0 ? 0 : shared / weigh(list)
     },
   }

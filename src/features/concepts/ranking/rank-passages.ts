@@ -46,9 +46,13 @@ export class RankedPassage {
   }
 }
 
-function weightedScore(evidence: Partial<Evidence>): number {
+function weightedScore(groups: readonly Partial<Evidence>[]): number {
   let sum = 0
-  for (const name in evidence) sum += WEIGHTS[name as keyof Evidence] * Number(evidence[name as keyof Evidence])
+  for (const evidence of groups)
+    for (const name in evidence) {
+      const value = evidence[name as keyof Evidence]
+      if (value) sum += WEIGHTS[name as keyof Evidence] * Number(value)
+    }
   return sum
 }
 
@@ -60,9 +64,9 @@ function rankCandidate(query: Query, candidate: EntryCandidate): RankedPassage[]
     const groups = passageEvidence(query, match, passage)
     if (!groups) return []
     // Of two that fit as well, the earlier one wins.
-    const score = groups.reduce((sum, group) => sum + weightedScore(group), entryScore) - passage.place / 100
+    const score = entryScore + weightedScore(groups) - passage.place / 100
     return new RankedPassage({ passage, by: candidate.by, isBare: match.beyondName.length === 0 }, score, [
-      ofEntry,
+      ...ofEntry,
       ...groups,
     ])
   })
