@@ -11,6 +11,8 @@ export interface ShareCandidate {
   /** Its message's place in the thread. Undefined for "no number was given". */
   readonly nth: number | undefined
   readonly features: readonly number[]
+  /** The share that failed, if the wording leaves no doubt whether that's the typed one or its rest. */
+  readonly stated?: number | undefined
 }
 
 const typedShares = (all: readonly JudgedItem[]) =>
@@ -32,9 +34,16 @@ export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
       ...levels(201, 'corrected', Math.max(0, ...later.map((each) => each.message.gist.corrects))),
       mix(202, Math.floor(percent / 20), Number(percent >= 99)),
     ]
+    // "It works for 100%" tells of the recovery.
+    const stated = roled.isFine === undefined ? undefined : exact(roled.isFine ? 100 - percent : percent) || undefined
     return [
-      { percent: exact(percent), nth, features: own },
-      { percent: exact(100 - percent), nth, features: [...own, mix(203, 0), ...own.map((each) => mix(204, each))] },
+      { percent: exact(percent), nth, stated, features: own },
+      {
+        percent: exact(100 - percent),
+        nth,
+        stated,
+        features: [...own, mix(203, 0), ...own.map((each) => mix(204, each))],
+      },
     ]
   })
   const everybody = strongest(all, (signs) => signs.everybody)?.signs.everybody ?? 0

@@ -79,9 +79,14 @@ function pickShares(model: LinearModel, thread: ReadThread): HeardShare[] {
   const candidates = shareCandidates(thread)
   const everybody = strongest(all, (signs) => signs.everybody)
   const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
-  return merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent).map(
-    ({ percent, nth }) => ({ percent, source: nth === undefined ? saysAll : all[nth]?.item }),
-  )
+  // "All but 10%" sounds like everybody.
+  const exception = candidates.find(({ nth = -1, stated }) => stated && saysAll && all[nth]?.item === saysAll)
+  const meant = candidates.map((each) => (each.nth === undefined && exception) || each)
+  const shares = meant.map(({ percent, stated = percent, nth }) => ({ percent: stated, nth }))
+  return merged(shares, rank(model, candidates.map(featuresOf)), ({ percent }) => percent).map(({ percent, nth }) => ({
+    percent,
+    source: nth === undefined ? saysAll : all[nth]?.item,
+  }))
 }
 
 /** When the team first learned of it: the time that the message on that names, or else its own. */

@@ -24,14 +24,14 @@ export function denialClauses(text: string): string[] {
 }
 
 const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
-const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly")
+const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly doubt doubts")
 const SUBJECTS = hashesOf('it its this that thats we i')
 /** The "no" in "no it was real" is an answer, and negates nothing. */
 const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
 /** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
-const LINKS = hashesOf('of about think thinks thought believe believes say said sure')
+const LINKS = hashesOf('of about think thinks thought believe believes say said sure doubt doubts')
 /** A negation ends after these verbs, because "we didn't notice the outage" doesn't deny the outage. */
-const PERCEIVES = hashesOf('notice noticed spot spotted catch caught')
+const PERCEIVES = hashesOf('notice noticed spot spotted catch caught see saw seen')
 const [NO, BUT, JUST] = hashesOf('no but just')
 
 /** A negation turns the rest of its clause around: "not real" takes an outage back, and "not a drill" confirms it. */

@@ -55,6 +55,8 @@ export interface RoledValue {
   readonly role: ValueRole
   readonly chance: number
   readonly sense: (typeof SENSES)[number]
+  /** Of a share whose wording leaves no doubt: whether it's the part that was fine. */
+  readonly isFine?: boolean | undefined
 }
 
 const OF_TIME: Partial<Record<PartKind, ValueRole>> = {
@@ -233,6 +235,7 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
       role: endsRange ? 'end' : role,
       chance: mayBeReversed ? Math.min(chance, UNSURE) : chance,
       sense,
+      isFine,
     }
   })
 }

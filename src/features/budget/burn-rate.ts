@@ -51,8 +51,7 @@ const ERRORS = share({
   sample: '1.4%',
   expects: 'a share of requests that fail, such as "1.4% errors" or "3 of 200 requests"',
   before: 'error rate|errors?|failure rate|failing|fails?|5xx(?: rate)?|burning',
-  after:
-    '(?:of )?(?:(?:the|our|all) )?(?:errors?|error rate|failing|failed|failures?|fails?|5xx|bad|requests|traffic|error)',
+  after: '(?:of )?(?:(?:the|our|all) )?(?:errors?|error rate|failing|failed|failures?|fails?|5xx|bad|requests|traffic)',
   // "8300 of 12M" is what failed in all, rather than a rate at which it goes on.
   unsure: ({ kind, text }) => kind === 'of' && !/ in /i.test(text),
   likely: ['1% errors', '0.5% errors', '5% errors'],

@@ -344,6 +344,8 @@ test.each([
   'hardly a false alarm',
   'nobody thinks this was a test',
   "we didn't notice the real outage",
+  'I doubt this was a drill',
+  'we did not see the real impact at first',
 ])('%j takes nothing back, above a timeline or afterwards', async (words) => {
   const { thread, spent } = await open()
   await thread('real', LIVE).say(`${words}\n10:02 checkout is down\n10:10 paged\n10:59 recovered`)

@@ -34,6 +34,25 @@ describe('an answer from the thread', () => {
     expect(labels).not.toContain('Publish')
   })
 
+  test.each([
+    ["it's down for all users but 10%", 90],
+    ['failing for everyone except about 20% of users', 80],
+    ['about 20% of users were spared', 80],
+    ['it works for 40% of users', 60],
+    ['all requests fail but 5%', 95],
+    ['only 25% of requests succeed', 75],
+    ['it works for all but 10% of users', 10],
+    ['about 30% of requests are failing', 30],
+    ['500s for everyone', 100],
+  ])('takes %j for %d percent that failed', async (words, percent) => {
+    const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
+      09:15 Raj ${words}
+      09:30 Raj rolling back
+      09:52 Ana recovered, errors are gone`)
+
+    expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBeCloseTo((40 * 60 * percent) / 100)
+  })
+
   test('never claims that it is still down, and asks for the end', async () => {
     const { text, answer } = await (await openThread()).askAt('14:20', 'what has that cost us so far?')
 

@@ -48,8 +48,9 @@ describe.each(REVIEWS)('a review that is %s', (state, opening) => {
 
     expect(corrected.text).toContain('Start 14:02 → 14:05, so 47 → 44 minutes.')
     expect(await linesOf(chat)).toEqual(lines)
-    expect((await chat.say('show the timeline')).text).toMatch(
-      /14:02: errors start\n.*14:05: (?:.* went down|the incident began)/,
+    // Only the logged one has been told that everybody was hit.
+    expect((await chat.say('show the timeline')).text).toContain(
+      `14:02: errors start\n- 14:05: ${state === 'logged' ? 'checkout went down' : 'the incident began'}`,
     )
     await chat.press(corrected.tokenOf('Undo'))
     expect(await incidentOf(chat)).toMatchObject({ seconds: 2820 })
