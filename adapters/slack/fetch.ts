@@ -4,12 +4,13 @@ import type { webApi } from '@slack/bolt'
 import { Agent, EnvHttpProxyAgent, request } from 'undici'
 import { usesProxy } from '../../src/runtime/proxy.ts'
 
-/** It follows no redirect, so a token only goes where it was sent. */
+/** It follows no redirect, so a token only goes where it was sent, and it decompresses nothing. */
 export function createFetch(): webApi.FetchFunction {
   const dispatcher = new (usesProxy() ? EnvHttpProxyAgent : Agent)({ allowH2: false })
   return async (url, init = {}) => {
-    const { method = 'GET', headers = {}, body = null, signal = null } = init
+    const { method = 'GET', body = null, signal = null } = init
     if (body instanceof FormData) return fetch(url, init)
+    const headers = { ...init.headers, 'accept-encoding': 'identity' }
     const response = await request(url, { dispatcher, method, headers, body, signal })
     const bytes = await response.body.arrayBuffer()
     const text = new TextDecoder().decode(bytes)

@@ -11,7 +11,7 @@ export interface ShareCandidate {
   /** Its message's place in the thread. Undefined for "no number was given". */
   readonly nth: number | undefined
   readonly features: readonly number[]
-  /** The share that failed, if the wording leaves no doubt whether that's the typed one or its rest. */
+  /** The share that failed, if the wording says that the typed one was fine. */
   readonly stated?: number | undefined
 }
 
@@ -35,7 +35,7 @@ export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
       mix(202, Math.floor(percent / 20), Number(percent >= 99)),
     ]
     // "It works for 100%" tells of the recovery.
-    const stated = roled.isFine === undefined ? undefined : exact(roled.isFine ? 100 - percent : percent) || undefined
+    const stated = roled.isFine && percent < 100 ? exact(100 - percent) : undefined
     return [
       { percent: exact(percent), nth, stated, features: own },
       {

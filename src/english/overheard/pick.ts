@@ -74,19 +74,24 @@ function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Pick<Heard
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
 }
 
+/** "Down for all but 10%" sounds like everybody. A share in another clause is of something else. */
+const hasException = ({ values: [share, other], text }: JudgedItem): boolean =>
+  share?.isFine === true && !other && !/[,.;] /.test(text)
+
 function pickShares(model: LinearModel, thread: ReadThread): HeardShare[] {
   const { all } = thread
   const candidates = shareCandidates(thread)
   const everybody = strongest(all, (signs) => signs.everybody)
   const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
-  // "All but 10%" sounds like everybody.
-  const exception = candidates.find(({ nth = -1, stated }) => stated && saysAll && all[nth]?.item === saysAll)
-  const meant = candidates.map((each) => (each.nth === undefined && exception) || each)
-  const shares = meant.map(({ percent, stated = percent, nth }) => ({ percent: stated, nth }))
-  return merged(shares, rank(model, candidates.map(featuresOf)), ({ percent }) => percent).map(({ percent, nth }) => ({
-    percent,
-    source: nth === undefined ? saysAll : all[nth]?.item,
-  }))
+  const exception =
+    everybody && saysAll && hasException(everybody) && candidates.find(({ nth = -1 }) => all[nth] === everybody)
+  const shares = merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
+    .map((each) => (each.nth === undefined && exception) || each)
+    .map(({ percent, stated = percent, nth }) => ({
+      percent: stated,
+      source: nth === undefined ? saysAll : all[nth]?.item,
+    }))
+  return shares.filter(({ percent }, at) => shares.findIndex((each) => each.percent === percent) === at)
 }
 
 /** When the team first learned of it: the time that the message on that names, or else its own. */

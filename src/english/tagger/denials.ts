@@ -24,15 +24,17 @@ export function denialClauses(text: string): string[] {
 }
 
 const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
-const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly doubt doubts")
+const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly")
 const SUBJECTS = hashesOf('it its this that thats we i')
 /** The "no" in "no it was real" is an answer, and negates nothing. */
 const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
 /** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
-const LINKS = hashesOf('of about think thinks thought believe believes say said sure doubt doubts')
+const LINKS = hashesOf('of about think thinks thought believe believes say said sure doubt')
 /** A negation ends after these verbs, because "we didn't notice the outage" doesn't deny the outage. */
-const PERCEIVES = hashesOf('notice noticed spot spotted catch caught see saw seen')
-const [NO, BUT, JUST] = hashesOf('no but just')
+const PERCEIVES = hashesOf('notice noticed spot spotted catch caught')
+/** After these it only ends at "the": "we didn't see the real impact", but "we haven't seen any real impact". */
+const SEES = hashesOf('see saw seen')
+const [NO, BUT, JUST, THE, DOUBT] = hashesOf('no but just the doubt')
 
 /** A negation turns the rest of its clause around: "not real" takes an outage back, and "not a drill" confirms it. */
 export function denialFeatures(text: string): number[] {
@@ -44,9 +46,12 @@ export function denialFeatures(text: string): number[] {
     const isRunOn = SUBJECTS.includes(word)
       ? !LINKS.includes(before)
       : word === BUT || (word === JUST && !NEGATIONS.includes(before))
-    if (isRunOn || PERCEIVES.includes(before) || clause !== tokens[at - 1]?.clause) isNegated = false
+    const isPerceived = PERCEIVES.includes(before) || (SEES.includes(before) && word === THE)
+    if (isRunOn || isPerceived || clause !== tokens[at - 1]?.clause) isNegated = false
     const features = isNegated ? [mix(8, word), mix(9, stem)] : [mix(10, word), mix(11, stem)]
     isNegated ||= NEGATIONS.includes(word) && !(word === NO && AFTER_ANSWER.includes(after))
+    // "I doubt" negates, and "no doubt" doesn't.
+    if (word === DOUBT) isNegated = SUBJECTS.includes(before)
     return features
   })
   return [...new Set([...gistFeatures(text), ...scoped])]

@@ -55,7 +55,7 @@ export interface RoledValue {
   readonly role: ValueRole
   readonly chance: number
   readonly sense: (typeof SENSES)[number]
-  /** Of a share whose wording leaves no doubt: whether it's the part that was fine. */
+  /** Whether the words right beside a share call it the part that was fine, if they say. */
   readonly isFine?: boolean | undefined
 }
 
@@ -174,32 +174,43 @@ const UNSURE = 0.4
 const FILLERS = wordSet('for from than only just about around roughly some the')
 const EXCEPTS = wordSet('except apart other')
 const WHOLES = wordSet('all every everyone everybody')
-const CEASES = wordSet('quit ceased')
+/** With one of these, a clause says the opposite of its word for working or failing. */
+const REVERSES = wordSet('no not nothing none nobody never rarely instead stopped quit ceased over fixed resolved')
+const JOINS = wordSet('and while until')
+
+/** The words of a text's last clause. The comma in "down for everyone, except" ends none. */
+function lastClause(text: string): string[] {
+  const said = words(
+    text
+      .replaceAll("n't", ' not')
+      .split(/[.;,] (?!$)/)
+      .at(-1) ?? '',
+  )
+  return said.slice(said.findLastIndex((word) => JOINS.has(word)) + 1)
+}
 
 /**
- * Whether a share is the one that was fine, in "it worked for 40%", "20% were spared" and "it failed for all but 10%". The regression has
- * seen few of these, and takes them for the share that failed. Undefined for any other wording.
+ * Whether a share is the one that was fine, in "it worked for 40%", "20% were spared", "the success rate is 70%" and "it failed for all
+ * but 10%". The regression has seen few of these, and takes them for the share that failed. Undefined for any other wording.
  */
 function isFineByWords({ from, to }: ChatValue, text: string): boolean | undefined {
-  const sentence = text.slice(0, from).split('. ').at(-1) ?? ''
+  const before = text.slice(0, from).replaceAll('’', "'")
   const after = text.slice(to).split(/[,.;]/)[0] ?? ''
-  const said = words(sentence)
+  const said = words(before)
   const at = said.findLastIndex((word) => !FILLERS.has(word))
   const [lead = '', ownSide] = [said[at], sideOf('', after)]
-  // An exception has the other side than the rest: "it worked for all but 10%" tells who failed.
-  if (
-    lead === 'but' &&
-    said
-      .slice(0, at)
-      .slice(-3)
-      .some((word) => WHOLES.has(word))
-  )
-    return ownSide ? ownSide === 'bad' : TROUBLE.test(sentence)
-  if (EXCEPTS.has(lead)) return ownSide ? ownSide === 'good' : TROUBLE.test(sentence)
-  if (lead === 'spared' || (!ownSide && words(after).includes('spared'))) return true
-  const clause = sentence.split(',').at(-1)?.split(' but ').at(-1) ?? ''
-  const worked = said[at + 1] === 'for' && sideOf('', clause) === 'good' && !said.some((word) => CEASES.has(word))
-  return worked || undefined
+  const clause = lastClause(before.slice(0, before.toLowerCase().lastIndexOf(lead)))
+  if (clause.some((word) => REVERSES.has(word))) return undefined
+  const isAllBut = lead === 'but' && clause.slice(-3).some((word) => WHOLES.has(word))
+  if (isAllBut || EXCEPTS.has(lead)) {
+    // "All but 10% failed" tells of the rest, and "except 10% that failed" of the exception.
+    if (ownSide) return ownSide === (isAllBut ? 'bad' : 'good')
+    return TROUBLE.test(clause.join(' ')) || undefined
+  }
+  // The subject of "were spared" is at most "20% of our users".
+  if (lead === 'spared' || (!ownSide && words(after).slice(0, 5).includes('spared'))) return true
+  if (said[at + 1] === 'for') return lead === 'works' || sideOf('', `${lead} users`) === 'good' || undefined
+  return sideOf(before, '') === 'good' || undefined
 }
 
 export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
@@ -219,16 +230,13 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     })
     const chance = Math.max(...chances.slice(1))
     const senses = chancesOf(ofSenses, features)
-    const learned = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
-    const isFine =
-      value.kind === 'share' && ['plain', 'fine'].includes(learned) ? isFineByWords(value, text) : undefined
-    const sense = isFine === undefined ? learned : isFine ? 'fine' : 'plain'
+    const sense = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
+    const isFine = value.kind === 'share' && ['plain', 'fine'].includes(sense) ? isFineByWords(value, text) : undefined
     const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
     // Whatever its part is called, the far end of a range is no start.
     const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
     // Taking the share that failed for the one that didn't is the worst of misreadings, so any doubt about it is asked.
-    const mayBeReversed =
-      sense !== learned || Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
+    const mayBeReversed = Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
     return {
       value,
       part,
@@ -238,4 +246,11 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
       isFine,
     }
   })
+}
+
+/** Where the words give a share another side than the regression does, they're offered, and nothing is written. */
+export function withSideOfWords(roled: RoledValue): RoledValue {
+  const { isFine, sense, chance } = roled
+  if (isFine === undefined || isFine === (sense === 'fine')) return roled
+  return { ...roled, sense: isFine ? 'fine' : 'plain', chance: Math.min(chance, UNSURE) }
 }

@@ -345,6 +345,8 @@ test.each([
   'nobody thinks this was a test',
   "we didn't notice the real outage",
   'I doubt this was a drill',
+  'no doubt it was a real outage',
+  "I don't doubt it was a real outage",
   'we did not see the real impact at first',
 ])('%j takes nothing back, above a timeline or afterwards', async (words) => {
   const { thread, spent } = await open()
@@ -355,15 +357,19 @@ test.each([
   expect(text).not.toMatch(/leave this outage out|remove the outage/)
 })
 
-test.each(['no it was a drill', 'there was no outage', 'not prod just staging', 'no worries it was only a drill'])(
-  '%j takes the outage back',
-  async (words) => {
-    const { thread } = await open()
-    await thread('drill', LIVE).say(REPORT)
+test.each([
+  'no it was a drill',
+  'there was no outage',
+  'not prod just staging',
+  'no worries it was only a drill',
+  'no doubt it was a false alarm',
+  "we haven't seen any real impact",
+])('%j takes the outage back', async (words) => {
+  const { thread } = await open()
+  await thread('drill', LIVE).say(REPORT)
 
-    expect((await thread('drill', LIVE).say(words)).text).toContain('leave this outage out')
-  },
-)
+  expect((await thread('drill', LIVE).say(words)).text).toContain('leave this outage out')
+})
 
 test('a review that tells of no outage leaves the verdict alone', async () => {
   const { thread, verdict } = await open()

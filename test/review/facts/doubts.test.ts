@@ -14,6 +14,7 @@ test.each([
   [`${SLO} || checkout returned errors instead of OK for 30% of requests from 09:12 to 09:52 today`, 12],
   [`${SLO} || from 09:12 to 09:52 today checkout was up for everyone except 5% of users`, 2],
   [`${SLO} || checkout was failing for 30% of requests from 09:12 to 09:52 today`, 12],
+  [`${SLO} || checkout was down from 09:12 to 09:52 today || no errors apart from 3% of requests`, 1.2],
   [`${SLO} || checkout failed for 40% of requests from 09:12 to 09:52 today`, 16],
   [`${HALF} || our slo is 99.9% of requests`, 18],
   [`${HALF} || actually it was fully down`, 36],

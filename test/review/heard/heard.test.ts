@@ -44,6 +44,15 @@ describe('an answer from the thread', () => {
     ['it works for all but 10% of users', 10],
     ['about 30% of requests are failing', 30],
     ['500s for everyone', 100],
+    ['success rate is down to 92%', 8],
+    ['no errors except for 2% of requests', 2],
+    ['the outage is over for all but 10% of users', 10],
+    ['ok confirmed: 500s for 30% of users', 30],
+    ['reads are fine and writes time out for 30% of users', 30],
+    ['nothing works for about 30% of users', 30],
+    ['30% of users are down while EU was spared', 30],
+    ['down for everyone, deploy went to all but 10% of hosts', 100],
+    ['all requests failing and the disk is full except for 2%', 100],
   ])('takes %j for %d percent that failed', async (words, percent) => {
     const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
       09:15 Raj ${words}
@@ -51,6 +60,15 @@ describe('an answer from the thread', () => {
       09:52 Ana recovered, errors are gone`)
 
     expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBeCloseTo((40 * 60 * percent) / 100)
+  })
+
+  test('asks for the phases if it later works for more people', async () => {
+    const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
+      09:15 Raj 30% of requests are failing
+      09:40 Mia rollback in progress, it now works for 90% of users
+      09:52 Ana recovered, errors are gone`)
+
+    expect((await chat.say('what did that cost us?')).text).toContain('changed along the way')
   })
 
   test('never claims that it is still down, and asks for the end', async () => {
