@@ -184,39 +184,38 @@ const isUntilNoticed = (value: ChatValue, part: MessagePart | undefined, text: s
 
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts, ownZone }: Tagged, facts: Facts): readonly RoledValue[] {
-  const all = withZone(rolesOf(text, parts, toldOf(facts)).map(withSideOfWords), text, ownZone).map(
-    (each, nth, others) => {
-      const { value, role } = each
-      // "It began at 4:15 and went on for an hour" has no second start.
-      if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
-        return { ...each, role: 'length' as const }
-      if (role === 'relapse' && each.part?.kind === 'event' && !each.part.ranked[1])
-        return { ...each, role: 'step' as const }
-      // "Twenty minutes before anybody spotted it" counts from the start.
-      if (
-        role === 'detected' &&
-        value.kind === 'length' &&
-        value.relation === 'earlier' &&
-        isUntilNoticed(value, each.part, text)
-      )
-        return { ...each, value: { ...value, relation: 'in' as const } }
-      // Nothing can fail again that hasn't failed yet.
-      const isFirst =
-        !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')
-      if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ...each, role: 'start' as const }
-      // An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
-      const isEnd =
-        role === 'start' &&
-        each.part?.kind === 'outage' &&
-        nth > 0 &&
-        nth === others.length - 1 &&
-        ENDED.test(words(text.slice(0, value.from)).slice(-2).join(' '))
-      if (isEnd) return { ...each, role: 'end' as const }
-      if (each.part?.kind !== 'second') return each
-      const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
-      return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
-    },
-  )
+  const roled = rolesOf(text, parts, toldOf(facts)).map(withSideOfWords)
+  const all = withZone(roled, text, ownZone).map((each, nth, others) => {
+    const { value, role } = each
+    // "It began at 4:15 and went on for an hour" has no second start.
+    if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
+      return { ...each, role: 'length' as const }
+    if (role === 'relapse' && each.part?.kind === 'event' && !each.part.ranked[1])
+      return { ...each, role: 'step' as const }
+    // "Twenty minutes before anybody spotted it" counts from the start.
+    if (
+      role === 'detected' &&
+      value.kind === 'length' &&
+      value.relation === 'earlier' &&
+      isUntilNoticed(value, each.part, text)
+    )
+      return { ...each, value: { ...value, relation: 'in' as const } }
+    // Nothing can fail again that hasn't failed yet.
+    const isFirst =
+      !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')
+    if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ...each, role: 'start' as const }
+    // An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
+    const isEnd =
+      role === 'start' &&
+      each.part?.kind === 'outage' &&
+      nth > 0 &&
+      nth === others.length - 1 &&
+      ENDED.test(words(text.slice(0, value.from)).slice(-2).join(' '))
+    if (isEnd) return { ...each, role: 'end' as const }
+    if (each.part?.kind !== 'second') return each
+    const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
+    return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
+  })
   return (
     byOldValue(text, parts, facts) ??
     byNearestTime(all, text, facts) ??

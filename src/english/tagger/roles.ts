@@ -178,7 +178,7 @@ const WHOLES = wordSet('all every everyone everybody')
 const REVERSES = wordSet('no not nothing none nobody never rarely instead stopped quit ceased over fixed resolved')
 const JOINS = wordSet('and while until')
 
-/** The words of a text's last clause. The comma in "down for everyone, except" ends none. */
+/** The words of a text's last clause. A comma at the very end, as before "except", doesn't start a new one. */
 function lastClause(text: string): string[] {
   const said = words(
     text
@@ -248,7 +248,7 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
   })
 }
 
-/** Where the words give a share another side than the regression does, they're offered, and nothing is written. */
+/** If the wording and the regression disagree on whether a share failed, the wording wins, but Nines asks before it counts it. */
 export function withSideOfWords(roled: RoledValue): RoledValue {
   const { isFine, sense, chance } = roled
   if (isFine === undefined || isFine === (sense === 'fine')) return roled
