@@ -12,7 +12,9 @@ export function createFetch(): webApi.FetchFunction {
     if (body instanceof FormData) return fetch(url, init)
     const headers = { ...init.headers, 'accept-encoding': 'identity' }
     const response = await request(url, { dispatcher, method, headers, body, signal })
-    const bytes = await response.body.arrayBuffer()
+    const reading = response.body.arrayBuffer()
+    // A rate limit's headers say it all, even if its body breaks off.
+    const bytes = await (response.statusCode === 429 ? reading.catch(() => new ArrayBuffer(0)) : reading)
     const text = new TextDecoder().decode(bytes)
     const received = new Map(Object.entries(response.headers).map(([name, value]) => [name, String(value)]))
     return {
