@@ -1,6 +1,5 @@
 // Reads a sentence of a review: the tagger splits it into parts, its values get their roles, and each part becomes a call.
 
-import type { Call } from '../../declarations/call.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
@@ -11,7 +10,6 @@ import { identifiersIn } from '../../features/documents/identifiers.ts'
 import { offerSwaps } from '../../features/review/calls.ts'
 import {
   affectedService,
-  doubtsOf,
   isUnderReview,
   loggedIncidents,
   MILESTONES,
@@ -40,6 +38,7 @@ import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { existingReview, isAnotherIncident, tellsMore } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { answerToDoubt } from './doubt-answers.ts'
 import { lineCorrection } from './line-corrections.ts'
 import { endOfLogged, readOpening, readOutsideReview } from './outside.ts'
 import { correction, isAfterWhatIf, STATES_FACT } from './revise.ts'
@@ -169,19 +168,6 @@ const isSumOfItsOwn = ({ message: { targets, report }, review, parts, context }:
   !!(((review.target ?? review.slo) && review.incidents[0]) || context.asker.readOnly) &&
   report.outages.some(({ from }) => from === undefined) &&
   !parts.some(({ kind, detail }) => kind === 'whatif' || detail === 'corr')
-
-/** The answers that a doubt's question may stand under. */
-const SHOWS_DOUBTS = ['error-budget', 'review-measure', 'review-lines']
-
-/** A bare yes or no answers "Was it over at 10:03?", if that's the only doubt. */
-function answerToDoubt({ message, review, thread }: Tagged): Call | undefined {
-  const said = words(message.text).join(' ')
-  if (!['yes', 'no'].includes(said) || message.values[0] || !SHOWS_DOUBTS.includes(thread.answered ?? ''))
-    return undefined
-  const [doubt, other] = doubtsOf(toldOutageOf(review))
-  if (!doubt?.choice || doubt.slot === 'name' || other) return undefined
-  return said === 'yes' ? doubt.choice.call : sloCall('facts', { settled: 'yes' })
-}
 
 /** Whether a few words such as "and 30%?" only try another value. */
 const triesValue = ({ message: { masked, values, targets, period }, parts }: Tagged): boolean =>

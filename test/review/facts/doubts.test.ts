@@ -132,3 +132,24 @@ test.each([
 ])('%j is read as %j', async (said, receipt) => {
   expect((await played(said)).reply.text).toContain(receipt)
 })
+
+test.each([
+  ['Tom thinks it lasted 20 minutes', 'no, 36 minutes is right'],
+  ['Tom thinks it lasted 20 minutes', '36 minutes is correct'],
+  ['errors started at 14:01', 'no, 14:05 is right'],
+  ['Tom says 80% failed', 'no, half is right'],
+])('after %j, %j settles the doubt', async (doubt, answer) => {
+  const { chat } = await played(`${HALF} || ${doubt}`)
+  expect((await chat.say(COST)).answer.doubts).toHaveLength(1)
+
+  await chat.say(answer)
+  const { answer: cost, text } = await chat.say(COST)
+  expect(cost.spentSeconds).toBe(18 * 60)
+  expect(text).not.toMatch(/would count|confirmed/)
+})
+
+test('calling one value right leaves the doubt about another', async () => {
+  const { chat } = await played(`${HALF} || Tom says 80% failed || 14:41 is right`)
+
+  expect((await chat.say(COST)).text).toContain('80%')
+})
