@@ -232,6 +232,13 @@ function originOf(question: string, isFromStart: boolean, { message, parts }: Ta
   return countedFrom(message.text) ?? ((isFromStart || (ownStep(question) !== '' && !parts[1])) && 'start')
 }
 
+/** In "to roll back from v42", the "from" is the step's own if its line has those words too. */
+function hasOwnFrom(question: string, { review }: Tagged): boolean {
+  const origin = `from ${countedFrom(question)}`
+  const lines = ownStep(question) === '' ? [] : matchingLines(ownStep(question), review, 1)
+  return lines.some(({ text }) => text.toLowerCase().includes(origin))
+}
+
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
   // A length that follows from rates is a calculator's.
   if (scan(tagged.message.text).some(({ kind }) => kind === 'rate')) return undefined
@@ -250,7 +257,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   const isFromStart = detail.startsWith('start') && !isNamed('start', sides[0])
   const hasOwnVerb = text.includes('it take')
   const since = originOf(text, isFromStart, tagged)
-  const toStep = hasOwnVerb && stepCall(since, ownStep(text) || sides[1], tagged)
+  const toStep = hasOwnVerb && stepCall(hasOwnFrom(text, tagged) ? 'start' : since, ownStep(text) || sides[1], tagged)
   if (toStep) return toStep
   if (isFromStart) {
     const { role } = namedEventIn(sides[1])

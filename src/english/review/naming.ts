@@ -32,6 +32,13 @@ export function isLeadIn(text: string, kind: LineKind | undefined): boolean {
   return others.length < wordsIn(text).length && keywords(others.join(' ')).length < 2 && isPlain(text)
 }
 
+/** Whether a lead-in also says who did it, as "Noor fixed it by" does. */
+export function namesDoer(lead: string): boolean {
+  const [doer = '', verb = ''] = lead.trim().split(' ')
+  const isName = doer !== doer.toLowerCase() || doer.startsWith('@')
+  return isName && keywords(doer).length > 0 && verb.endsWith('ed') && NAMES.fix?.has(verb) === true
+}
+
 /** The same without a lead-in: "… is what fixed it", "…, that's the cause", or the denial of a suspect. */
 export function namesKind(own: string, after: string, before: string, kind: LineKind | undefined): boolean {
   if (kind === 'ruled-out') return isDenial(`${before} ${own} ${after}`)

@@ -9,7 +9,7 @@ import { gistOf } from '../tagger/gist.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
 import { strangeIn } from './asked.ts'
-import { isLeadIn, namesKind } from './naming.ts'
+import { isLeadIn, namesDoer, namesKind } from './naming.ts'
 import { breaksIn, JOINTS, sentencesOf } from './sentences.ts'
 import { isAsked } from './tagged.ts'
 
@@ -109,7 +109,7 @@ function withoutLastGlue(text: string): string {
 function wholeLine<P extends Piece>(piece: P, range: TextRange, after: string, text: string): WholeLine<P> {
   if (piece.kind === 'action') return { piece, text: actionWords(piece, range, text), isNamed: true }
   const lead = text.slice(range.from, piece.from)
-  const isTakenOff = isLeadIn(lead, piece.kind)
+  const isTakenOff = isLeadIn(lead, piece.kind) && !namesDoer(lead)
   const whole = text.slice(range.from, range.to)
   return {
     piece,

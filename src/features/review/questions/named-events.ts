@@ -14,7 +14,7 @@ import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { affectedService, nearestIncident, type Review } from '../record/review.ts'
 import { searchWords } from '../search/incident-index.ts'
-import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
+import { bestMatches, isTimedFix, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
 
 /** Narrows a review to one incident and the lines that are nearest to that incident in time. */
 export const onlyWith = (incident: ReviewedIncident, review: Review): Review => ({
@@ -30,7 +30,9 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   if (picked) return eventsFor(rest, onlyWith(picked, review))
   const events = timelineEvents(
     review,
-    review.lines.filter(({ kind, happenedAt }) => kind === 'timeline' || (kind === 'tried' && happenedAt !== null)),
+    review.lines.filter(
+      (line) => line.kind === 'timeline' || (line.kind === 'tried' && line.happenedAt !== null) || isTimedFix(line),
+    ),
   )
   const kept = events.filter(({ line }) => line)
   if (stampsIn(phrase).length > 0) {

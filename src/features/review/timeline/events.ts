@@ -5,7 +5,9 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { REMEDIES } from '../../../values/review/kinds.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
 import type { LineRole, TimelineLine } from '../../../values/timeline/roles.ts'
+import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -134,6 +136,20 @@ function phaseEvents(review: Review): TimelineEvent[] {
   )
 }
 
+/** A fix without a time of its own may only have that at which somebody told of it. */
+export const isTimedFix = ({ kind, happenedAt, text }: ReviewLine): boolean =>
+  kind === 'fix' && happenedAt !== null && stampsIn(text).length > 0
+
+/** A timeline shows the time already. A fix that isn't a quote has lost the words that say what it is. */
+function stepEvent(line: ReviewLine, zone: string): TimelineEvent {
+  const at = line.happenedAt ?? 0
+  const [stamp] = stampsIn(line.text)
+  const isRepeated = stamp && line.text.slice(stamp.from, stamp.to) === `at ${clockText(at, zone)}`
+  const said = isRepeated ? withoutStamp(line.text, stamp) : line.text
+  const text = line.author ? said : `Fix: ${said}`
+  return { at, text, role: undefined, line: { ...line, text } }
+}
+
 /**
  * Lists the events to show, plus any change of phase that has no event in the same minute. Each comes with its
  * formatted time, which includes the day if the timeline spans several days.
@@ -144,10 +160,12 @@ export function timelineItems(
 ): readonly { readonly time: string; readonly event: TimelineEvent }[] {
   const { zone } = review.clock
   const implied = phaseEvents(review).filter((change) => !recorded.some(({ at }) => isSameMinute(at, change.at)))
+  const isRecorded = ({ happenedAt, text }: ReviewLine): boolean =>
+    recorded.some((event) => event.line && isSameMinute(event.at, happenedAt ?? 0) && sharedWords(event.text, text) > 0)
   // A thread's findings and remedies are whole messages, and its story has gaps without them.
-  const steps = linesOfKind(review, 'impact', 'cause', ...REMEDIES).flatMap((line) =>
-    line.author && line.happenedAt !== null ? { at: line.happenedAt, text: line.text, role: undefined, line } : [],
-  )
+  const steps = linesOfKind(review, 'impact', 'cause', ...REMEDIES)
+    .filter((line) => (line.author ? line.happenedAt !== null : isTimedFix(line) && !isRecorded(line)))
+    .map((line) => stepEvent(line, zone))
   const events = [...recorded, ...implied, ...steps].sort((a, b) => a.at - b.at)
   const days = events.map(({ at }) => dateText(at, zone))
   return events.map((event, nth) => ({
