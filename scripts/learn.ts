@@ -12,6 +12,7 @@ import { DENIAL_WEIGHTS } from '../src/english/tagger/denials.ts'
 import { GIST_WEIGHTS } from '../src/english/tagger/gist.ts'
 import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/english/tagger/parts.ts'
 import { ROLE_WEIGHTS } from '../src/english/tagger/roles.ts'
+import { SIDE_WEIGHTS } from '../src/english/tagger/sides.ts'
 import { CAUSE_WEIGHTS } from '../src/features/review/search/failures.ts'
 import { EDGE_WEIGHTS } from '../src/features/review/timeline/edge-lines.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
@@ -29,6 +30,7 @@ import {
   labelledFailures,
   partData,
   roleData,
+  sideData,
   timelineData,
 } from './learning/reviews.ts'
 import { sloData } from './learning/slos.ts'
@@ -46,6 +48,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'said', path: PART_WEIGHTS, readData: partData },
   { name: 'kinds', path: KIND_WEIGHTS, readData: kindData },
   { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },
+  { name: 'sides', path: SIDE_WEIGHTS, readData: sideData },
   { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
   { name: 'attempts', path: ATTEMPT_WEIGHTS, readData: attemptData },
   { name: 'denials', path: DENIAL_WEIGHTS, readData: denialData },

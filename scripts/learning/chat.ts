@@ -19,12 +19,16 @@ import {
   startCandidates,
   type TimeCandidate,
 } from '../../src/english/overheard/times.ts'
+import { roleValuesIn } from '../../src/english/tagger/roles.ts'
+import { sideChances } from '../../src/english/tagger/sides.ts'
 import type { LinearModel } from '../../src/math/regression.ts'
 import type { Ms } from '../../src/store/schema.ts'
 import { FOLDS, type TrainingData } from './build.ts'
 import { type LabelledThread, parseThread } from './chat-threads.ts'
+import { readMarked } from './parts.ts'
 import type { RankerDataset, Ranking } from './ranker.ts'
-import { textsIn } from './reviews.ts'
+import { linesIn, textsIn } from './reviews.ts'
+import { failedPercent, sideDataset } from './roles.ts'
 import { type Dataset, type Example, train } from './train.ts'
 
 export interface TaggedThread extends LabelledThread {
@@ -141,6 +145,39 @@ function shareRanking(thread: Beginning): Ranking {
   return { candidates: candidates.map(({ features }) => features), right }
 }
 
+/** So many messages of a thread are kept around a line that's put into it. */
+const AROUND_SHARE = 8
+
+/** Few threads word a share as what was fine. So every third line of `sides` is put into one that gives no share, after its first report. */
+function withShareLines(threads: readonly TaggedThread[], folds: readonly LinearModel[]): Beginning[] {
+  const hosts = threads.flatMap((thread, at) => {
+    const report = thread.kinds.findIndex((kinds) => kinds.includes('impact'))
+    const isOpen = thread.start !== undefined && !thread.hasPhases && thread.header.includes('share=none')
+    return isOpen && report >= 0 && report < AROUND_SHARE
+      ? { thread, report, model: folds[at % FOLDS] as LinearModel }
+      : []
+  })
+  const { put = [], others = [] } = Object.groupBy(linesIn('sides').map(readMarked), (_, at) =>
+    at % 3 ? 'others' : 'put',
+  )
+  // A model that knows a line is surer of it than it will ever be in use.
+  const unaware = train(sideDataset(others, linesIn('said').map(readMarked)))
+  return put.flatMap((line, nth) => {
+    const { thread, report, model } = hosts[nth % hosts.length] as (typeof hosts)[number]
+    const percent = failedPercent(line)
+    if (percent === undefined) return []
+    const { item } = thread.tagged[report] as TaggedItem
+    const own = tagItem({ ...item, text: line.text, at: item.at + 60_000, isApp: false })
+    const values = own.values.map((each, at) => ({
+      ...each,
+      sides: each.sides && sideChances(own.text, roleValuesIn(own.text), at, unaware),
+    }))
+    const tagged = thread.tagged.slice(0, AROUND_SHARE).toSpliced(report + 1, 0, { ...own, values })
+    const all = judged({ ...thread, tagged, features: tagged.map((_, at) => signFeatures(tagged, at)) }, model)
+    return { ...thread, percent, kinds: [['share' as const]], read: readThread(all, thread.zone), isWhole: false }
+  })
+}
+
 const rankerDataset = (rankings: readonly Ranking[]): RankerDataset => ({
   examples: rankings.filter(({ candidates, right }) => right.length > 0 && candidates.length > 1),
   training: { least: 4, most: 8000, rounds: 12, rate: 0.08, decay: 3e-3, dropout: 0.2 },
@@ -189,7 +226,7 @@ export function chatData(threads: readonly TaggedThread[] = chatThreads()): Trai
       signDataset(threads),
       rankerDataset(outages.map(startRanking)),
       rankerDataset(outages.map(endRanking)),
-      rankerDataset(outages.map(shareRanking)),
+      rankerDataset([...outages, ...withShareLines(threads, folds)].map(shareRanking)),
       { examples: outageExamples, training: { ...training, classes: 2 } },
       {
         examples: outages.filter(({ isWhole }) => isWhole).flatMap(phaseExamples),

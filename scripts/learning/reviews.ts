@@ -16,7 +16,7 @@ import { librarySample } from './library-sample.ts'
 import { linesOf, oneIn, SPEECH_LINES } from './lines.ts'
 import type { Marked } from './parts.ts'
 import { edgeDataset, kindDatasets, readMarked } from './parts.ts'
-import { roleDatasets } from './roles.ts'
+import { roleDatasets, sideDataset } from './roles.ts'
 import type { Dataset } from './train.ts'
 
 export const textsIn = (folder: string): string[] =>
@@ -24,7 +24,7 @@ export const textsIn = (folder: string): string[] =>
     .sort()
     .map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n').trim())
 
-const linesIn = (folder: string): string[] => textsIn(folder).flatMap((text) => text.split('\n').filter(Boolean))
+export const linesIn = (folder: string): string[] => textsIn(folder).flatMap((text) => text.split('\n').filter(Boolean))
 
 /** A calculator and the quiz may be asked for in a review too, so some of their lines are borrowed. */
 function saidLines(): Marked[] {
@@ -91,6 +91,10 @@ export function roleData(): TrainingData {
   const threads = textsIn('said').flatMap((text) => text.split(text.includes('\n\n') ? /\n\n+/ : '\n'))
   return { datasets: roleDatasets(threads.map((thread) => thread.split('\n').map(readMarked))) }
 }
+
+export const sideData = (): TrainingData => ({
+  datasets: [sideDataset(linesIn('sides').map(readMarked), linesIn('said').map(readMarked))],
+})
 
 /** Most messages aren't in a review, so questions and symptoms from elsewhere teach what doesn't open one. */
 export function gistData(): TrainingData {

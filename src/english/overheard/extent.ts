@@ -3,6 +3,7 @@
 import { toNumber } from '../../math/rational.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { hashOf, mix } from '../models/tokens.ts'
+import { fineChance, isSideInDoubt, SIDES } from '../tagger/sides.ts'
 import { type JudgedItem, levels, SIGNS, signLevels, strongest } from './signs.ts'
 import { type ReadThread, valueFeatures } from './times.ts'
 
@@ -11,43 +12,43 @@ export interface ShareCandidate {
   /** Its message's place in the thread. Undefined for "no number was given". */
   readonly nth: number | undefined
   readonly features: readonly number[]
-  /** The share that failed, if the wording says that the typed one was fine. */
-  readonly stated?: number | undefined
+  /** It may be the other way round, so that the rest failed. */
+  readonly mayBeReversed?: boolean
 }
 
 const typedShares = (all: readonly JudgedItem[]) =>
   all.flatMap((message, nth) =>
     message.values.flatMap((roled) =>
-      roled.value.kind === 'share' ? { message, nth, roled, percent: 100 * toNumber(roled.value.share) } : [],
+      roled.value.kind === 'share' && roled.sides
+        ? { message, nth, roled, sides: roled.sides, percent: 100 * toNumber(roled.value.share) }
+        : [],
     ),
   )
 
-/** Each typed share, its rest, and that none of them is the outage's. */
+/** What failed by each typed share, and that none of them is the outage's. */
 export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
   const shares = typedShares(all).filter(({ percent }) => percent >= 0 && percent <= 100)
-  const ofTyped = shares.flatMap(({ message, nth, roled, percent }, place) => {
+  const ofTyped = shares.map(({ message, nth, roled, sides, percent }, place) => {
     const later = shares.slice(place + 1, place + 10).filter((each) => each.nth > nth && each.percent !== percent)
-    const own = [
+    const failed = exact(fineChance(sides) > 0.5 ? 100 - percent : percent)
+    const features = [
       ...valueFeatures(roled, message),
       ...signLevels(200, message.signs),
       ...levels(201, 'rival', Math.max(0, ...later.map((each) => each.message.signs.share))),
       ...levels(201, 'corrected', Math.max(0, ...later.map((each) => each.message.gist.corrects))),
-      mix(202, Math.floor(percent / 20), Number(percent >= 99)),
+      ...SIDES.flatMap((side) => levels(203, side, sides[side])),
+      ...levels(204, 'own', 1 - sides.none),
+      mix(202, Math.floor(failed / 20), Number(percent >= 99)),
     ]
-    // "It works for 100%" tells of the recovery.
-    const stated = roled.isFine && percent < 100 ? exact(100 - percent) : undefined
-    return [
-      { percent: exact(percent), nth, stated, features: own },
-      {
-        percent: exact(100 - percent),
-        nth,
-        stated,
-        features: [...own, mix(203, 0), ...own.map((each) => mix(204, each))],
-      },
-    ]
+    return { percent: failed, nth, mayBeReversed: isSideInDoubt(sides), features }
   })
   const everybody = strongest(all, (signs) => signs.everybody)?.signs.everybody ?? 0
-  const untold = { percent: 100, nth: undefined, features: [mix(205, 0), ...levels(206, 'everybody', everybody)] }
+  const untold = {
+    percent: 100,
+    nth: undefined,
+
+    features: [mix(205, 0), ...levels(206, 'everybody', everybody)],
+  }
   return [untold, ...ofTyped.filter(({ percent }) => percent > 0)]
 }
 

@@ -6,13 +6,14 @@ import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
-import type { Heard, HeardShare, HeardTime, Item } from '../../features/review/transcripts.ts'
+import type { Heard, HeardTime, Item } from '../../features/review/transcripts.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Ms } from '../../store/schema.ts'
 import { periodIn } from '../../values/period.ts'
+import { exact } from '../../values/scan/numbers.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
@@ -74,24 +75,18 @@ function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Pick<Heard
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
 }
 
-/** "Down for all but 10%" sounds like everybody. A share in another clause is of something else. */
-const hasException = ({ values: [share, other], text }: JudgedItem): boolean =>
-  share?.isFine === true && !other && !/[,.;] /.test(text)
-
-function pickShares(model: LinearModel, thread: ReadThread): HeardShare[] {
+function pickShares(model: LinearModel, thread: ReadThread): Pick<Heard, 'shares' | 'mayBeReversed'> {
   const { all } = thread
   const candidates = shareCandidates(thread)
   const everybody = strongest(all, (signs) => signs.everybody)
   const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
-  const exception =
-    everybody && saysAll && hasException(everybody) && candidates.find(({ nth = -1 }) => all[nth] === everybody)
-  const shares = merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
-    .map((each) => (each.nth === undefined && exception) || each)
-    .map(({ percent, stated = percent, nth }) => ({
-      percent: stated,
-      source: nth === undefined ? saysAll : all[nth]?.item,
-    }))
-  return shares.filter(({ percent }, at) => shares.findIndex((each) => each.percent === percent) === at)
+  const [best, ...others] = merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
+  const rest =
+    best && best.percent < 100 && best.percent !== 50 ? { ...best, percent: exact(100 - best.percent) } : undefined
+  const shares = compact([best, rest, ...others])
+    .filter(({ percent }, at, each) => each.findIndex((other) => other.percent === percent) === at)
+    .map(({ percent, nth }) => ({ percent, source: nth === undefined ? saysAll : all[nth]?.item }))
+  return { shares, mayBeReversed: rest?.mayBeReversed === true }
 }
 
 /** When the team first learned of it: the time that the message on that names, or else its own. */
@@ -168,7 +163,7 @@ export async function pickFrom(
     starts,
     ends,
     hasEnd,
-    shares: pickShares(models.share, thread),
+    ...pickShares(models.share, thread),
     detected: detectedIn(thread, start, end),
     phases: phasesIn(models.phases, thread),
     objective: objectiveIn(all),

@@ -22,7 +22,7 @@ import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { SURE } from '../tagger/parts.ts'
 import type { RoledValue, Told, ValueRole } from '../tagger/roles.ts'
-import { isClockValue, isWithin, roleInPart, rolesOf, withSideOfWords } from '../tagger/roles.ts'
+import { isClockValue, isWithin, roleInPart, rolesOf, withLikelierSide } from '../tagger/roles.ts'
 import { CORRECTS, ENDED } from '../topic/subject.ts'
 import { slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
@@ -184,7 +184,7 @@ const isUntilNoticed = (value: ChatValue, part: MessagePart | undefined, text: s
 
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts, ownZone }: Tagged, facts: Facts): readonly RoledValue[] {
-  const roled = rolesOf(text, parts, toldOf(facts)).map(withSideOfWords)
+  const roled = rolesOf(text, parts, toldOf(facts)).map(withLikelierSide)
   const all = withZone(roled, text, ownZone).map((each, nth, others) => {
     const { value, role } = each
     // "It began at 4:15 and went on for an hour" has no second start.

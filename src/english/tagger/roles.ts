@@ -9,16 +9,14 @@ import type { LinearModel } from '../../math/regression.ts'
 import { chancesOf } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
-import { TROUBLE } from '../../values/outage/roles.ts'
-import { sideOf } from '../../values/outage/share.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
-import { type ChatValue, wordSet } from '../../values/scan/chat-words.ts'
-import { words } from '../../values/scan/words.ts'
+import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
 import type { Token } from './features.ts'
 import { QUESTION_MARK, tokensOf } from './features.ts'
 import type { PartKind } from './kinds.ts'
 import type { MessagePart } from './parts.ts'
+import { fineChance, type SideChances, sideChances } from './sides.ts'
 
 /** `since` and `shift` are the time and the value of a changed share. A `step` is the time of anything else that happened. */
 export const VALUE_ROLES = [
@@ -55,8 +53,8 @@ export interface RoledValue {
   readonly role: ValueRole
   readonly chance: number
   readonly sense: (typeof SENSES)[number]
-  /** Whether the words right beside a share call it the part that was fine, if they say. */
-  readonly isFine?: boolean | undefined
+  /** Only a share has these. */
+  readonly sides?: SideChances | undefined
 }
 
 const OF_TIME: Partial<Record<PartKind, ValueRole>> = {
@@ -170,49 +168,6 @@ export const roleValuesIn = (text: string): ChatValue[] => chatValuesIn(text).fi
 /** A value with this chance is offered, and not written. */
 const UNSURE = 0.4
 
-/** These may stand between a share and the word that gives its side. */
-const FILLERS = wordSet('for from than only just about around roughly some the')
-const EXCEPTS = wordSet('except apart other')
-const WHOLES = wordSet('all every everyone everybody')
-/** With one of these, a clause says the opposite of its word for working or failing. */
-const REVERSES = wordSet('no not nothing none nobody never rarely instead stopped quit ceased over fixed resolved')
-const JOINS = wordSet('and while until')
-
-/** The words of a text's last clause. A comma at the very end, as before "except", doesn't start a new one. */
-function lastClause(text: string): string[] {
-  const said = words(
-    text
-      .replaceAll("n't", ' not')
-      .split(/[.;,] (?!$)/)
-      .at(-1) ?? '',
-  )
-  return said.slice(said.findLastIndex((word) => JOINS.has(word)) + 1)
-}
-
-/**
- * Whether a share is the one that was fine, in "it worked for 40%", "20% were spared", "the success rate is 70%" and "it failed for all
- * but 10%". The regression has seen few of these, and takes them for the share that failed. Undefined for any other wording.
- */
-function isFineByWords({ from, to }: ChatValue, text: string): boolean | undefined {
-  const before = text.slice(0, from).replaceAll('’', "'")
-  const after = text.slice(to).split(/[,.;]/)[0] ?? ''
-  const said = words(before)
-  const at = said.findLastIndex((word) => !FILLERS.has(word))
-  const [lead = '', ownSide] = [said[at], sideOf('', after)]
-  const clause = lastClause(before.slice(0, before.toLowerCase().lastIndexOf(lead)))
-  if (clause.some((word) => REVERSES.has(word))) return undefined
-  const isAllBut = lead === 'but' && clause.slice(-3).some((word) => WHOLES.has(word))
-  if (isAllBut || EXCEPTS.has(lead)) {
-    // "All but 10% failed" tells of the rest, and "except 10% that failed" of the exception.
-    if (ownSide) return ownSide === (isAllBut ? 'bad' : 'good')
-    return TROUBLE.test(clause.join(' ')) || undefined
-  }
-  // The subject of "were spared" is at most "20% of our users".
-  if (lead === 'spared' || (!ownSide && words(after).slice(0, 5).includes('spared'))) return true
-  if (said[at + 1] === 'for') return lead === 'works' || sideOf('', `${lead} users`) === 'good' || undefined
-  return sideOf(before, '') === 'good' || undefined
-}
-
 export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
 
 export function rolesOf(text: string, parts: readonly MessagePart[], told: Told): RoledValue[] {
@@ -231,7 +186,6 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     const chance = Math.max(...chances.slice(1))
     const senses = chancesOf(ofSenses, features)
     const sense = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
-    const isFine = value.kind === 'share' && ['plain', 'fine'].includes(sense) ? isFineByWords(value, text) : undefined
     const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
     // Whatever its part is called, the far end of a range is no start.
     const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
@@ -243,14 +197,15 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
       role: endsRange ? 'end' : role,
       chance: mayBeReversed ? Math.min(chance, UNSURE) : chance,
       sense,
-      isFine,
+      sides: value.kind === 'share' ? sideChances(text, values, nth) : undefined,
     }
   })
 }
 
-/** If the wording and the regression disagree on whether a share failed, the wording wins, but Nines asks before it counts it. */
-export function withSideOfWords(roled: RoledValue): RoledValue {
-  const { isFine, sense, chance } = roled
-  if (isFine === undefined || isFine === (sense === 'fine')) return roled
-  return { ...roled, sense: isFine ? 'fine' : 'plain', chance: Math.min(chance, UNSURE) }
+/** If the two models disagree on whether a share failed, that of sides wins, but Nines asks before it counts the share. */
+export function withLikelierSide(roled: RoledValue): RoledValue {
+  const { sides, sense, chance } = roled
+  if (!sides || (sense !== 'plain' && sense !== 'fine')) return roled
+  const side = fineChance(sides) > 0.5 ? 'fine' : 'plain'
+  return side === sense ? roled : { ...roled, sense: side, chance: Math.min(chance, UNSURE) }
 }

@@ -53,6 +53,12 @@ describe('an answer from the thread', () => {
     ['30% of users are down while EU was spared', 30],
     ['down for everyone, deploy went to all but 10% of hosts', 100],
     ['all requests failing and the disk is full except for 2%', 100],
+    ['works for me and is broken for 30% of users', 30],
+    ['availability is at 95%', 5],
+    ['errors for 40% of users, the other 60% see nothing', 40],
+    ['total outage, we have burned all but 10% of the error budget', 100],
+    ['no more than 2% of requests are failing', 2],
+    ["85% of customers aren't affected", 15],
   ])('takes %j for %d percent that failed', async (words, percent) => {
     const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
       09:15 Raj ${words}
@@ -60,6 +66,18 @@ describe('an answer from the thread', () => {
       09:52 Ana recovered, errors are gone`)
 
     expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBeCloseTo((40 * 60 * percent) / 100)
+  })
+
+  test('says if a share may be the part that worked, and a press counts the rest', async () => {
+    const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
+      09:15 Raj 30% of users get to the payment page
+      09:52 Ana recovered, errors are gone`)
+    const { text, tokenOf } = await chat.say('what did that cost us?')
+
+    expect(text).toContain('I may have that share the wrong way round, so it could be 70%.')
+    expect((await chat.say('how long was it down?')).text).not.toContain('70%')
+    expect((await chat.press(tokenOf('It hit 70%'))).answer.spentSeconds).toBe(28 * 60)
+    expect((await chat.say('what did that cost us?')).text).not.toContain('wrong way round')
   })
 
   test('asks for the phases if it later works for more people', async () => {

@@ -7,6 +7,7 @@ import { compact, type Reply, spans, text } from '../../../declarations/reply.ts
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText, uncapitalized } from '../../../format/text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
+import { percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
@@ -17,7 +18,7 @@ import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
 import { type Copy, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
-import { hasOwnTime, heardText, quoteLines, sourceItems, sourcesOf, timeText } from './quotes.ts'
+import { hasOwnTime, heardText, quoteLines, reverseShare, sourceItems, sourcesOf, timeText } from './quotes.ts'
 import { type Reliance, relianceOf } from './under-words.ts'
 
 const CONDITION = "I've read this thread right"
@@ -95,9 +96,12 @@ function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | u
 /** A second best value with this chance gets a button. */
 const CLOSE_SECOND = 0.12
 
-/** The start or the end that was nearly picked instead. */
+/** The share, the start or the end that was nearly picked instead. */
 function runnerUp(copy: Copy, call: Call): Choice[] {
   const { heard, review, filled } = copy
+  const reverse = reverseShare(copy)
+  if (reverse && !OF_TIMES.includes(call.raw.what ?? ''))
+    return [tellAndAsk(`It hit ${percentText(reverse)}`, { ...openEnd(copy), share: `${reverse}%` }, call)]
   const rivals = [
     { slot: 'start', label: 'Started at', time: heard.starts[1] },
     { slot: 'end', label: 'Back at', time: heard.ends[1] },

@@ -68,7 +68,7 @@ export async function withModelReading(found: Findings, review: Review, { model 
   return {
     ...found,
     isOutage: found.isOutage || slots !== undefined,
-    heard: slots ? { ...heard, phases: undefined } : heard,
+    heard: slots ? { ...heard, phases: undefined, mayBeReversed: false } : heard,
     offer: { ...offer, facts: found.isPart ? [] : facts, proposals: reading.proposals },
   }
 }

@@ -53,6 +53,10 @@ export function sourcesOf({ review, heard, items, filled }: Copy) {
   }
 }
 
+/** The rest of the copy's share, if that may be what failed. */
+export const reverseShare = ({ heard, filled }: Copy): number | undefined =>
+  heard.mayBeReversed && filled.includes('share') ? heard.shares[1]?.percent : undefined
+
 /** The messages that the copy's times and share come from. */
 export function sourceItems(copy: Copy): Item[] {
   const { start, end, share } = sourcesOf(copy)
@@ -89,5 +93,7 @@ export function heardText(copy: Copy, withShare: boolean): string {
     to && (end && !end.isTyped ? `was back ${whenText(to, from, review, 'by')}` : `ended ${whenText(to, from, review)}`)
   const hit = withShare && percent !== undefined && `hit ${percent === 100 ? 'everybody' : percentText(percent)}`
   const untold = withShare && !hit ? " I can't find how many it hit, so that's if it hit everybody." : ''
-  return `${listText(compact([began, hit, ended || undefined]))}.${untold}`
+  const reverse = hit && reverseShare(copy)
+  const unsure = reverse ? ` I may have that share the wrong way round, so it could be ${percentText(reverse)}.` : ''
+  return `${listText(compact([began, hit, ended || undefined]))}.${untold}${unsure}`
 }

@@ -41,6 +41,8 @@ export interface Heard {
   /** False if it's likelier that none of `ends` is one. */
   readonly hasEnd: boolean
   readonly shares: readonly HeardShare[]
+  /** The first share may be the part that was fine. The second is then its rest. */
+  readonly mayBeReversed: boolean
   readonly detected: Ms | undefined
   /** A message that tells of a relapse or a changed share. The picker can't work those out. */
   readonly phases: Item | undefined
