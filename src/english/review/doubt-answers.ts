@@ -28,7 +28,8 @@ const BESIDE_CONFIRMATION = wordSet('no nope is was the')
 
 /** "No, 40 minutes is right" settles the doubts, if the review has that value and they're all about it. */
 function confirmation({ message: { text, asks }, review }: Tagged): Call | undefined {
-  if (asks || !CONFIRMS.has(words(text).at(-1) ?? '')) return undefined
+  const said = words(text)
+  if (asks || ['is', 'was'].includes(said[0] ?? '') || !CONFIRMS.has(said.at(-1) ?? '')) return undefined
   const [value, other] = chatValuesIn(text)
   if (!value || other || words(blankOut(text, [value])).filter((word) => !BESIDE_CONFIRMATION.has(word))[1])
     return undefined
@@ -42,8 +43,7 @@ function confirmation({ message: { text, asks }, review }: Tagged): Call | undef
     share: value.kind === 'share' && Math.abs(100 * toNumber(value.share) - (facts.share?.percent ?? 100)) < 1e-6,
   }
   const doubts = doubtsOf(outage)
-  const isSettled = Object.values(isKnown).includes(true) && doubts.every(({ slot }) => isKnown[slot])
-  return isSettled ? sloCall('facts', { settled: 'yes' }) : undefined
+  return doubts[0] && doubts.every(({ slot }) => isKnown[slot]) ? sloCall('facts', { settled: 'yes' }) : undefined
 }
 
 export const answerToDoubt = (tagged: Tagged): Call | undefined => yesOrNo(tagged) ?? confirmation(tagged)

@@ -198,7 +198,7 @@ function stepCall(from: string | false, step: string, tagged: Tagged): Call | un
   // The time of the recovery, or of another restart, would pass for that of a step which nobody has told of.
   const isUntold = line ? words(line.text).some((word) => NOT_TAKEN.has(word)) : REMEDY.test(step)
   if (isUntold) return sloCall('recall', { question: step })
-  return from && line?.happenedAt && (line.role !== 'end' || REMEDY.test(step))
+  return from && (line?.kind === 'fix' || (line?.happenedAt && (line.role !== 'end' || REMEDY.test(step))))
     ? measureCall('between', tagged, { from, to: step })
     : undefined
 }
@@ -235,7 +235,7 @@ function originOf(question: string, isFromStart: boolean, { message, parts }: Ta
 /** In "to roll back from v42", the "from" is the step's own if its line has those words too. */
 function hasOwnFrom(question: string, { review }: Tagged): boolean {
   const origin = `from ${countedFrom(question)}`
-  const lines = ownStep(question) === '' ? [] : matchingLines(ownStep(question), review, 1)
+  const lines = ownStep(question) === '' || namedEventIn(origin).role ? [] : matchingLines(ownStep(question), review, 1)
   return lines.some(({ text }) => text.toLowerCase().includes(origin))
 }
 

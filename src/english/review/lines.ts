@@ -35,7 +35,7 @@ import { changedAction, newAction } from './actions.ts'
 import { strangeIn } from './asked.ts'
 import { TRIED } from './attempts.ts'
 import { OPENS } from './begin.ts'
-import { timesChangeOnly } from './claims.ts'
+import { isRough, timesChangeOnly } from './claims.ts'
 import { isDenial } from './naming.ts'
 import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
@@ -90,7 +90,12 @@ function timeOfPart(
         value.kind === 'length' &&
         !['ago', 'later', 'in'].includes(value.relation ?? ''),
     )
-  const moment = claim && !isLength && unlessRefused(() => parseMoment(claim.text, undefined, clock))
+  // Nor does the time in "we reverted the 09:55 deploy" or "the snapshot from 10:02".
+  const isName =
+    claim &&
+    part.kind === 'fix' &&
+    ['the', 'from'].includes(words(part.text.slice(0, claim.from - part.from)).at(-1) ?? '')
+  const moment = claim && !isLength && !isName && unlessRefused(() => parseMoment(claim.text, undefined, clock))
   // The call finds out whether it's on the review's clock or the writer's.
   if (subject.zone && incidents[0] && moment && 'minutes' in moment && !moment.zone && !moment.mayBePm)
     return claim.text
@@ -137,7 +142,7 @@ function denialCalls(text: string, { review: { lines }, thread }: Tagged): Call[
 /** A timeline shows each line's time already, so "deploy went out 14:02" does without it. */
 function withoutLastTime(text: string): string {
   const [time, other] = chatValuesIn(text)
-  if (time?.kind !== 'time' || other || time.to < text.length) return text
+  if (time?.kind !== 'time' || other || time.to < text.length || isRough(time, text)) return text
   const before = text.slice(0, time.from)
   if (before.endsWith(' at ')) return before.slice(0, -' at '.length)
   return AWAITS_TIME.test(before) || !before.endsWith(' ') ? text : before.trim()

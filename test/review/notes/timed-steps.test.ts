@@ -34,3 +34,21 @@ test.each([
 
   expect(reply.text).toContain('37 minutes')
 })
+
+test.each(['we fixed it by rolling back to the snapshot from 10:07', 'we fixed it by rolling back the 09:55 deploy'])(
+  'the time in %j is not that of the fix',
+  async (words) => {
+    const { chat, reply, lines } = await played(`${OUTAGE} || ${words} || ${TIMELINE}`)
+
+    expect(reply.text).toMatch(/- 10:05: [^\n]+\n- 10:45: [^\n]+$/)
+    expect(reply.text).not.toContain('rolling back')
+    expect((await lines('fix')).map(({ at }) => at)).toEqual([undefined])
+    expect((await chat.say('how long did it take to roll back?')).text).toContain("The timeline doesn't say when")
+  },
+)
+
+test('a rough time stays in its line', async () => {
+  const { reply } = await played(`${OUTAGE} || we called the DBA at about 10:12 || ${TIMELINE}`)
+
+  expect(reply.text).toContain('we called the DBA at about 10:12')
+})

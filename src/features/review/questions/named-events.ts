@@ -31,7 +31,10 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   const events = timelineEvents(
     review,
     review.lines.filter(
-      (line) => line.kind === 'timeline' || (line.kind === 'tried' && line.happenedAt !== null) || isTimedFix(line),
+      (line) =>
+        line.kind === 'timeline' ||
+        (line.kind === 'tried' && line.happenedAt !== null) ||
+        isTimedFix(line, review.clock.zone),
     ),
   )
   const kept = events.filter(({ line }) => line)

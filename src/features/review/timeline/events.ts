@@ -7,7 +7,7 @@ import { keywords } from '../../../values/review/keywords.ts'
 import { REMEDIES } from '../../../values/review/kinds.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
 import type { LineRole, TimelineLine } from '../../../values/timeline/roles.ts'
-import { stampsIn } from '../../../values/timeline/stamps.ts'
+import { type Stamp, stampsIn } from '../../../values/timeline/stamps.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -136,16 +136,20 @@ function phaseEvents(review: Review): TimelineEvent[] {
   )
 }
 
-/** A fix without a time of its own may only have that at which somebody told of it. */
-export const isTimedFix = ({ kind, happenedAt, text }: ReviewLine): boolean =>
-  kind === 'fix' && happenedAt !== null && stampsIn(text).length > 0
+/** The words "at 10:42" of a line that is stored with that time. A line may also have the time at which it was written. */
+const ownStamp = ({ happenedAt, text }: ReviewLine, zone: string): Stamp | undefined =>
+  happenedAt === null
+    ? undefined
+    : stampsIn(text).find(({ from, to }) => text.slice(from, to) === `at ${clockText(happenedAt, zone)}`)
 
-/** A timeline shows the time already. A fix that isn't a quote has lost the words that say what it is. */
+export const isTimedFix = (line: ReviewLine, zone: string): boolean =>
+  line.kind === 'fix' && ownStamp(line, zone) !== undefined
+
+/** The timeline shows the time in front, so the text does without it. A fix that isn't somebody's quote gets its label back. */
 function stepEvent(line: ReviewLine, zone: string): TimelineEvent {
   const at = line.happenedAt ?? 0
-  const [stamp] = stampsIn(line.text)
-  const isRepeated = stamp && line.text.slice(stamp.from, stamp.to) === `at ${clockText(at, zone)}`
-  const said = isRepeated ? withoutStamp(line.text, stamp) : line.text
+  const stamp = ownStamp(line, zone)
+  const said = stamp ? withoutStamp(line.text, stamp) : line.text
   const text = line.author ? said : `Fix: ${said}`
   return { at, text, role: undefined, line: { ...line, text } }
 }
@@ -164,7 +168,7 @@ export function timelineItems(
     recorded.some((event) => event.line && isSameMinute(event.at, happenedAt ?? 0) && sharedWords(event.text, text) > 0)
   // A thread's findings and remedies are whole messages, and its story has gaps without them.
   const steps = linesOfKind(review, 'impact', 'cause', ...REMEDIES)
-    .filter((line) => (line.author ? line.happenedAt !== null : isTimedFix(line) && !isRecorded(line)))
+    .filter((line) => (line.author ? line.happenedAt !== null : isTimedFix(line, zone) && !isRecorded(line)))
     .map((line) => stepEvent(line, zone))
   const events = [...recorded, ...implied, ...steps].sort((a, b) => a.at - b.at)
   const days = events.map(({ at }) => dateText(at, zone))
