@@ -145,35 +145,40 @@ function shareRanking(thread: Beginning): Ranking {
   return { candidates: candidates.map(({ features }) => features), right }
 }
 
-/** So many messages of a thread are kept around a line that's put into it. */
-const AROUND_SHARE = 8
+/** So many messages are kept after a line that's put into a thread. */
+const AFTER_SHARE = 5
 
-/** Few threads word a share as what was fine. So every third line of `sides` is put into one that gives no share, after its first report. */
+/**
+ * Few threads word a share as what was fine, so every third line of `sides` is put into one. It follows the first report of a thread
+ * that gives no share. Half of the lines on something else follow a thread's own share instead, which they mustn't replace.
+ */
 function withShareLines(threads: readonly TaggedThread[], folds: readonly LinearModel[]): Beginning[] {
-  const hosts = threads.flatMap((thread, at) => {
-    const report = thread.kinds.findIndex((kinds) => kinds.includes('impact'))
-    const isOpen = thread.start !== undefined && !thread.hasPhases && thread.header.includes('share=none')
-    return isOpen && report >= 0 && report < AROUND_SHARE
-      ? { thread, report, model: folds[at % FOLDS] as LinearModel }
-      : []
-  })
+  const hostsAfter = (kind: Sign, isOpen: boolean) =>
+    threads.flatMap((thread, at) => {
+      const place = thread.kinds.findIndex((kinds) => kinds.includes(kind)) + 1
+      const fits = !thread.hasPhases && thread.header.includes('share=none') === isOpen && place > 0
+      return fits ? { thread, place, model: folds[at % FOLDS] as LinearModel } : []
+    })
+  const [open, told] = [hostsAfter('impact', true), hostsAfter('share', false)]
   const { put = [], others = [] } = Object.groupBy(linesIn('sides').map(readMarked), (_, at) =>
     at % 3 ? 'others' : 'put',
   )
   // A model that knows a line is surer of it than it will ever be in use.
   const unaware = train(sideDataset(others, linesIn('said').map(readMarked)))
   return put.flatMap((line, nth) => {
-    const { thread, report, model } = hosts[nth % hosts.length] as (typeof hosts)[number]
-    const percent = failedPercent(line)
-    if (percent === undefined) return []
-    const { item } = thread.tagged[report] as TaggedItem
+    const failed = failedPercent(line)
+    if (failed === undefined) return []
+    const hosts = failed === 100 && nth % 2 ? told : open
+    const { thread, place, model } = hosts[nth % hosts.length] as (typeof hosts)[number]
+    const { item } = thread.tagged[place - 1] as TaggedItem
     const own = tagItem({ ...item, text: line.text, at: item.at + 60_000, isApp: false })
     const values = own.values.map((each, at) => ({
       ...each,
       sides: each.sides && sideChances(own.text, roleValuesIn(own.text), at, unaware),
     }))
-    const tagged = thread.tagged.slice(0, AROUND_SHARE).toSpliced(report + 1, 0, { ...own, values })
+    const tagged = thread.tagged.slice(0, place + AFTER_SHARE).toSpliced(place, 0, { ...own, values })
     const all = judged({ ...thread, tagged, features: tagged.map((_, at) => signFeatures(tagged, at)) }, model)
+    const percent = hosts === told ? thread.percent : failed
     return { ...thread, percent, kinds: [['share' as const]], read: readThread(all, thread.zone), isWhole: false }
   })
 }

@@ -3,7 +3,8 @@
 import { toNumber } from '../../math/rational.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { hashOf, mix } from '../models/tokens.ts'
-import { fineChance, isSideInDoubt, SIDES } from '../tagger/sides.ts'
+import type { RoledValue } from '../tagger/roles.ts'
+import { fineChance, SIDES } from '../tagger/sides.ts'
 import { type JudgedItem, levels, SIGNS, signLevels, strongest } from './signs.ts'
 import { type ReadThread, valueFeatures } from './times.ts'
 
@@ -25,6 +26,10 @@ const typedShares = (all: readonly JudgedItem[]) =>
     ),
   )
 
+/** People rarely give the share that was fine, so that reading has to be surer, unless the model of roles has it too. */
+const isSideInDoubt = (fine: number, sense: RoledValue['sense']): boolean =>
+  fine >= 0.25 && fine <= (sense === 'fine' ? 0.75 : 0.95)
+
 /** What failed by each typed share, and that none of them is the outage's. */
 export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
   const shares = typedShares(all).filter(({ percent }) => percent >= 0 && percent <= 100)
@@ -40,15 +45,10 @@ export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
       ...levels(204, 'own', 1 - sides.none),
       mix(202, Math.floor(failed / 20), Number(percent >= 99)),
     ]
-    return { percent: failed, nth, mayBeReversed: isSideInDoubt(sides), features }
+    return { percent: failed, nth, mayBeReversed: isSideInDoubt(fineChance(sides), roled.sense), features }
   })
   const everybody = strongest(all, (signs) => signs.everybody)?.signs.everybody ?? 0
-  const untold = {
-    percent: 100,
-    nth: undefined,
-
-    features: [mix(205, 0), ...levels(206, 'everybody', everybody)],
-  }
+  const untold = { percent: 100, nth: undefined, features: [mix(205, 0), ...levels(206, 'everybody', everybody)] }
   return [untold, ...ofTyped.filter(({ percent }) => percent > 0)]
 }
 

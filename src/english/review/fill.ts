@@ -44,6 +44,12 @@ interface Group {
   readonly claim: Claim
 }
 
+/** A sure time doesn't make its share sure. */
+const joined = ({ texts, claim }: Group, slot: string, { text, standing }: Claim): Group => ({
+  texts: { ...texts, [slot]: text },
+  claim: slot === 'share' && standing === 'unsure' && claim.role === 'since' ? { ...claim, standing } : claim,
+})
+
 /** The claims of a relapse or of a changed share belong together. Any other stands alone. */
 function groupedClaims(claims: readonly Claim[], facts: Facts, clock: Clock): Group[] {
   const groups: Group[] = []
@@ -62,7 +68,8 @@ function groupedClaims(claims: readonly Claim[], facts: Facts, clock: Clock): Gr
         : slot === 'share' && last?.claim.role === 'since'
     // In "from 40% to 10%", the new share is the last one.
     const isNewer = role === 'shift' && last?.claim.part === part && last?.texts.share !== undefined
-    if (last && (isNewer || (isOpen && (endsRange || joinsRelapse || joinsShift)))) last.texts[slot] = text
+    if (last && (isNewer || (isOpen && (endsRange || joinsRelapse || joinsShift))))
+      groups.splice(-1, 1, joined(last, slot, claim))
     else groups.push({ texts: { [slot]: text }, claim })
   }
   return groups.map(({ texts, claim }, at) => {

@@ -28,6 +28,8 @@ const JOINTS = hashesOf('and but while so though although because whereas yet')
 const HEDGES = hashesOf('the a about around roughly maybe like some only just nearly almost ~')
 const PREPOSITIONS = hashesOf('for from of on in at to by with than is was')
 const isFiller = (word: number): boolean => HEDGES.has(word) || PREPOSITIONS.has(word)
+/** A clause that begins with one of these has no subject of its own. */
+const GOES_ON = hashesOf('then not can cant cannot could couldn get got see saw have had are were still')
 const WHOLES = hashesOf('all everyone everybody everything users customers requests')
 const [OTHER, THAN, BUT, ALL, OF, COLON] = hashesOf('other than but all of :')
 
@@ -70,6 +72,8 @@ interface Surroundings {
   readonly after: readonly Token[]
   readonly previous: readonly Token[]
   readonly next: readonly Token[]
+  /** The next clause follows a word such as "but", and may have the same subject. */
+  readonly goesOn: boolean
   readonly isException: boolean
 }
 
@@ -92,10 +96,12 @@ function surroundingsOf(
   const lead = exceptionBefore(tokens, first, !after[0] && tokens[first - 1]?.word === BUT)
   const before = runFrom((lead ?? first) - 1, -1)
   const previous = runFrom((lead ?? first) - before.length - 2, -1)
-  return { before, after, previous, next: runFrom(last + after.length + 2, 1), isException: lead !== undefined }
+  const end = last + after.length + 1
+  const goesOn = JOINTS.has(tokens[end]?.word ?? EDGE)
+  return { before, after, previous, next: runFrom(end + 1, 1), goesOn, isException: lead !== undefined }
 }
 
-function wordFeatures({ before, after, previous, next, isException }: Surroundings): number[] {
+function wordFeatures({ before, after, previous, next, goesOn, isException }: Surroundings): number[] {
   const hasRule = before.some(({ word }) => !WHOLES.has(word) && !isFiller(word))
   const isAllBut = isException && (before.at(-1)?.word === ALL || (!hasRule && WHOLES.has(before[0]?.word ?? EDGE)))
   // "Down for everybody except the 5% on the old app" says the opposite of the share, and what follows only describes it.
@@ -109,11 +115,13 @@ function wordFeatures({ before, after, previous, next, isException }: Surroundin
     after.length > (after[0]?.word === OF ? 2 : 0) &&
     !PREPOSITIONS.has(before.findLast(({ word }) => !HEDGES.has(word))?.word ?? EDGE)
   const isBare = Number(before.length + after.length < 3)
+  // In "20% can log in but can't pay", the last words on the share decide.
+  const isOverruled = isSubject && goesOn && GOES_ON.has(next[0]?.word ?? EDGE)
   return [
     ...clauseFeatures(isSubject ? 15 : 1, before, isAllBut),
-    ...clauseFeatures(1, after, isAllBut),
+    ...clauseFeatures(isOverruled ? 16 : 1, after, isAllBut),
     ...clauseFeatures(2 + isBare, previous, false),
-    ...clauseFeatures(4 + isBare, next, false),
+    ...clauseFeatures(isOverruled ? 1 : 4 + isBare, next, false),
   ]
 }
 
@@ -158,9 +166,3 @@ const FAILED_ODDS = 1.5
 
 /** The chance that a share is the part that was fine, if it's of the outage at all. */
 export const fineChance = ({ plain, fine }: SideChances): number => fine / (FAILED_ODDS * plain + fine)
-
-/** From this chance of the other side, an answer from a thread names both. */
-const MAY_BE_REVERSED = 0.25
-
-export const isSideInDoubt = (sides: SideChances): boolean =>
-  Math.min(fineChance(sides), 1 - fineChance(sides)) >= MAY_BE_REVERSED

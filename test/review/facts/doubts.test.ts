@@ -153,3 +153,16 @@ test('calling one value right leaves the doubt about another', async () => {
 
   expect((await chat.say(COST)).text).toContain('80%')
 })
+
+test('asking if a value is right settles nothing', async () => {
+  const { chat } = await played(`${HALF} || Tom thinks it lasted 20 minutes || was 36 minutes correct`)
+
+  expect((await chat.say(COST)).text).toContain('Was it 20 minutes in all?')
+})
+
+test('a changed share that may be the part that worked is asked about, though its time is sure', async () => {
+  const { chat, reply } = await played(`${HALF} || from 14:20 it worked for 90% of users`)
+
+  expect(reply.text).toMatch(/10%.*\?/)
+  expect((await chat.say(COST)).answer).toMatchObject({ spentSeconds: 18 * 60, doubts: [{ slot: 'share' }] })
+})

@@ -59,6 +59,9 @@ describe('an answer from the thread', () => {
     ['total outage, we have burned all but 10% of the error budget', 100],
     ['no more than 2% of requests are failing', 2],
     ["85% of customers aren't affected", 15],
+    ["20% of users can log in but can't pay", 20],
+    ['25% of customers get through to payment and then see an error', 25],
+    ['35% of users are being served the maintenance page', 35],
   ])('takes %j for %d percent that failed', async (words, percent) => {
     const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
       09:15 Raj ${words}
@@ -68,9 +71,21 @@ describe('an answer from the thread', () => {
     expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBeCloseTo((40 * 60 * percent) / 100)
   })
 
+  test.each([
+    ['it is hard down', "we're at 99.9% success again", 100],
+    ['40% of requests are failing', 'success is back at 99.7%', 40],
+  ])('after %j, %j is not the share', async (first, later, percent) => {
+    const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
+      09:15 Raj ${first}
+      09:51 Mia ${later}
+      09:52 Ana recovered at 09:52, errors are gone`)
+
+    expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBeCloseTo((40 * 60 * percent) / 100)
+  })
+
   test('says if a share may be the part that worked, and a press counts the rest', async () => {
     const chat = await openThread(`09:12 Ana checkout is throwing errors, started just now
-      09:15 Raj 30% of users get to the payment page
+      09:15 Raj 30% of requests are being served
       09:52 Ana recovered, errors are gone`)
     const { text, tokenOf } = await chat.say('what did that cost us?')
 
