@@ -26,11 +26,11 @@ const typedShares = (all: readonly JudgedItem[]) =>
     ),
   )
 
-/** People rarely give the share that was fine, so that reading has to be surer, unless the model of roles has it too. */
+/** People rarely give the share that was fine, so that reading needs a higher chance unless `roles` agrees. */
 const isSideInDoubt = (fine: number, sense: RoledValue['sense']): boolean =>
   fine >= 0.25 && fine <= (sense === 'fine' ? 0.75 : 0.95)
 
-/** What failed by each typed share, and that none of them is the outage's. */
+/** A candidate for each typed share, with the percentage that failed, and one for "nobody gave a share". */
 export function shareCandidates({ all }: ReadThread): ShareCandidate[] {
   const shares = typedShares(all).filter(({ percent }) => percent >= 0 && percent <= 100)
   const ofTyped = shares.map(({ message, nth, roled, sides, percent }, place) => {

@@ -235,8 +235,9 @@ function originOf(question: string, isFromStart: boolean, { message, parts }: Ta
 /** In "to roll back from v42", the "from" is the step's own if its line has those words too. */
 function hasOwnFrom(question: string, { review }: Tagged): boolean {
   const origin = `from ${countedFrom(question)}`
-  const lines = ownStep(question) === '' || namedEventIn(origin).role ? [] : matchingLines(ownStep(question), review, 1)
-  return lines.some(({ text }) => text.toLowerCase().includes(origin))
+  const step = ownStep(question)
+  if (step === '' || namedEventIn(origin).role) return false
+  return matchingLines(step, review, 1).some(({ text }) => text.toLowerCase().includes(origin))
 }
 
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {

@@ -44,7 +44,7 @@ interface Group {
   readonly claim: Claim
 }
 
-/** A sure time doesn't make its share sure. */
+/** Adds a claim to a group. If the share is unsure, so is the whole change, however sure its time is. */
 const joined = ({ texts, claim }: Group, slot: string, { text, standing }: Claim): Group => ({
   texts: { ...texts, [slot]: text },
   claim: slot === 'share' && standing === 'unsure' && claim.role === 'since' ? { ...claim, standing } : claim,

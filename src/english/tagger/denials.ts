@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
-import { EDGE, hashOf, mix } from '../models/tokens.ts'
+import { EDGE, hashesOf, mix } from '../models/tokens.ts'
 import { tokensOf } from './features.ts'
 import { gistFeatures } from './gist.ts'
 import { MOST_TOKENS } from './parts.ts'
@@ -23,11 +23,10 @@ export function denialClauses(text: string): string[] {
   return [...all].filter((clause) => clause.trim())
 }
 
-const hashesOf = (words: string): number[] => words.split(' ').map((word) => hashOf(word))
 const NEGATIONS = hashesOf("not 't no never none nothing nobody wasnt isnt hardly")
 const SUBJECTS = hashesOf('it its this that thats we i')
 /** The "no" in "no it was real" is an answer, and negates nothing. */
-const AFTER_ANSWER = [...SUBJECTS, ...hashesOf('the just only')]
+const AFTER_ANSWER = SUBJECTS.union(hashesOf('the just only'))
 /** After these, a subject is still part of what's negated: "none of it", "I don't think it was". */
 const LINKS = hashesOf('of about think thinks thought believe believes say said sure doubt')
 /** A negation ends after these verbs, because "we didn't notice the outage" doesn't deny the outage. */
@@ -43,15 +42,13 @@ export function denialFeatures(text: string): number[] {
   const scoped = tokens.flatMap(({ word, stem, clause }, at) => {
     const [before = EDGE, after = EDGE] = [tokens[at - 1]?.word, tokens[at + 1]?.word]
     // In chat, the next clause often comes without a comma: "it wasn't a drill it was real".
-    const isRunOn = SUBJECTS.includes(word)
-      ? !LINKS.includes(before)
-      : word === BUT || (word === JUST && !NEGATIONS.includes(before))
-    const isPerceived = PERCEIVES.includes(before) || (SEES.includes(before) && word === THE)
+    const isRunOn = SUBJECTS.has(word) ? !LINKS.has(before) : word === BUT || (word === JUST && !NEGATIONS.has(before))
+    const isPerceived = PERCEIVES.has(before) || (SEES.has(before) && word === THE)
     if (isRunOn || isPerceived || clause !== tokens[at - 1]?.clause) isNegated = false
     const features = isNegated ? [mix(8, word), mix(9, stem)] : [mix(10, word), mix(11, stem)]
-    isNegated ||= NEGATIONS.includes(word) && !(word === NO && AFTER_ANSWER.includes(after))
+    isNegated ||= NEGATIONS.has(word) && !(word === NO && AFTER_ANSWER.has(after))
     // "I doubt" negates, and "no doubt" doesn't.
-    if (word === DOUBT) isNegated = SUBJECTS.includes(before)
+    if (word === DOUBT) isNegated = SUBJECTS.has(before)
     return features
   })
   return [...new Set([...gistFeatures(text), ...scoped])]

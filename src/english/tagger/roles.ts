@@ -202,7 +202,7 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
   })
 }
 
-/** If the two models disagree on whether a share failed, that of sides wins, but Nines asks before it counts the share. */
+/** If the two models disagree on whether a share failed, `sides` wins, but Nines asks before it counts the share. */
 export function withLikelierSide(roled: RoledValue): RoledValue {
   const { sides, sense, chance } = roled
   if (!sides || (sense !== 'plain' && sense !== 'fine')) return roled

@@ -3,13 +3,13 @@
 // Taking one for the other turns 3% into 97%. After a change, run `npm run learn -- sides chat`.
 
 import { join } from 'node:path'
-import type { TextRange } from '../../declarations/values.ts'
 import { toNumber } from '../../math/rational.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
-import { EDGE, hashOf, mix } from '../models/tokens.ts'
+import { overlap } from '../../values/spots.ts'
+import { EDGE, hashesOf, hashOf, mix } from '../models/tokens.ts'
 import { type Token, tokensOf } from './features.ts'
 
 export const SIDE_WEIGHTS = join(REVIEW_TRAINING, 'sides/weights.bin')
@@ -18,7 +18,6 @@ export const SIDE_WEIGHTS = join(REVIEW_TRAINING, 'sides/weights.bin')
 export const SIDES = ['plain', 'fine', 'none'] as const
 export type SideChances = Readonly<Record<(typeof SIDES)[number], number>>
 
-const hashesOf = (words: string): Set<number> => new Set(words.split(' ').map((word) => hashOf(word)))
 const NEGATIONS = hashesOf(
   "not 't no never none nothing nobody neither without zero hardly cannot cant couldnt wont dont doesnt didnt isnt arent unable stopped quit ceased instead rarely",
 )
@@ -50,7 +49,7 @@ function clauseFeatures(template: number, clause: readonly Token[], isTurned: bo
   })
 }
 
-/** The word that makes a share an exception. A "but" only does after a word for the whole, or if it opens no clause of its own. */
+/** Finds the "except" before a share. A "but" only counts as one in "all but 5%", "nobody but 5%" or "they fail but 5%". */
 function exceptionBefore(tokens: readonly Token[], first: number, isLast: boolean): number | undefined {
   const at = tokens.findLastIndex(({ word }, nth) => nth < first && !isFiller(word))
   const word = (by: number): number => tokens[at + by]?.word ?? EDGE
@@ -58,7 +57,7 @@ function exceptionBefore(tokens: readonly Token[], first: number, isLast: boolea
   return EXCEPTIONS.has(word(0)) && !joins && (word(0) !== OTHER || word(1) === THAN) ? at : undefined
 }
 
-/** Other models take all digits as the same, but a 200 is no 500. */
+/** Tokens treat all digits alike, but here 200 and 500 mean opposite things. */
 const withStatusCodes = (text: string): Token[] =>
   tokensOf(text).map((token) => {
     const code = /^[1-5](?=(?:\d\d|xx)s?$)/i.exec(text.slice(token.from, token.to))?.[0]
@@ -104,18 +103,18 @@ function surroundingsOf(
 function wordFeatures({ before, after, previous, next, goesOn, isException }: Surroundings): number[] {
   const hasRule = before.some(({ word }) => !WHOLES.has(word) && !isFiller(word))
   const isAllBut = isException && (before.at(-1)?.word === ALL || (!hasRule && WHOLES.has(before[0]?.word ?? EDGE)))
-  // "Down for everybody except the 5% on the old app" says the opposite of the share, and what follows only describes it.
+  // In "down for everybody except the 5% on the old app", "down" is about the others. So the 5% were fine.
   if (isException && !isAllBut)
     return [
       ...clauseFeatures(1, hasRule ? before : previous[0] ? previous : next, true),
       ...clauseFeatures(6, after, false),
     ]
-  // In "nobody noticed that 3% were failing", the words after the share have the say.
+  // In "nobody noticed that 3% were failing", the words after the share count more than those before it.
   const isSubject =
     after.length > (after[0]?.word === OF ? 2 : 0) &&
     !PREPOSITIONS.has(before.findLast(({ word }) => !HEDGES.has(word))?.word ?? EDGE)
   const isBare = Number(before.length + after.length < 3)
-  // In "20% can log in but can't pay", the last words on the share decide.
+  // In "20% can log in but can't pay", the second clause says how it went for them.
   const isOverruled = isSubject && goesOn && GOES_ON.has(next[0]?.word ?? EDGE)
   return [
     ...clauseFeatures(isSubject ? 15 : 1, before, isAllBut),
@@ -131,10 +130,9 @@ export function sideFeatures(text: string, values: readonly ChatValue[], nth: nu
   const tokens = withStatusCodes(text)
   const value = values[nth] as ChatValue
   const shares = values.filter(({ kind }) => kind === 'share')
-  const isIn = (token: Token, { from, to }: TextRange): boolean => token.from < to && from < token.to
-  const isOwn = (token: Token): boolean => isIn(token, value)
+  const isOwn = (token: Token): boolean => overlap(token, value)
   const [first, last] = [tokens.findIndex(isOwn), tokens.findLastIndex(isOwn)]
-  const around = surroundingsOf(tokens, first, last, (token) => shares.some((each) => isIn(token, each)))
+  const around = surroundingsOf(tokens, first, last, (token) => shares.some((each) => overlap(token, each)))
   const stem = (at: number): number => tokens[at]?.stem ?? EDGE
   const size = SIZES.findIndex((most) => value.kind === 'share' && 100 * toNumber(value.share) < most)
   const near = [
@@ -161,7 +159,7 @@ export function sideChances(
   return { plain, fine, none }
 }
 
-/** The training lines have as many of either side. But if people don't say which they mean, it's the share that failed. */
+/** The training lines are balanced, but people usually mean the share that failed. */
 const FAILED_ODDS = 1.5
 
 /** The chance that a share is the part that was fine, if it's of the outage at all. */
