@@ -16,14 +16,16 @@ export const policyAnswer = z.strictObject({ type: z.literal('slo-policy'), text
 
 const DEFAULT = 'default'
 const LONGEST = 500
-const EXAMPLE_POLICY =
+export const EXAMPLE_POLICY =
   "Google's example policy says to freeze releases, except urgent and security fixes, until you're back within the SLO."
 
-/** Words the channel's policy as a sentence, or returns `otherwise` if the team hasn't set a policy. */
-export async function policyText(context: Context, otherwise = EXAMPLE_POLICY): Promise<string> {
+/** The channel's policy as a sentence, if the team has set one. */
+export async function ownPolicyText(context: Context): Promise<string | undefined> {
   const stored = await loadPolicy(context)
-  return stored === DEFAULT ? otherwise : `Your policy: ${stored}`
+  return stored === DEFAULT ? undefined : `Your policy: ${stored}`
 }
+
+export const policyText = async (context: Context): Promise<string> => (await ownPolicyText(context)) ?? EXAMPLE_POLICY
 
 const loadPolicy = async (context: Context): Promise<string> =>
   (await withStore(context, ({ slos }) => slos.policy(context.asker.workspace, placeOf(context.asker)))) ?? DEFAULT

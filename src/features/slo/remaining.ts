@@ -8,12 +8,13 @@ import { optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, list, type Reply, type Span, spans, type Text, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
-import { listText } from '../../format/text.ts'
+import { aboutShare } from '../../format/numbers.ts'
+import { capitalized, listText } from '../../format/text.ts'
 import { compare, div, ratio, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
-import { balanceWords } from './amounts.ts'
+import { balanceWords, isBounded } from './amounts.ts'
 import { dependsText, toldOn } from './assumptions.ts'
 import { loadBudgetStatusForPeriod, requireData } from './budget-status.ts'
 import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-context.ts'
@@ -32,7 +33,7 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
-import { policyText } from './policy.ts'
+import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
 import { withUnlogged } from './unlogged-budget.ts'
@@ -178,11 +179,25 @@ export const show = subcommand({
   },
 })
 
+/** Such as "12% of the budget is left", for the SLO that has the least. */
+function shareLeftText(all: readonly BudgetStatus[]): string {
+  const worst = requireData(worstFirst(all)[0] as BudgetStatus)
+  const share = aboutShare(sign(worst.budget) === 0 ? ratio(0) : div(worst.left, worst.budget))
+  const whose = all[1] ? `${worst.slo.name}'s budget is left, which is the least` : 'the budget is left'
+  return capitalized(`${isBounded(worst) ? 'at least ' : ''}${share} of ${whose}.`)
+}
+
 /**
- * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
- * deploy?".
+ * Says in a sentence whether to deploy.
+ * @param isFreeze swaps yes and no, for "do we have to freeze?" in place of "can we deploy?"
+ * @param policy the team's own. It may stop releases while there's still budget, so the verdict is then no yes.
  */
-export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, { omitsYesOrNo }: Context): string {
+export function deployVerdict(
+  all: readonly BudgetStatus[],
+  isFreeze: boolean,
+  { omitsYesOrNo }: Context,
+  policy: string | undefined,
+): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
   const isOver = all.some((each, at) => isMissed(each) && !depends[at])
   if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
@@ -191,6 +206,7 @@ export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, {
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
+  if (policy) return shareLeftText(all)
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
@@ -204,10 +220,8 @@ export async function withVerdict(
   context: Context,
   isFreeze: boolean,
 ): Promise<readonly (Span | string)[]> {
-  const policy = await policyText(
-    context,
-    all.some((each) => 'met' in each && !each.met && !dependsText(each)) ? undefined : '',
-  )
+  const own = await ownPolicyText(context)
+  const policy = own ?? (all.some((each) => 'met' in each && !each.met && !dependsText(each)) ? EXAMPLE_POLICY : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
   // Skip an SLO that includes an unlogged outage, because its own line already says what it counted.
@@ -219,7 +233,13 @@ export async function withVerdict(
     logged.length === 0
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} ${BY_LEDGER}`
-  return [`${deployVerdict(all, isFreeze, context)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
+  return [
+    `${deployVerdict(all, isFreeze, context, own)} `,
+    ...numbers,
+    source,
+    gaps && `\n${gaps}`,
+    policy && `\n${policy}`,
+  ]
 }
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }

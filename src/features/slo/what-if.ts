@@ -30,6 +30,7 @@ import { incidentLength, type SloStatus } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
+import { ownPolicyText } from './policy.ts'
 import { recoveryText } from './recovery.ts'
 import { loadStatusOver, withVerdict } from './remaining.ts'
 import { targetToPercent } from './set.ts'
@@ -195,14 +196,16 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
   const assumed = [!isServiceLine && supposedText(said, clock, context.thread.subject?.isHeard), missing]
     .filter(Boolean)
     .join(' ')
+  // "When can we deploy?" gets no "now" if the team's policy may say otherwise.
+  const isVerdict = deploy === 'yes' && (!recovery || (status.met && (await ownPolicyText(context)) !== undefined))
   const numbers = [
-    recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
+    recovery === 'yes' ? `${recoveryText(status, deploy === 'yes' && !isVerdict)}\n` : '',
     raw.uptime ? uptimeText(status) : '',
     ...statusLine(status),
     correctedNameText(name, slo),
     assumed && `\n${assumed}`,
   ]
-  return deploy === 'yes' && !recovery ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
+  return isVerdict ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
 }
 
 /**

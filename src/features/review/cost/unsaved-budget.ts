@@ -19,6 +19,7 @@ import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
+import { ownPolicyText } from '../../slo/policy.ts'
 import { recoveryText } from '../../slo/recovery.ts'
 import { deployVerdict } from '../../slo/remaining.ts'
 import { targetToPercent } from '../../slo/set.ts'
@@ -88,10 +89,12 @@ export async function unsavedBudget(
         met,
         more,
       )
+  const policy = whatIf.asksDeploy ? await ownPolicyText(context) : undefined
   const lines = [
     whatIf.asksRecovery ? `${recoveryText(status, false)}\n` : '',
-    whatIf.asksDeploy ? `${deployVerdict([status], whatIf.asksFreeze === true, context)} ` : '',
+    whatIf.asksDeploy ? `${deployVerdict([status], whatIf.asksFreeze === true, context, policy)} ` : '',
     ...figures,
+    policy ? `\n${policy}` : '',
   ]
   return { reply: unsavedReply(status, lines, context), status }
 }
