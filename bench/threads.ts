@@ -11,8 +11,8 @@ import { REVIEW_TRAINING } from '../src/runtime/paths.ts'
 import { asker, openBot } from './bot.ts'
 import { median, type Row, table } from './rows.ts'
 
-export const SIZES = { short: 30, long: 300 }
-export const LIMITS = { ratio: 15, stallMs: 100 }
+export const SIZES = { short: 30, long: 300, channel: 1000 }
+export const LIMITS = { ratio: 15, largestRatio: 50, stallMs: 100 }
 export const QUESTIONS = ['what did that cost us?', 'write the postmortem']
 const RUNS = 7
 
@@ -46,11 +46,12 @@ export async function openThreads(): Promise<Bot> {
 }
 
 /** Asks in a new thread. Throws unless the answer rests on that. */
-export async function askInThread(bot: Bot, say: string, size: number): Promise<void> {
-  const messages = threadOf(size)
+export async function askInThread(bot: Bot, say: string, size: number, pastes: readonly string[] = []): Promise<void> {
+  const pasted = pastes.map((text, nth) => ({ author: mention('U1'), text, at: timeOf('14:20') + nth }))
+  const messages = [...threadOf(size), ...pasted].sort((a, b) => a.at - b.at)
   const there = { conversation: { id: `${taken}` }, zone: async () => 'UTC', recent: async () => ({ messages }) }
   const { reply } = await bot.answer({ say }, { ...asker, ...there })
-  if (!JSON.stringify(reply.blocks).includes("I've read this thread right"))
+  if (!reply.answer.doubts?.some((doubt) => 'slot' in doubt && doubt.slot === 'thread'))
     throw new Error(`"${say}" didn't use the thread`)
 }
 
@@ -72,6 +73,43 @@ export async function measure(work: () => Promise<void>): Promise<{ cpu: number;
   let next = setImmediate(turn)
   await work().finally(() => clearImmediate(next))
   return { cpu: cpuMs() - began, stall: Math.max(stall, cpuMs() - last) }
+}
+
+const pasteOf = (line: (nth: number) => string, length: number): string =>
+  Array.from({ length: 2000 }, (_, nth) => line(nth).padEnd(length, ' and so on'))
+    .join('\n')
+    .slice(0, 40_000)
+const second = (nth: number): string => `14:1${nth % 5}:${10 + (nth % 50)}`
+
+/** What else people paste, as a log, as a list with times that no level gives away, and as one endless line. */
+const PASTES = {
+  logs: pasteOf((nth) => `${second(nth)} WARN upstream timeout pod-${nth}`, 0),
+  lists: pasteOf((nth) => `${second(nth)} restarted pod-${nth} after ${nth}% failed`, 420),
+  lines: pasteOf((nth) => `${second(nth)} took ${nth}ms`, 0).replaceAll('\n', ' '),
+}
+
+/** The most that one question can read, beside a thread of the usual size. */
+export async function measureLargest(question: string): Promise<Record<string, { ratio: number; stall: number }>> {
+  const bot = await openThreads()
+  async function typical(size: number, pastes?: readonly string[]) {
+    const runs = []
+    for (let run = 0; run < 5; run++) runs.push(await measure(() => askInThread(bot, question, size, pastes)))
+    return { cpu: median(runs.map(({ cpu }) => cpu)), stall: median(runs.map(({ stall }) => stall)) }
+  }
+  const largest: Record<string, { cpu: number; stall: number }> = { channel: await typical(SIZES.channel) }
+  for (const [kind, paste] of Object.entries(PASTES)) {
+    const pastes = Array.from({ length: 24 }, (_, nth) =>
+      paste.replaceAll('14:1', `14:${nth % 3}`).replaceAll(' ', ` ${nth} `),
+    )
+    largest[kind] = await typical(
+      SIZES.short,
+      pastes.map((each) => each.slice(0, 40_000)),
+    )
+  }
+  const short = await typical(SIZES.short)
+  return Object.fromEntries(
+    Object.entries(largest).map(([kind, { cpu, stall }]) => [kind, { ratio: cpu / short.cpu, stall }]),
+  )
 }
 
 export async function benchThreads(): Promise<readonly Row[]> {

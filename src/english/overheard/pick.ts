@@ -126,8 +126,8 @@ function correctsEnd(nth: number, { all }: ReadThread): boolean {
   return old !== undefined && ends.some(({ value }) => value.text === old.value.text)
 }
 
-/** How many messages are tagged before other people's commands get a turn. */
-const AT_ONCE = 10
+/** How many characters are tagged before other people's commands get a turn. */
+const AT_ONCE = 500
 
 /** Picks from messages that have their signs. Each step lets other work run first. */
 export async function pickFrom(
@@ -136,6 +136,7 @@ export async function pickFrom(
   zone: string,
   toldStart?: Ms,
 ): Promise<Heard> {
+  await turn()
   const thread = readThread(all, zone)
   await turn()
   const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
@@ -152,6 +153,8 @@ export async function pickFrom(
   ]
   const lines = linesOf(models.heading, thread, { start, end }, compact(edges), zone)
   await turn()
+  const phases = phasesIn(models.phases, thread)
+  await turn()
   // A bare time only answers a question, and reports nothing.
   const worded = all.filter(({ tokens, values }) => tokens.length > values.length)
   const report = strongest(worded, ({ trouble }) => trouble)
@@ -165,7 +168,7 @@ export async function pickFrom(
     hasEnd,
     ...pickShares(models.share, thread),
     detected: detectedIn(thread, start, end),
-    phases: phasesIn(models.phases, thread),
+    phases,
     objective: objectiveIn(all),
     lines,
   }
@@ -175,9 +178,11 @@ export async function pick(items: readonly Item[], { zone }: Clock, start?: Ms):
   const models = namedModels(openModels(CHAT_WEIGHTS).models)
   const tagged: TaggedItem[] = []
   const judged: JudgedItem[] = []
+  let read = AT_ONCE
   for (const [nth, item] of items.entries()) {
-    if (nth % AT_ONCE === 0) await turn()
+    if (read >= AT_ONCE) read = await turn(0)
     const own = tagItem(item)
+    read += own.text.length
     tagged.push(own)
     judged.push({ ...own, signs: signsOf(models.signs, signFeatures(tagged, nth)) })
   }

@@ -8,9 +8,9 @@ import { HOUR_MS } from '../../../values/time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { RUNNING, UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
-import type { Item } from '../imports/message-quotes.ts'
+import type { Item, Proposal } from '../imports/message-quotes.ts'
 import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
-import { applyEdits } from '../record/edits.ts'
+import { applyEdits, MOST_LINES } from '../record/edits.ts'
 import { type Facts, placeSpells } from '../record/facts.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
@@ -53,10 +53,27 @@ function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp =
   return { ...offer, facts, proposals: offer.proposals.filter(isNew) }
 }
 
+/** Leaves room for people's own lines, and keeps a postmortem readable. */
+const MOST_HEARD_LINES = 200
+
+/** If a long thread has too many lines, the timeline gives way, from its middle. Catching up then still offers the rest. */
+function withinLimit(offer: Offer, record: Review): Offer {
+  const { until, proposals, ...rest } = offer
+  const room = Math.max(0, Math.min(MOST_HEARD_LINES, MOST_LINES - MOST_HEARD_LINES - record.lines.length))
+  if (proposals.length <= room) return offer
+  const ranked = proposals
+    .map((proposal, nth) => ({ proposal, fromEdge: Math.min(nth, proposals.length - nth) }))
+    .sort((a, b) => Number(isMinor(a.proposal)) - Number(isMinor(b.proposal)) || a.fromEdge - b.fromEdge)
+  const kept = new Set(ranked.slice(0, room).map(({ proposal }) => proposal))
+  return { ...rest, proposals: proposals.filter((each) => kept.has(each)) }
+}
+
+const isMinor = ({ kind, isPinned }: Proposal): boolean => !isPinned && (kind === 'timeline' || kind === 'note')
+
 export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
   const { items, heard } = found
   const record = await inScope(real, found.offer, context)
-  const offer = withoutDecided(found, record, context.thread)
+  const offer = withinLimit(withoutDecided(found, record, context.thread), record)
   const edits = offerEdits(offer, record)
   const kept = applyEdits(record, edits)
   const outage = toldOutageOf(kept)

@@ -20,7 +20,7 @@ import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard } from './heard.ts'
-import { splitIntoItems } from './message-quotes.ts'
+import { itemsOf, splitIntoItems } from './message-quotes.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { likeliestSlots, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
 import {
@@ -95,11 +95,9 @@ async function read(
   const [fitting = [], [unread] = []] = groupBySize(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
   const [latest = []] = groupBySize(upToThere.toReversed(), room, size)
-  const items = upToThere
-    .filter((message) => latest.includes(message) || fitting.includes(message))
-    .flatMap(splitIntoItems)
+  const items = itemsOf(upToThere.filter((message) => latest.includes(message) || fitting.includes(message)))
   const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
-  const all = messages.flatMap(splitIntoItems)
+  const all = itemsOf(messages)
   const found = await pickFor(all, review, context)
   // A part of a thread has neither its start nor its end for sure.
   const heard = after === 0 && cutAt === undefined && mayBeOutage(found) ? found : undefined

@@ -6,6 +6,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/review/alert.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
+import { LOGGED } from '../../../values/timeline/find.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
@@ -28,9 +29,17 @@ export interface Proposal extends ThreadMessage {
 /** A message, or one of its lines if it has several that stand by themselves. A part of a document has no author. */
 export interface Item extends ThreadMessage {
   readonly label?: LineToKeep | undefined
+  /** A program wrote it, or it has too many lines for a person's list. */
+  readonly isLog?: true
 }
 
 const LONGEST_QUOTE = 900
+/** Nobody reads further into a line than a quote goes. */
+const LONGEST_LINE = 1000
+/** A message with more lines is taken for a log. */
+const MOST_LINES = 100
+/** How many lines a thread's messages may have besides their first, before the longest of them stay whole. */
+const MOST_FURTHER_LINES = 500
 
 /** A labelled line has its further lines behind it, and its code in quotes. */
 const unspaced = (text: string): string => text.replace(/```\w*\n|[\s`"]/g, '')
@@ -59,15 +68,71 @@ function gistOfAlert(text: string): string {
 export const saidAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
-/** Splits a message into items that can be quoted separately, such as list entries and labelled lines. */
-export function splitIntoItems({ forwarded, ...message }: ThreadMessage): readonly Item[] {
+const linesIn = (text: string): string[] =>
+  text.split('\n').flatMap((line) => (line.trim() === '' ? [] : cut(line, LONGEST_LINE)))
+
+const asOneItem = (message: ThreadMessage, lines: readonly string[]): Item => ({
+  ...message,
+  text: cut(lines.join('\n'), LONGEST_LINE),
+})
+
+/** Where a log begins and ends among a message's lines. A timeline may quote a line of one, so most of them have to look like it. */
+function findLog(lines: readonly string[], mostLines: number): readonly [number, number] | undefined {
+  const isLogged = (line: string): boolean => LOGGED.test(line)
+  const [first, last] = [lines.findIndex(isLogged), lines.findLastIndex(isLogged)]
+  if (lines.length > mostLines)
+    return [startsWithTime(lines[0] ?? '') || first === 0 ? 0 : 1, last < lines.length - 4 ? lines.length : last + 1]
+  const count = lines.filter(isLogged).length
+  const opens = lines.filter((line) => startsWithTime(line) || BULLET.test(line)).length
+  return count > 1 && count > 0.6 * opens ? [first, last + 1] : undefined
+}
+
+/** Splits a message into items that can be quoted separately, such as list entries and labelled lines. A log is one item. */
+export const splitIntoItems = (message: ThreadMessage): readonly Item[] => splitMessage(message, false)
+
+function splitMessage({ forwarded, ...message }: ThreadMessage, staysWhole: boolean): readonly Item[] {
   const { text, isApp, hasPicture } = message
   // Forwarded text has no known author, so an "I" in it refers to nobody.
   if (forwarded)
-    return [...splitIntoItems(message), ...splitIntoItems({ ...message, author: '', isApp: false, text: forwarded })]
+    return [message, { ...message, author: '', isApp: false, text: forwarded }].flatMap((each) =>
+      splitMessage(each, staysWhole),
+    )
   if (text === '') return hasPicture ? [message] : []
-  if (isApp) return [{ ...message, text: gistOfAlert(text) }]
-  const lines = text.split('\n').filter((line) => line.trim() !== '')
+  const lines = linesIn(text)
+  if (isApp) return [{ ...message, text: gistOfAlert(lines.slice(0, MOST_LINES).join('\n')) }]
+  const log = lines[1] && findLog(lines, staysWhole ? MOST_LINES / 10 : MOST_LINES)
+  const split = (some: readonly string[]): Item[] =>
+    staysWhole && some[1] ? [asOneItem(message, some)] : splitLines(message, some)
+  if (!log) return split(lines)
+  const [from, to] = log
+  return [
+    ...split(lines.slice(0, from)),
+    { ...asOneItem(message, lines.slice(from, to)), isLog: true },
+    ...split(lines.slice(to)),
+  ]
+}
+
+/** A message's lines besides its first. A long line counts as several. */
+function furtherLines({ text, forwarded = '' }: ThreadMessage): number {
+  const whole = `${text}${forwarded}`
+  const breaks = whole.split('\n', MOST_LINES + 1).length - 1
+  return breaks > 0 && breaks < MOST_LINES ? Math.max(breaks, whole.length / 100) : 0
+}
+
+/** The items of a thread. Their number is limited, because every one of them is tagged and weighed against the others. */
+export function itemsOf(messages: readonly ThreadMessage[]): Item[] {
+  const further = messages.map(furtherLines)
+  let room = MOST_FURTHER_LINES
+  let tooMany = Number.POSITIVE_INFINITY
+  for (const count of further.toSorted((a, b) => a - b)) {
+    room -= count
+    if (room < 0) tooMany = Math.min(tooMany, count)
+  }
+  return messages.flatMap((message, nth) => splitMessage(message, (further[nth] ?? 0) >= tooMany))
+}
+
+function splitLines(message: ThreadMessage, lines: readonly string[]): Item[] {
+  const text = lines.join('\n')
   const from = lines.findIndex((line) => linesToKeep(`${line}\nx`).length > 0)
   const labelled =
     from < 0
@@ -84,7 +149,7 @@ export function splitIntoItems({ forwarded, ...message }: ThreadMessage): readon
 }
 
 /** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
-export function itemToProposal({ label: _, ...item }: Item, kind: LineKind, zone: string): Proposal {
+export function itemToProposal({ label: _, isLog, ...item }: Item, kind: LineKind, zone: string): Proposal {
   const isTimeline = kind === 'timeline'
   const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
   const leads = stamp && !stamp.until && startsWithTime(item.text)
@@ -112,7 +177,7 @@ function exactProposal(item: Item, at: number, items: readonly Item[], zone: str
     const isRepeat = !state || (state === 'firing' ? items.findIndex(isSame) : items.findLastIndex(isSame)) !== at
     return isRepeat ? undefined : itemToProposal(item, 'timeline', zone)
   }
-  if (text.endsWith('?') || !(label || startsWithTime(text))) return undefined
+  if (item.isLog || text.endsWith('?') || !(label || startsWithTime(text))) return undefined
   const proposal = itemToProposal(item, label?.kind ?? 'timeline', zone)
   if (!label && !WORD.test(proposal.text.replace(/^\S*\d\S*/, ''))) return undefined
   // If a later message names a cause too, this one may have been a guess. Untick it, or drop it if the later one replaces it.

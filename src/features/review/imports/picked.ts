@@ -21,10 +21,10 @@ export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'wind
 /** Whoever asks about an outage has said that there was one, so little is needed to believe them. */
 export const mayBeOutage = ({ chance, report }: Heard): boolean => chance >= 0.1 || report !== undefined
 
-/** Another company's words are never picked from, though a member may keep a line that they've labelled. */
+/** Logs and another company's words are never picked from, though a member may keep a line that they've labelled. */
 export const pickFor = (items: readonly Item[], review: Review, { pick }: Context): Promise<Heard> =>
   pick(
-    items.filter(({ isOutsider, text }) => !isOutsider && text !== ''),
+    items.filter(({ isOutsider, isLog, text }) => !isOutsider && !isLog && text !== ''),
     review.clock,
     placeSpells(toldOutageOf(review).facts)[0].from,
   )
