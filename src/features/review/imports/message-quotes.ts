@@ -80,10 +80,11 @@ const asOneItem = (message: ThreadMessage, lines: readonly string[]): Item => ({
 function findLog(lines: readonly string[], mostLines: number): readonly [number, number] | undefined {
   const isLogged = (line: string): boolean => LOGGED.test(line)
   const [first, last] = [lines.findIndex(isLogged), lines.findLastIndex(isLogged)]
+  const isEntry = (line: string): boolean => startsWithTime(line) || BULLET.test(line)
   if (lines.length > mostLines)
-    return [startsWithTime(lines[0] ?? '') || first === 0 ? 0 : 1, last < lines.length - 4 ? lines.length : last + 1]
+    return [isEntry(lines[0] ?? '') || first === 0 ? 0 : 1, last < lines.length - 4 ? lines.length : last + 1]
   const count = lines.filter(isLogged).length
-  const opens = lines.filter((line) => startsWithTime(line) || BULLET.test(line)).length
+  const opens = lines.filter(isEntry).length
   return count > 1 && count > 0.6 * opens ? [first, last + 1] : undefined
 }
 
