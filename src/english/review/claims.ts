@@ -7,6 +7,7 @@ import {
   missingSlots,
   parseMoment,
   placeMoment,
+  placeSpells,
   RUNNING,
   UNKNOWN_TIME,
   withSlots,
@@ -31,7 +32,7 @@ import type { RoledValue, ValueRole } from '../tagger/roles.ts'
 import { VALUE_ROLES } from '../tagger/roles.ts'
 import { ENDED } from '../topic/subject.ts'
 import { TIME_ROLES } from './roled-values.ts'
-import { type Anchors, instantOption, optionFor, slotTime } from './slot-options.ts'
+import { type Anchors, instantOption, lengthOption, optionFor, slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'
 
@@ -194,12 +195,43 @@ export const isRough = ({ from, to, text: own }: ChatValue, text: string): boole
   [...wordsBefore(text, from).slice(0, 1), ...wordsOf(own)].some((word) => ROUGH.has(word)) ||
   wordsAfter(text, to).slice(0, 2).includes('ish')
 
+const RIGHT = wordSet('right correct fine ok okay good unchanged stays')
+
+/** Whether a clause only says that a slot is right, as in "the end time is right". */
+const callsRight = (slot: string, text: string): boolean =>
+  text.split(/[,.;] /).some((clause) => {
+    const said = words(clause.replaceAll("n't", ' not'))
+    return said.includes(slot) && RIGHT.has(said.at(-1) ?? '') && !said.includes('not') && !chatValuesIn(clause)[0]
+  })
+
+/** A new start would move an end that only follows from the length, and change a length that only follows from the end. */
+function heldInPlace(stated: readonly Claim[], text: string, known: Facts): Claim[] {
+  const [{ from, to }, relapse] = placeSpells(known)
+  const [start, other] = stated.filter(({ role }) => ['start', 'end', 'length'].includes(role))
+  if (start?.role !== 'start' || other || relapse || !from || !to) return []
+  const held = { from: start.from + 1, part: start.part }
+  if (callsRight('end', text)) return [{ ...held, role: 'end', text: instantOption(to) }]
+  const holdsLength = callsRight('length', text) || callsRight('duration', text)
+  return holdsLength ? [{ ...held, role: 'length', text: lengthOption((to - from) / 1000) }] : []
+}
+
+/** In "it was back 08:41, 08:50 is when I posted", the time that the slot already has is the old one. */
+function isReplaced(own: RoledValue, all: readonly RoledValue[], known: Facts): boolean {
+  const { value, role, part } = own
+  const isKnown = value.kind === 'time' && placeMoment(value, known) === slotTime(role, known)
+  return (
+    isKnown &&
+    part?.detail === 'corr' &&
+    all.some((each) => each !== own && each.role === role && each.sense === 'plain')
+  )
+}
+
 /** In the order of the text. */
 export function claimsOf(values: readonly RoledValue[], { message, parts, review }: Tagged, known: Facts): Claim[] {
   const { clock } = review
   const now = clock.now.epochMilliseconds
   const counted = values
-    .filter((each) => !isDenied(each, message.text))
+    .filter((each) => !isDenied(each, message.text) && !isReplaced(each, values, known))
     // "A half-finished script" has no share.
     .filter(({ value }) => value.kind !== 'share' || !/^-\p{L}/u.test(message.text.slice(value.to)))
     .filter(
@@ -222,7 +254,8 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
     const moment = TIME_ROLES.includes(role) && text && unlessRefused(() => parseMoment(text, undefined, clock))
     if (moment) anchors = { ...anchors, previous: placeMoment(moment, dated || known), isInMessage: true }
     const standing = standingOf(each, counted[nth - 1], message.text, known)
-    return { role, text, from: value.from, part, standing, isRough: isRough(value, message.text) }
+    const isAgo = value.kind === 'length' && value.relation === 'ago'
+    return { role, text, from: value.from, part, standing, isRough: isAgo || isRough(value, message.text) }
   })
   const implied = parts.flatMap((part): Claim[] => {
     // "Actually it was fully down" can only correct the share, whichever fact the tagger takes it for.
@@ -257,5 +290,5 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       : claim.part && opensPart(claim)
         ? claim.part.from - 1
         : claim.from
-  return [...stated, ...implied].sort((a, b) => placeOf(a) - placeOf(b))
+  return [...stated, ...heldInPlace(stated, message.text, known), ...implied].sort((a, b) => placeOf(a) - placeOf(b))
 }

@@ -180,7 +180,7 @@ function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, clock: C
 /** How far an exact value may lie from the rough one that it replaces. */
 const NEAR = { ms: 30 * 60_000, percent: 15 }
 
-/** Whether the values only sharpen rough ones, as 09:51 does "around ten". */
+/** Whether the values only sharpen rough ones, as 09:51 does "around ten", and as a whole range does "an hour ago". */
 function sharpens(texts: Raw, { isExact }: Cues, before: Facts, after: Facts): boolean {
   const isNear = (slot: string): boolean => {
     if (slot === 'share')
@@ -189,7 +189,9 @@ function sharpens(texts: Raw, { isExact }: Cues, before: Facts, after: Facts): b
       slot === 'length' ? spellLength(facts) : (slotTime(slot, facts) ?? Number.NaN)
     return Math.abs(size(after) - size(before)) <= NEAR.ms
   }
-  return Object.keys(texts).every((slot) => (isExact || before.rough?.some((each) => each === slot)) && isNear(slot))
+  const isRough = (slot: string): boolean | undefined => before.rough?.some((each) => each === slot)
+  if (texts.start && texts.end && isRough('start') && !slotTime('end', before)) return true
+  return Object.keys(texts).every((slot) => (isExact || isRough(slot)) && isNear(slot))
 }
 
 function placeGroup(group: Group, rough: string, cues: Cues, filling: Filling, clock: Clock): void {

@@ -26,7 +26,7 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const review = await threadReview(readerContext.context)
   const isFirst = !review.facts && !review.incidents[0]
   // There's no second service before the first.
-  const read = partsOutsideCode(message.text)
+  const read = withPurposesJoined(partsOutsideCode(message.text), message.text)
   const told = withAttempts(
     isFirst ? withReport(read, message.text) : withLongerOutage(read, message.text),
     message.text,
@@ -62,6 +62,19 @@ const partsOutsideCode = (text: string): readonly MessagePart[] =>
     ...part,
     text: text.slice(part.from, part.to),
   }))
+
+/** "Change puppet to apply it in batches" has two verbs, but is one action. */
+function withPurposesJoined(parts: readonly MessagePart[], text: string): readonly MessagePart[] {
+  const all: MessagePart[] = []
+  for (const part of parts) {
+    const last = all.at(-1)
+    const isPurpose = part.kind === 'action' && text.slice(0, part.from).endsWith(' to ')
+    if (isPurpose && last?.kind === 'action' && part.from - last.to <= ' to '.length)
+      all.splice(-1, 1, { ...last, to: part.to, text: text.slice(last.from, part.to) })
+    else all.push(part)
+  }
+  return all
+}
 
 /** "It went on for 5 more minutes" would change the cost, so it's never small talk unless it names something else. */
 function withLongerOutage(parts: readonly MessagePart[], text: string): readonly MessagePart[] {

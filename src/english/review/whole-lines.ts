@@ -65,6 +65,8 @@ function startOf(at: number, pieces: readonly Piece[], sentence: TextRange, text
 }
 
 const LABELS = new RegExp(String.raw`\b(?:${KINDS.action.labels})\b`, 'gi')
+/** What's left of "I'll" or "Mia will" without the owner. */
+const AFTER_OWNER = ["'ll ", "'m going to ", "'m gonna ", 'will ', 'can ']
 const BEFORE_DUE = wordSet('by before until till due in within on for to')
 
 /** An action loses the words that only hand it over, such as "could you" and "Mia has that, by Friday". */
@@ -94,7 +96,9 @@ function actionWords(piece: Piece, { from, to }: TextRange, text: string): strin
   const kept = trimmed(saidIn(before, false))
   // After a reason, "we need" is no lead-in any more.
   const start = kept && !details.some((each) => isWithin(each, before)) ? text.indexOf(kept, from) : -1
-  const lead = start < 0 ? kept && `${kept}, ` : text.slice(start, piece.from)
+  const joint = text.slice(0, piece.from).trimEnd().endsWith(kept) ? ' ' : ', '
+  const verb = AFTER_OWNER.find((each) => kept.replace('’', "'").startsWith(each)) ?? ''
+  const lead = start < 0 ? kept && kept.slice(verb.length) + joint : text.slice(start, piece.from)
   const tail = saidIn({ from: piece.to, to }, true).replace(/\?$/, '')
   // The space before a joining word may have gone with the due day.
   const gap = JOINTS.has(tail.split(' ', 1).join()) ? ' ' : ''

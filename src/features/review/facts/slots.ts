@@ -12,7 +12,7 @@ import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
 import { HOUR_MS, localOf } from '../../../values/time.ts'
 import { impact } from '../../slo/options.ts'
 import type { Facts, Moment, PlacedSpell, Share, Slot, Spell } from '../record/facts.ts'
-import { dateOf, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
+import { dateOf, inHalfNear, isExact, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { freeText } from '../record/options.ts'
 
 export const SLOT_OPTIONS = {
@@ -70,6 +70,14 @@ function momentAmong(facts: Facts, text: string, old: Ms | undefined, clock: Clo
   return moment && 'minutes' in moment && clock.zone !== facts.zone
     ? { ...moment, zone: moment.zone ?? clock.zone }
     : moment
+}
+
+/** After an outage at 02:10, "2:07" isn't in the afternoon. So a correction of a known time takes the half of the day that is nearer to it. */
+function correctedStart(facts: Facts, text: string, clock: Clock): Moment | undefined {
+  const [{ from }] = placeSpells(facts)
+  const moment = momentAmong(facts, text, from, clock)
+  const isKnown = from && facts.start && isExact(facts.start) && facts.origins?.start !== 'assumed'
+  return isKnown && moment && 'minutes' in moment ? inHalfNear(from, moment, facts.zone) : moment
 }
 
 export const addDays = (at: Ms, days: number, zone: string): Ms => localOf(at, zone).add({ days }).epochMilliseconds
@@ -256,11 +264,7 @@ export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts 
   let nth: number | undefined
   if (day) facts = withDay(facts, day, clock)
   if (start)
-    facts = {
-      ...facts,
-      start: moment(start, placeSpells(facts)[0].from),
-      seconds: facts.end ? undefined : facts.seconds,
-    }
+    facts = { ...facts, start: correctedStart(facts, start, clock), seconds: facts.end ? undefined : facts.seconds }
   if (relapse) [facts, nth] = withRelapse(facts, moment(relapse))
   if (length) facts = withLength(facts, length, nth ?? spellsOf(facts).length - 1)
   if (end) facts = withEnd(facts, end, nth, clock)

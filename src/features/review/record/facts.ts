@@ -108,7 +108,13 @@ const nearest = (instants: readonly Ms[], to: Ms): Ms =>
   instants.reduce((best, each) => (Math.abs(each - to) < Math.abs(best - to) ? each : best))
 
 /** Whether a time leaves no doubt about its half of the day. */
-const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in moment && !moment.mayBePm)
+export const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in moment && !moment.mayBePm)
+
+/** The same time, in the half of the day that brings it nearest to an instant. */
+export function inHalfNear(at: Ms, moment: ClockMoment, zone: string): ClockMoment {
+  const { hour, minute } = localOf(nearest(instantsOf(moment, daysAround(at, zone), zone), at), moment.zone ?? zone)
+  return moment.mayBePm ? { ...moment, minutes: 60 * hour + minute, mayBePm: false } : moment
+}
 
 /**
  * Places a time by the day and its part alone. Failing those, it goes by office hours, or is the latest that has passed.

@@ -1,0 +1,44 @@
+// A correction in a message to Nines changes what it means, and nothing else.
+
+import { expect, test } from 'vitest'
+import { openChat } from '../../support/chat.ts'
+
+const SLO = '/slo set api 99.9 30d'
+
+async function timesAfter(messages: string): Promise<string> {
+  const chat = openChat({ now: Temporal.Instant.from('2026-11-20T15:10Z'), zone: async () => 'UTC' })
+  const { text } = await chat.say(`${SLO} || ${messages} || what did that cost?`)
+  return /The outage: \w+ (.+?) at (?:up to )?100%/.exec(text)?.[1]?.replace(' (assumed)', '') ?? text
+}
+
+const AT_NIGHT = 'incident review: api was down 02:10 to 02:40, all requests'
+const BY_LENGTH = 'incident review: api was down today, started at 3:20am and lasted 30 minutes, all requests'
+const BY_END = 'incident review: api was down today 08:10 to 08:50, every request'
+
+test.each([
+  [`${AT_NIGHT} || it was actually 2:07`, '20 Nov, 02:07 to 02:40'],
+  [
+    'incident review: api went down at 02:10 and it lasted 30 minutes, all requests || actually it started at 2:07',
+    '20 Nov, 02:07 to 02:37',
+  ],
+  [`${AT_NIGHT} || it started at 1:58 actually`, '20 Nov, 01:58 to 02:40'],
+  [`${BY_LENGTH} || hm, the first error was actually 3:15. the end time is right`, '20 Nov, 03:15 to 03:50'],
+  [`${BY_LENGTH} || hm, the first error was actually 3:15`, '20 Nov, 03:15 to 03:45'],
+  [`${BY_END} || sorry, it started at 08:05, the length is correct`, '20 Nov, 08:05 to 08:45'],
+  [
+    `${BY_END} || and it was back 08:41 actually, 08:50 is just when I posted. I switched it to the old cluster`,
+    '20 Nov, 08:10 to 08:41',
+  ],
+  ['api just had a short total outage, about an hour ago || 14:04 - 14:13', '20 Nov, 14:04 to 14:13'],
+  ['api had a total outage an hour ago || it was 13:20 to 13:40', '20 Nov, 13:20 to 13:40'],
+])('%s', async (messages, expected) => expect(await timesAfter(messages)).toBe(expected))
+
+test.each([
+  "I'll change puppet to apply the config in batches",
+  'Mia will change puppet to apply the config in batches by Friday',
+  "I'm going to change puppet to apply the config in batches",
+])('an action only loses its owner: %s', async (words) => {
+  const { text } = await openChat().say(`${SLO} || ${BY_END} || ${words}`)
+
+  expect(text).toMatch(/^Action 1: change puppet to apply the config in batches \(/)
+})
