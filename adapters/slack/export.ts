@@ -25,12 +25,15 @@ const isExported = (each: unknown): each is Exported =>
 /** Undefined for anything else. */
 export function readSlackExport(objects: readonly unknown[]): TranscriptMessage[] | undefined {
   if (objects.length === 0 || !objects.every(isExported)) return undefined
-  const names = new Map(
-    objects.flatMap(({ user, user_profile: profile }) => {
+  // Older exports have a name in each mention, also of people who wrote nothing.
+  const labels = objects.flatMap(({ text }) => [...String(text).matchAll(/<@(\w+)\|([^<>]+)>/g)])
+  const names = new Map([
+    ...labels.map(([, id = '', name = '']) => [id, name] as const),
+    ...objects.flatMap(({ user, user_profile: profile }) => {
       const name = profile?.real_name || profile?.display_name
       return user && name ? [[user, name] as const] : []
     }),
-  )
+  ])
   // The export may be from another workspace than the one that it's read in.
   const named = (text: string): string =>
     replaceMentions(text, (id) => (names.has(id) ? `@${names.get(id)}` : mention(id)))

@@ -27,6 +27,12 @@ const LAYOUTS = [
 /** In a window, somebody's next message has only a time above it, or right before it. */
 const GOES_ON = /^(?:(?<text>)§|\[§\](?<text>\S.*)?)$/
 
+/** What a chat's log says by itself after a time, such as who has joined or quit. */
+const OF_THE_LOG = /^[[(]?§[\])]?\s+(?:\*\*\*|-!-|<?-->?|===)\s/
+/** A window shows a join as a message of that person. */
+const isJoin = (text: string): boolean =>
+  ['joined #', 'left #', 'has joined the channel', 'has left the channel'].includes(text.replace(/(?<=#)\S+$|\.$/, ''))
+
 /** A message before its time is known. One from a thread's pane has `ago`, in milliseconds, instead of a stamp. */
 interface Found {
   readonly stamp?: Stamp | undefined
@@ -49,6 +55,11 @@ function headOf(written: string, layout: RegExp): Found | undefined {
   const { author = '', text = '', app } = groups
   const seconds = ago?.[2] ? Number(ago[1]) * secondsOf(ago[2].toLowerCase()) : 0
   return { stamp, ago: ago ? 1000 * seconds : undefined, author, text, isApp: !!app }
+}
+
+function isOfLog(line: string): boolean {
+  const [stamp] = stampsIn(line)
+  return stamp !== undefined && OF_THE_LOG.test(`${line.slice(0, stamp.from)}§${line.slice(stamp.to)}`)
 }
 
 /** A transcript that was pasted as a quote has ">" before its names. Before anything else it's somebody quoting. */
@@ -87,7 +98,9 @@ function inTime(found: readonly Found[], stated: string | undefined, clock: Cloc
     const text = written.replaceAll(/ ?\(edited\) *$/gm, '').trim()
     const named = stamp?.zoneName ?? zoneName
     const zone = named && zoneFor(named, clock.zone)
-    return author && (text || more?.forwarded) ? { ...more, author, text, at, isApp, ...(zone && { zone }) } : []
+    return author && (text || more?.forwarded) && !isJoin(text)
+      ? { ...more, author, text, at, isApp, ...(zone && { zone }) }
+      : []
   })
   const taken = openQuestions({ entries, zoneName }, setting).map((question) => question.taken)
   return {
@@ -101,7 +114,7 @@ function fromText(transcript: string, clock: Clock): History {
   const tidy = tidyCopiedChat(copied)
   const layout = windowOf(tidy) ?? commonestLayout(copied)
   const isWindow = layout === LOOSE_WINDOW || WINDOWS.includes(layout)
-  const lines = isWindow ? tidy : copied
+  const lines = isWindow ? tidy : copied.filter((line) => !isOfLog(line))
   /** A window draws the day between two messages. */
   function isDivider(at: number): boolean {
     if (!isWindow || !found.at(-1)?.text || !/^\p{Lu}|^\d/u.test(lines[at] ?? '') || !isOnlyDay(lines[at] ?? ''))
@@ -159,11 +172,15 @@ function fromJson(objects: readonly unknown[], clock: Clock): History {
   return { messages: messages.sort((a, b) => a.at - b.at) }
 }
 
-/** The objects of a JSON array, or of one object on each line. Empty if the JSON is broken, and undefined for any other text. */
+/** The objects of a JSON array, of one on each line, or of the `messages` that an API wraps them in. Empty if the JSON is broken, and undefined for any other text. */
 export function objectsIn(text: string): readonly unknown[] | undefined {
   if (!/^\s*(?:\[\s*)?\{/.test(text)) return undefined
   try {
-    return JSON.parse(text.trim().startsWith('[') ? text.trim() : `[${text.trim().split(/\s*\n\s*/)}]`)
+    const whole = text.trim()
+    const all = JSON.parse(whole.startsWith('[') ? whole : `[${whole.split(/(?<=\})\s*\n\s*(?=\{)/)}]`)
+    return all.flatMap((each: { messages?: unknown } | null) =>
+      Array.isArray(each?.messages) ? each.messages : [each],
+    )
   } catch {
     return []
   }

@@ -91,3 +91,20 @@ test.each([
   expect(text).toContain(cause)
   expect(text).not.toContain('somebody else')
 })
+
+test.each([
+  '[10:02:11] <mia> api is down\n[10:04:02] *** tom has joined #ops\n[10:22:30] <mia> back\n[10:24:00] *** tom has quit (Ping timeout)',
+  '10:02 <mia> api is down\n10:04 -!- tom [~tom@example] has joined #ops\n10:22 <mia> back\n10:24 <-- tom has quit',
+  'mia  10:02 AM\napi is down\n\ntom  10:04 AM\njoined #ops.\n\nmia  10:22 AM\nback',
+])('joins and quits are no messages, and no part of one: %j', (log) =>
+  expect(read(log)).toEqual(['12-30T10:02 mia: api is down', '12-30T10:22 mia: back']),
+)
+
+test.each([undefined, 1])("Slack's API wraps its messages, and a mention may carry a name (indent %s)", (indent) => {
+  const message = { user: 'U1', user_profile: { real_name: 'Mia' }, ts: '1798624920.0001', text: '<@U2|tom> look' }
+
+  expect(read(JSON.stringify({ ok: true, messages: [message, message] }, undefined, indent))).toEqual([
+    '12-30T10:02 Mia: @tom look',
+    '12-30T10:02 Mia: @tom look',
+  ])
+})
