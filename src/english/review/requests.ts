@@ -114,7 +114,10 @@ function preventCall(
   const isOfTerm =
     library.namesIn(text).some(({ entry }) => isFailure(entry.id)) ||
     (answered === 'concept' && !term?.isGuess && isFailure(term?.ids[0]))
-  return isOfTerm ? undefined : sloCall('prevent', { text })
+  if (isOfTerm) return undefined
+  // The tagger takes any request for advice for one on prevention.
+  const isOpen = ['check', 'fix', 'do-now'].includes(parseQuestion(text).aspect ?? '')
+  return isOpen ? sloCall('cannot', { what: 'advise' }) : sloCall('prevent', { text })
 }
 
 function termCall({ text, detail }: MessagePart, { message, context: { library } }: Tagged): Call | undefined {

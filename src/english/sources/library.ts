@@ -20,10 +20,19 @@ const SURE_SUM = 0.97
 export const isLookUp = ({ command, form, raw }: Call): boolean =>
   command === 'concept' && ['show', 'answer'].includes(form) && Object.keys(raw).length > 0
 
-/** A bare term, what it means, and a follow-up on the thread's term are the library's alone. */
+/**
+ * A bare term, what it means, and a follow-up on the thread's term are the library's alone. So is "is this a retry storm?", which
+ * another incident's postmortem can't answer.
+ */
 export function isLibraryQuestion({ unquotedText }: Message, { library, thread }: Context, isOfTeam: boolean): boolean {
   if (!isOfTeam && (library.isName(unquotedText) || library.asksMeaning(unquotedText))) return true
-  return thread.term !== undefined && parseQuestion(unquotedText).subject.length === 0
+  const { aspect, subject } = parseQuestion(unquotedText)
+  if (
+    aspect === 'is-this' &&
+    library.namesIn(unquotedText).some(({ entry }) => library.concept(entry.id)?.kind === 'failure')
+  )
+    return true
+  return thread.term !== undefined && subject.length === 0
 }
 
 /** The offer for a message that the reader has made a question for the library. */

@@ -67,7 +67,7 @@ const TABLE = {
     cues: `^is this, ^is that, ^was this, ^was that, is this a, is this an, ^is it a, ^was it a, could * be a, this count as, that count as, are we seeing,
       are we looking at, did we hit, did we just, sound like, sounds like`,
     sections: ['definition'],
-    ofFailure: ['applies', 'definition'],
+    ofFailure: ['applies', 'looksLike', 'definition'],
   },
   'when-not': {
     cues: 'when not, when * we not, when * we avoid, when shouldn, when wouldn, overkill, bad idea, bad fit',

@@ -159,10 +159,10 @@ describe('prevention', () => {
     expect((await press('Lock contention')).answer).toMatchObject({ id: 'lock-contention' })
   })
 
-  test('asks which failure it was if the cause is vague, and for the cause if there is none', async () => {
+  test("says that it can't tell if the cause is vague, and asks for the cause if there is none", async () => {
     expect((await played(`${REVIEW} || how do we prevent that?`)).reply.text).toContain('That depends on the cause')
     const { reply } = await played(`${REVIEW} || cause: something odd in the new service || how do we prevent that?`)
-    expect(reply.text).toContain('Which kind of failure was it?')
+    expect(reply.text).toContain("I can't tell how to prevent this one.")
     expect(reply.row).toHaveLength(3)
   })
 

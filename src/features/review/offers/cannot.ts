@@ -10,10 +10,13 @@ import { zone } from '../../../values/asker-zone.ts'
 import { KINDS } from '../../../values/review/kinds.ts'
 import { threadReview } from '../record/load.ts'
 import { oneOf, prose } from '../record/options.ts'
+import { withModelHint } from '../wording/caveats.ts'
 import { meantText, ofParts, zoneChoice } from './offer-lines.ts'
 
 const REPLIES = {
   know: `${DONT_KNOW} I can't find it in this review, or see your systems. If you know, tell me and I'll keep it.`,
+  advise:
+    "I can't work out what to do next. I can tell you what's known so far, or explain a failure that you suspect.",
   place: "I can't tell where that belongs in the review, so I haven't kept it.",
   steps: 'I found no runbook for that. If you have one, send it to me with “import this”.',
   guess: "I haven't changed anything yet. Tell me what it should be, or edit the review.",
@@ -33,7 +36,7 @@ export const cannot = subcommand({
   about: "Says that a request in a review can't be met",
   hidden: 'fixed',
   options: {
-    what: needed(oneOf('verb', ['know', 'place', 'steps', 'guess', 'part', 'do']), "What it can't"),
+    what: needed(oneOf('verb', ['know', 'advise', 'place', 'steps', 'guess', 'part', 'do']), "What it can't"),
     zone: optional(zone, 'A time zone that it names'),
     text: optional(prose, 'The request'),
   },
@@ -49,13 +52,14 @@ export const cannot = subcommand({
     const parts = named ? [zoneChoice(named)] : ofParts(request, review, true)
     const waysOn = {
       know: [...keeps.slice(1), SUMMARY],
+      advise: [SUMMARY],
       place: keeps.slice(1),
       steps: [],
       guess: [EDIT],
       do: [...keeps, EDIT],
     }[what]
     const row = [...parts, ...waysOn].slice(0, MOST_BUTTONS).map(({ label, call }) => context.answerButton(label, call))
-    return {
+    const reply: Reply = {
       private: true,
       blocks: [
         // A question may well end with words in quotes, so don't ask whether those words are a new title.
@@ -64,5 +68,6 @@ export const cannot = subcommand({
       ],
       answer: { type: 'cannot' },
     }
+    return ['know', 'advise', 'steps'].includes(what) && !parts[0] ? withModelHint(reply, context) : reply
   },
 })

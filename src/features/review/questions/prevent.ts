@@ -13,9 +13,10 @@ import { yesOrNo } from '../../slo/options.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { joinedCauses, linesOfKind } from '../record/review.ts'
+import { joinedCauses } from '../record/review.ts'
 import { LIKELY, rankFailures } from '../search/failures.ts'
 import { searchWords } from '../search/incident-index.ts'
+import { withModelHint } from '../wording/caveats.ts'
 
 const MOST_OFFERED = 3
 /** A question with fewer search words than this doesn't describe a failure, as in "how do we prevent this?". */
@@ -54,9 +55,8 @@ export const prevent = subcommand({
   options: { text: optional(freeText, 'The question, which may say what kind of failure it was') },
   async run({ text: question = '' }, context): Promise<Reply> {
     const review = await threadReview(context)
-    const timeline = linesOfKind(review, 'timeline').map((line) => line.text)
     const cause = joinedCauses(review)
-    const descriptions = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
+    const descriptions = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause]
     if (!descriptions.some(Boolean))
       return {
         blocks: [text(NO_CAUSE), ...buttons([context.button('Add the cause', sloCall('add', pointerTo(review)))])],
@@ -73,9 +73,9 @@ export const prevent = subcommand({
     const [best] = failures
     if ((questionNamesFailure || cause) && best && best.score >= WORTH_A_GUESS)
       return guessedReply(best.entry, { aspect: 'prevent' }, !questionNamesFailure, offered.slice(1), context)
-    return pickOne(
-      `Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`,
-      offered,
+    return withModelHint(
+      pickOne("I can't tell how to prevent this one. It may be like one of these failures.", offered),
+      context,
     )
   },
 })

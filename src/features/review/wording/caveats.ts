@@ -1,10 +1,25 @@
 // Says what a reply about a review has assumed or left out.
 
 import type { Context } from '../../../declarations/context.ts'
-import { type Block, text } from '../../../declarations/reply.ts'
+import { note, withParts } from '../../../declarations/parts.ts'
+import { type Block, type Reply, text } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import type { Which } from '../record/find.ts'
 import { hasOutage, loggedIncidents, type Review } from '../record/review.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** An answer here has said that a language model could answer open questions. */
+    readonly knowsOfModel?: true | undefined
+  }
+}
+
+/** Adds to "I can't answer that" that a language model could, once in a thread. */
+export function withModelHint(reply: Reply, { model, thread }: Context): Reply {
+  if (model || thread.knowsOfModel) return reply
+  const hint = note('With a language model I could answer open questions. Whoever runs me can set one up.')
+  return withParts({ ...reply, thread: { ...reply.thread, knowsOfModel: true } }, hint)
+}
 
 /**
  * Explains why a review shows no lines when its SLO belongs to another channel, which keeps its lines to itself.
