@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { discordConfig } from '../adapters/discord/config.ts'
+import { apiConfig } from '../adapters/mcp/config.ts'
 import { slackConfig } from '../adapters/slack/config.ts'
 import { commands } from '../src/commands.ts'
 import { folderConfig } from '../src/features/documents/config.ts'
@@ -31,6 +32,7 @@ const VARIABLES = [
   folderConfig.variables,
   prometheusConfig.variables,
   modelConfig.variables,
+  apiConfig.variables,
   coreConfig.variables,
 ]
 

@@ -11,7 +11,7 @@ import { concept } from './features/concepts/command.ts'
 import { listSources } from './features/documents/citations.ts'
 import { listAnswer, listDocuments } from './features/documents/list.ts'
 import { publishUploads } from './features/documents/publish.ts'
-import { read } from './features/documents/read.ts'
+import { read, readWhole } from './features/documents/read.ts'
 import { removeDocument } from './features/documents/remove.ts'
 import { storedAnswer } from './features/documents/stored.ts'
 import { undoUpload } from './features/documents/upload.ts'
@@ -20,6 +20,7 @@ import { quiz } from './features/quiz/command.ts'
 import { privacy, privacyAnswer } from './features/quiz/command-privacy.ts'
 import { sloWithReviews } from './features/review/command.ts'
 import { documentsAnswer, searchSubcommands } from './features/review/lookup.ts'
+import { revokeToken, token, tokensAnswer } from './features/tokens/tokens.ts'
 
 /** /nines has subcommands of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
 const home = command({
@@ -28,12 +29,15 @@ const home = command({
     ...nines.subcommands,
     ...searchSubcommands,
     read,
+    'read-whole': readWhole,
     documents: listDocuments,
     sources: listSources,
     publish: publishUploads,
     'remove-document': removeDocument,
     'undo-upload': undoUpload,
     privacy: { ...privacy, example: '/nines privacy off' },
+    token,
+    'revoke-token': revokeToken,
   },
   answer: z.union([
     ...(nines.answer as z.ZodUnion<Command['answer'][]>).options,
@@ -41,6 +45,7 @@ const home = command({
     documentsAnswer,
     listAnswer,
     storedAnswer,
+    tokensAnswer,
   ]),
 })
 

@@ -129,6 +129,13 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
       }),
     names: async (workspace, people) => namesIn(client, await guildOf(workspace), people),
     isIn: async (workspace, place, person) => canRead(client, await guildOf(workspace), place, person),
+    async member(workspace, place, person) {
+      const guild = await guildOf(workspace)
+      // This rejects if Discord refuses the bot itself, which `canRead` would take for a no.
+      await client.channels.fetch(place, { force: true })
+      if (!(await canRead(client, guild, place, person))) return undefined
+      return { names: (people) => namesIn(client, guild, people), hasOutsiders: async () => false }
+    },
     edit: (reference, reply) => inFlight.run(() => posts.edit(reference, reply)),
     repeatableMs: posts.repeatableMs,
   }

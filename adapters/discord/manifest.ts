@@ -99,7 +99,7 @@ const nestedCommandEntry = (command: Command): Entry =>
 /** The home command repeats all others within one limit of characters, so there the options of a subcommand go by their names alone. */
 const terse = (entry: Entry): Entry => ({
   ...entry,
-  options: (entry.options ?? []).map((option) => ({ ...option, description: option.name })),
+  options: (entry.options ?? []).map((option) => ({ ...option, description: '…' })),
 })
 
 /** Discord wants the required ones first. */

@@ -9,7 +9,7 @@ import { type Adapter, Unreachable } from '../../src/declarations/adapter.ts'
 import type { HttpOptions } from '../../src/ops/http.ts'
 import { ConfigError } from '../../src/runtime/config.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
-import { createChannels } from './channels.ts'
+import { createChannels, isShared } from './channels.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
 import { reasonOf, tokenProblem } from './errors.ts'
@@ -98,10 +98,14 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     ? createWithClient(install.installations, clientOptions)
     : (_, work) => work(app.client)
   /** Looks something up when nobody is asking. */
-  async function about<T>(workspace: string, person: string, read: (lookups: ReturnType<typeof lookUp>) => Promise<T>) {
+  async function about<T>(
+    workspace: string,
+    person: string,
+    read: (lookups: ReturnType<typeof lookUp>, client: webApi.WebClient) => Promise<T>,
+  ) {
     const token = await install?.installations.token(workspace)
     const client = token === undefined ? app.client : new webApi.WebClient(token, clientOptions)
-    return read(lookUp(client, { workspace, person, place: '', direct: false }))
+    return read(lookUp(client, { workspace, person, place: '', direct: false }), client)
   }
 
   return {
@@ -132,6 +136,18 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
     names: (workspace, people) => about(workspace, '', ({ names }) => names(people)),
     isIn: (workspace, place, person) => about(workspace, person, ({ isIn }) => isIn(place)),
+    member: (workspace, place, person) =>
+      about(workspace, person, async ({ isIn, zone, names }, client) => {
+        // These two reject if Slack refuses our own token, which `isIn` would take for a no.
+        const [{ channel }, { user }, isMember] = await Promise.all([
+          client.conversations.info({ channel: place }),
+          client.users.info({ user: person }),
+          isIn(place),
+        ])
+        if (isMember === undefined || !channel || !user) throw new Error("Slack didn't say who is in the channel")
+        if (!isMember || user.deleted || user.is_restricted || user.is_ultra_restricted) return undefined
+        return { zone, names, hasOutsiders: async () => isShared(channel) }
+      }),
 
     async post(place, reply, _, workspace, within) {
       const posted = await withClient(workspace, (client) =>

@@ -131,13 +131,13 @@ function threadReaders(delivery: Delivery, sender: Sender): Pick<Sender, 'histor
   }
 }
 
-/** Whether the channel is shared with another company, or one is invited, which will see its history. Undefined if Slack doesn't answer. */
+/** Whether the channel is shared with another company, or one is invited, which will see its history. */
+export const isShared = (channel: NonNullable<webApi.ConversationsInfoResponse['channel']>): boolean =>
+  channel.is_ext_shared === true || channel.is_pending_ext_shared === true
+
+/** Undefined if Slack doesn't answer. */
 const lookUpShared = ({ client }: Delivery, place: string): Promise<boolean | undefined> =>
-  ifAnswered(
-    client.conversations
-      .info({ channel: place })
-      .then(({ channel }) => channel && (channel.is_ext_shared === true || channel.is_pending_ext_shared === true)),
-  )
+  ifAnswered(client.conversations.info({ channel: place }).then(({ channel }) => channel && isShared(channel)))
 
 /** Only events say whether their channel is shared, and they don't tell of an invitation. So only Slack's answer can clear a channel. */
 async function mayBeShared(delivery: Delivery, place: string): Promise<boolean> {

@@ -40,7 +40,7 @@ no-forecast:
 
 no-act:
   title: Paging and restarting
-  answer: I can't page anyone, restart anything or open a ticket, because I don't act outside this chat.
+  answer: I can't page anyone or restart anything, because I don't act outside this chat.
   buttons: ["What can I ask?"]
   keywords: [page]
   asked: [page the on call engineer, can you page a team, can you restart the service, can you roll back the deploy, silence the alert,

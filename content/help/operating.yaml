@@ -198,12 +198,13 @@ integrations:
     does this talk to our monitoring, which tools do you work with, can you receive alerts from our monitoring]
 
 api:
-  title: Scripts and web pages
+  title: Assistants and scripts
   answer: >-
-    I have no web interface, HTTP API or webhooks.
-    A script can run `nines ask` with a question, or exchange JSON lines with `nines console --jsonl`.
-  keywords: [webhook]
-  asked: [do you have an api, is there a web ui, do you support webhooks, can I call you from a script or ci, is there a cli,
+    With `NINES_API_PORT` and a token from `/nines token`, your assistant can read this channel's record over MCP, and a pipeline can ask whether it may deploy.
+    I have no web interface or webhooks, but a script can also run `nines ask` or `nines console --jsonl`.
+  keywords: [webhook, mcp]
+  asked: [do you have an mcp server, can you stop a deploy in our pipeline, how do I get or revoke an api token,
+    do you have an api, is there a web ui, do you support webhooks, can I call you from a script or ci, is there a cli,
     do you have a dashboard, is there a mobile app, can I get json output, is there a terraform provider]
 
 limits:

@@ -146,8 +146,9 @@ similar:
 tickets:
   title: Jira and other trackers
   answer: >-
-    I can't create or sync tickets in Jira or any other tracker.
-    You can say `link action 1 to OPS-412`, or get a file to import there with `/slo actions csv`.
+    After `/slo tracker https://github.com/acme/shop`, each action gets a link that opens a filled-in ticket, also in Jira, GitLab or Linear.
+    You submit it and say `link action 1 to OPS-412`, because I can't create or sync tickets myself.
+  buttons: [Create tickets: /slo actions tickets]
   keywords: [jira, asana, trello, servicenow, ticket]
   asked: [can you create jira tickets for the action items, do you integrate with jira, sync actions to linear, can you open github issues,
     do you work with servicenow or asana or trello, can I link a ticket to an action, file a ticket, push follow ups to our backlog,

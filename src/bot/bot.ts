@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Event } from '../declarations/adapter.ts'
-import type { Call } from '../declarations/call.ts'
+import { asCall, type Call, type ForeignCall } from '../declarations/call.ts'
 import { type Commands, findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Asker, Context, Services } from '../declarations/context.ts'
 import { heldMessageKey } from '../declarations/failed-message.ts'
@@ -69,6 +69,11 @@ export interface Bot extends Autocomplete {
   typed(line: string): string
   /** Answers an input. It never throws, because an error becomes a reply too. */
   answer(input: Input, asker: Asker): Promise<Outcome>
+  /**
+   * Answers a call for a program, and never throws. The reply is whole, but its buttons don't work. No language model is asked, and a
+   * call that would change something is refused.
+   */
+  read(call: ForeignCall, asker: Asker): Promise<Reply>
   /** Explains how a message would be read, without changing anything. */
   explain(say: string, asker: Asker): Promise<string>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
@@ -362,6 +367,18 @@ export function createBot(options: BotOptions): Bot {
       onEvent({ ...event, ms: performance.now() - began })
       const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
       return answeringEveryPress(namingUnread(reply === outcome.reply ? outcome : { ...outcome, reply }, input), input)
+    },
+
+    async read(call, reader) {
+      const began = performance.now()
+      const asker = { ...reader, readOnly: 'From outside the chat, I only read.' }
+      const { outcome, event } = await readingRowsOnce(async () => {
+        await termCache.load(asker.workspace)
+        const request = { act: 'call', call: asCall(call), wantsWorking: true } as const
+        return exchange(await loadTurn({ call }, asker), { prefix, onStoreProblem }, false, request)
+      }).catch((error: unknown) => bug(error, { call }))
+      onEvent({ ...event, ms: performance.now() - began })
+      return withNames(outcome.reply, (people) => namesOf(asker, people))
     },
 
     async recentReviews(asker) {

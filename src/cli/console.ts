@@ -41,7 +41,7 @@ function logErrors({ core }: Config): (event: Event) => void {
 /** Somebody is waiting at a terminal, so start as soon as possible and say what takes time. */
 const INTERACTIVE = { lazyIndex: true, onProgress: (message: string) => process.stderr.write(`${message}\n`) }
 
-async function openAtTerminal(config: Config, more: { readonly poster?: Poster } = {}): ReturnType<typeof open> {
+export async function openAtTerminal(config: Config, more: { readonly poster?: Poster } = {}): ReturnType<typeof open> {
   const options = { ...INTERACTIVE, ...more, onEvent: logErrors(config) }
   const opened = await open({ ...config, store: whenWritten(config.store) }, options)
   const { faults } = opened.library()

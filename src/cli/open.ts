@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { discordConfig } from '../../adapters/discord/config.ts'
+import { apiConfig } from '../../adapters/mcp/config.ts'
 import { slackConfig } from '../../adapters/slack/config.ts'
 import { type Bot, type BotOptions, createBot } from '../bot/bot.ts'
 import { commands } from '../commands.ts'
@@ -129,6 +130,7 @@ const PARTS = {
   store: storeConfig,
   slack: slackConfig,
   discord: discordConfig,
+  api: apiConfig,
   prometheus: prometheusConfig,
   model: modelConfig,
   documents: folderConfig,

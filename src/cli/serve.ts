@@ -98,6 +98,17 @@ export async function serve(config: Config): Promise<number> {
     const onLimited = metrics.rateLimitedBy('discord')
     adapters.discord = createSharedDiscordAdapter({ ...shared, config: discord, prefix: core.prefix, onLimited })
   }
+  const api =
+    config.api &&
+    (await import('../../adapters/mcp/http.ts')).createApi({
+      ...config.api,
+      host: core.host,
+      bot,
+      store: parts.store,
+      platforms: adapters,
+      log: problem,
+      now: () => Temporal.Now.instant(),
+    })
   const tickers = parts.jobs.map((job) =>
     createTicker({ tick: () => job(Temporal.Now.instant()), onError: (error) => onError('a tick failed', error) }),
   )
@@ -123,6 +134,7 @@ export async function serve(config: Config): Promise<number> {
     // Only now that the sources are loaded, because V8 rejects cached code that was compiled under other flags.
     setFlagsFromString(HEAP_GROWTH)
     await http?.start()
+    await api?.start()
     const begun = startAdapters(adapters, {
       stopping: stopping.signal,
       onProblem: (message, error) => problem('warn', message, error),
@@ -137,6 +149,7 @@ export async function serve(config: Config): Promise<number> {
           slack: slack?.mode.kind,
           discord: discord !== undefined,
           http: server?.port(),
+          api: api?.port(),
           commands: commands.length,
           concepts: library().concepts.length,
         },
@@ -152,7 +165,11 @@ export async function serve(config: Config): Promise<number> {
     process.off('SIGHUP', onHangUp).off('SIGHUP', scanFolder)
     const ends = Object.entries(adapters).map(([name, adapter]) => [name, () => adapter.stop()] as const)
     await shutDown(
-      { ticker: () => Promise.all(tickers.map((ticker) => ticker.stop())), ...Object.fromEntries(ends) },
+      {
+        ticker: () => Promise.all(tickers.map((ticker) => ticker.stop())),
+        api: async () => api?.stop(),
+        ...Object.fromEntries(ends),
+      },
       { store: () => parts.close(), http: async () => http?.stop() },
       onError,
     )

@@ -47,7 +47,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     failed: "Nines can't start",
     async run(_, read) {
       const config = read()
-      if (config.slack || config.discord) return (await import('./serve.ts')).serve(config)
+      if (config.slack || config.discord || config.api) return (await import('./serve.ts')).serve(config)
       return (await import('./console.ts')).promptAlone(config)
     },
   },
@@ -81,6 +81,12 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       // Without quotes, the shell has split one message into its words.
       return explainLast(read(), messages.some((each) => each.includes(' ')) ? messages : [question.line])
     },
+  },
+  mcp: {
+    usage: 'mcp',
+    about: 'serve the terms, calculators and documents to an assistant, over standard input and output',
+    failed: "I can't serve MCP",
+    run: async (_, read) => (await import('./mcp.ts')).serveMcp(read()),
   },
   manifest: {
     usage: 'manifest [--link] [--http URL [--many]]',

@@ -1,5 +1,6 @@
 // The interface between an adapter and the rest of the program. Everything else about a platform stays inside its folder.
 
+import type { Asker } from './context.ts'
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 
@@ -72,6 +73,9 @@ export interface Page {
   read(): Promise<{ readonly status: number; readonly type: string; readonly body: string }>
 }
 
+/** What a platform knows of somebody in a channel, when no message of theirs says it. */
+export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders'>
+
 export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
   /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
@@ -85,6 +89,8 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
    */
   post(place: string, reply: Reply, key: string, workspace?: string, within?: Within): Promise<PostOutcome>
   edit(reference: string, reply: Reply, workspace?: string): Promise<EditOutcome>
+  /** Undefined if they have left the channel, or are only a guest. Rejects if the platform doesn't say. */
+  member?(workspace: string, place: string, person: string): Promise<Member | undefined>
   /** See `Poster.repeatable`. It's 0 by default. */
   readonly repeatableMs?: number
 }

@@ -29,6 +29,7 @@ type OtherSubcommandName = Words<
   | 'skip sources start-over start-review suggestion table tell term-ask term-edit term-follow-up term-list term-offer'
   | 'term-remove term-save terms times topic-entries topics traffic unable undo undo-all undo-lines undo-upload'
   | 'unimport unsure usage weekly what-if why working would write zone zoned'
+  | 'gate read-whole revoke-token tracker'
 >
 
 export type AnswerType = CalculatorName | OtherAnswerType
@@ -42,4 +43,5 @@ type OtherAnswerType = Words<
   | 'since-last-incident slo slo-discovered slo-export slo-import slo-policy slo-report slo-review slo-weekly'
   | 'slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
   | 'topics unknown zone'
+  | 'gate tokens tracker'
 >

@@ -8,12 +8,15 @@ import type { Call } from './call.ts'
 import type { QuestionBack } from './question-back.ts'
 import type { Thread } from './thread.ts'
 
-/** A piece of running text. `time` is an instant in epoch milliseconds; `person` is shown by name, and only a reminder `pings` their id. */
+/**
+ * A piece of running text. `time` is an instant in epoch milliseconds; `person` is shown by name, and only a reminder `pings` their id.
+ * A link whose address `hasNames` is kept from a language model.
+ */
 interface Spans {
   plain: { readonly text: string }
   bold: { readonly text: string }
   code: { readonly text: string }
-  link: { readonly text: string; readonly url: string }
+  link: { readonly text: string; readonly url: string; readonly hasNames?: true }
   time: { readonly at: number }
   person: { readonly name: string; readonly pings?: string }
 }

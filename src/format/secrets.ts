@@ -27,6 +27,7 @@ const KEY_PREFIXES = [
   'hv[sb]\\.',
   'xox[abeprs]-',
   'xapp-',
+  'nines_pat_',
   '[rs]k_live_',
   'sk-',
   'eyJ',

@@ -11,6 +11,8 @@ export interface HttpOptions {
   readonly pages?: readonly Page[]
   readonly host: string
   readonly port: number
+  /** The variable that has the port. */
+  readonly setting?: string
 }
 
 interface Http {
@@ -37,7 +39,7 @@ async function writePage(page: Page, request: IncomingMessage, response: ServerR
 
 /** Pages take only GET and HEAD, and `others` gets all other paths. A request that is slow to arrive is cut off. */
 export function createHttp(
-  { pages = [], host, port }: HttpOptions,
+  { pages = [], host, port, setting = 'PORT' }: HttpOptions,
   others: RequestListener = (_, response) => response.writeHead(404).end(),
 ): Http {
   const server = createServer({ requestTimeout: 10_000, headersTimeout: 5000 }, (request, response) => {
@@ -55,7 +57,7 @@ export function createHttp(
     async start() {
       if (server.listening) return
       await once(server.listen(port, host), 'listening').catch(({ code = 'unknown' }: NodeJS.ErrnoException) => {
-        throw new ConfigError([`PORT: can't listen on ${host}:${port} (${code})`])
+        throw new ConfigError([`${setting}: can't listen on ${host}:${port} (${code})`])
       })
       // A connection that can't be accepted, for want of file descriptors, would end the process.
       server.on('error', () => {})

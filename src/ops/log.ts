@@ -5,6 +5,7 @@
 
 import { type DestinationStream, type Logger, pino } from 'pino'
 import type { Event, LogProblem } from '../declarations/adapter.ts'
+import { maskSecrets } from '../format/secrets.ts'
 import { createFirstSeen } from '../runtime/seen.ts'
 import { isStoreDown } from '../store/errors.ts'
 
@@ -33,7 +34,7 @@ export function createLog(level: string, { secrets = [], destination }: LogOptio
   const log = pino(options, destination ?? pino.destination({ sync: true }))
   const known = secrets.filter(({ length }) => length >= SHORTEST_SECRET)
   const redact = (text: string): string =>
-    known.reduce((left, secret) => left.replaceAll(secret, HIDDEN), text.replace(SECRET, HIDDEN))
+    maskSecrets(known.reduce((left, secret) => left.replaceAll(secret, HIDDEN), text.replace(SECRET, HIDDEN)))
   const errorFields = (given: unknown): object => {
     const error = unwrapError(given)
     if (!(error instanceof Error)) return {}

@@ -60,7 +60,9 @@ const mayHaveNames = ({ name }: BlockOf<'file'>): boolean => !name.endsWith('.tx
 /** A reply as a language model may get it, without the names of people. */
 export function unnamedReply(reply: Pick<Reply, 'blocks' | 'parts'>): string {
   const unnamed: Block[] = JSON.parse(
-    JSON.stringify(layOut(reply).blocks, (_, value) => (value?.kind === 'person' ? plain('somebody') : value)),
+    JSON.stringify(layOut(reply).blocks, (_, value) =>
+      value?.kind === 'person' ? plain('somebody') : value?.hasNames ? plain('') : value,
+    ),
   )
   return unnamed
     .map((each) => (each.kind === 'file' && mayHaveNames(each) ? `(the file ${each.name})` : plainBlock(each)))

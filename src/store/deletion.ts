@@ -41,6 +41,7 @@ export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms) {
       await db.transaction().execute(async (step) => {
         const deletion = step.deleteFrom('installations').where('workspace', '=', workspace).returning('owner')
         await table(step, 'removals').add({ workspace, owner: null, ...(await deletion.executeTakeFirst()), at })
+        await table(step, 'tokens').remove({ workspace })
       })
       await emptyLog(db, engine)
     },

@@ -69,6 +69,7 @@ const KEYS = {
   reviewLines: ['id'],
   reviewCards: ['place', 'id'],
   uploads: ['place', 'id'],
+  tokens: ['hash'],
 }
 export type ExpiringTable = keyof typeof KEYS
 

@@ -28,6 +28,7 @@ const AUTHORS = {
   slos: 'setBy',
   weeklyPosts: 'setBy',
   policies: 'setBy',
+  trackers: 'setBy',
   reviewLines: 'setBy',
   documents: 'setBy',
   incidents: 'loggedBy',
@@ -194,7 +195,8 @@ async function removeFromDocuments(db: Db, workspace: string, person: string): P
 }
 
 async function removeId(db: Db, workspace: string, person: string): Promise<void> {
-  for (const name of ['answers', 'people', 'messages'] as const) await table(db, name).remove({ workspace, person })
+  for (const name of ['answers', 'people', 'messages', 'tokens'] as const)
+    await table(db, name).remove({ workspace, person })
   await table(db, 'cards').remove({ workspace, kind: 'person', owner: person })
   for (const [name, column] of Object.entries({ ...AUTHORS, terms: 'setBy' }))
     await sql`update ${sql.table(name)} set ${sql.ref(column)} = ''

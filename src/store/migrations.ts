@@ -33,6 +33,7 @@ export const STEPS: readonly Step[] = [
   documents,
   wordedLines,
   channelReviews,
+  tokensAndTrackers,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -599,4 +600,20 @@ function subjectIn(thread: string): { review?: string } | undefined {
   } catch {
     return undefined
   }
+}
+
+async function tokensAndTrackers(db: Db, { ms, end }: Types): Promise<void> {
+  const withTexts = (name: string, columns: readonly string[]) =>
+    columns.reduce(
+      (table, each) => table.addColumn(each, 'text', (column) => column.notNull()),
+      db.schema.createTable(name) as CreateTableBuilder<string, string>,
+    )
+  await end(
+    withTexts('tokens', ['workspace', 'hash', 'place', 'person'])
+      .addColumn('at', ms, (column) => column.notNull())
+      .addPrimaryKeyConstraint('tokensKey', ['workspace', 'hash']),
+  )
+  await db.schema.createIndex('tokensByHash').unique().on('tokens').column('hash').execute()
+  const trackers = withTexts('trackers', ['workspace', 'place', 'address', 'setBy'])
+  await end(trackers.addPrimaryKeyConstraint('trackersKey', ['workspace', 'place']))
 }

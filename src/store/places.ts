@@ -9,7 +9,9 @@ import { table } from './table.ts'
 export const PLACE_TABLES = [
   'schedules',
   'weeklyPosts',
+  'tokens',
   'policies',
+  'trackers',
   'threads',
   'messages',
   'reports',

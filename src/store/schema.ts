@@ -347,6 +347,20 @@ export interface PolicyRow extends InPlace {
   readonly setBy: string
 }
 
+interface TrackerRow extends InPlace {
+  /** Of its form for a new ticket. */
+  readonly address: string
+  readonly setBy: string
+}
+
+/** It reads what `person` could read in a public thread of the channel. */
+export interface TokenRow extends InPlace {
+  readonly hash: string
+  readonly person: string
+  /** When it was made. */
+  readonly at: Ms
+}
+
 /** The schedule of a weekly post in a channel. */
 export interface WeeklyRow extends InPlace {
   readonly kind: string
@@ -471,6 +485,8 @@ export interface Tables {
   readonly homes: InPlace
   readonly uploads: UploadRow
   readonly documents: DocumentRow
+  readonly tokens: TokenRow
+  readonly trackers: TrackerRow
 }
 
 export type Db = Kysely<Tables>

@@ -48,6 +48,7 @@ const withParsedPhases = (row: StoredIncident): IncidentRow => ({
 export function storedSlos(db: Db) {
   const slos = table(db, 'slos', 'place', 'key')
   const incidents = table(db, 'incidents', 'place', 'number')
+  const trackers = table(db, 'trackers', 'place')
   const policies = table(db, 'policies', 'place')
 
   const byNumber = readOnce(db, ['incidents'], (workspace: string, place: string, number: number) =>
@@ -127,5 +128,9 @@ export function storedSlos(db: Db) {
     policy: async (workspace: string, place: string): Promise<string | undefined> =>
       (await policies.find({ workspace, place }))?.text ?? undefined,
     setPolicy: (row: PolicyRow): Promise<unknown> => policies.put(row),
+    /** The address of the form that a channel's tickets go to. */
+    tracker: async (channel: InPlace): Promise<string | undefined> => (await trackers.find(channel))?.address,
+    setTracker: (channel: InPlace, address: string | undefined, setBy: string): Promise<unknown> =>
+      address ? trackers.put({ ...channel, address, setBy }) : trackers.remove(channel),
   }
 }

@@ -44,6 +44,7 @@ import type { Db, Ms, Tables } from './schema.ts'
 import { storedSlos } from './slos.ts'
 import { storedTerms } from './terms.ts'
 import { storedThreads, THREAD_RETENTION_MS } from './threads.ts'
+import { storedTokens, TOKEN_LIFETIME_MS } from './tokens.ts'
 import { storedUncheckedThreads } from './unchecked-threads.ts'
 import { storedWeeklyPosts } from './weekly-posts.ts'
 
@@ -101,6 +102,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     actions,
     weeklyPosts: withStoreErrors(storedWeeklyPosts(db)),
     terms: withStoreErrors(storedTerms(db)),
+    tokens: withStoreErrors(storedTokens(db)),
     installations: withStoreErrors(storedInstallations(db)),
     leases: withStoreErrors(storedLeases(db, engine)),
     imports: withStoreErrors(storedImports(db)),
@@ -120,6 +122,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
       [THREAD_RETENTION_MS, channelReviews.deleteEmpty],
       [CARD_RETENTION_MS, oldest('reviewCards')],
       [UPLOAD_RETENTION_MS, oldest('uploads')],
+      [TOKEN_LIFETIME_MS, oldest('tokens')],
       [keepRemovedMs, deletion.deleteRemovedBefore],
       [0, onceADay(documents.deleteCopies)],
       [REMOVED_TEXT_RETENTION_MS, documents.eraseReplaced],

@@ -30,6 +30,7 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
   prometheus: [...SHARED, 'ops'],
   slo: [...SHARED, 'prometheus'],
   documents: [...SHARED, 'slo'],
+  tokens: [...SHARED, 'slo'],
   review: [...SHARED, 'concepts', 'prometheus', 'slo', 'documents'],
   translator: [...SHARED, 'concepts', 'slo', 'documents', 'review'],
   english: [...SHARED, ...FEATURES, 'slo', 'documents', 'review'],

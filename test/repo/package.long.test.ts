@@ -8,6 +8,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
@@ -59,6 +61,17 @@ describe.each([
     return { status, stdout, stderr }
   }
   const nines = (...args: string[]) => run(args)
+
+  test('serves MCP', async () => {
+    const client = new Client({ name: 'test', version: '1' })
+    const env = { PATH: dirname(process.execPath), HOME: home, LOCALAPPDATA: home }
+    const command = join(app, 'node_modules/.bin/nines')
+    await client.connect(new StdioClientTransport({ command, args: ['mcp'], cwd: elsewhere, env }))
+    const result = await client.callTool({ name: 'explain_term', arguments: { query: 'cap' } })
+    await client.close()
+
+    expect(result.structuredContent).toMatchObject({ type: 'concept', id: 'cap' })
+  })
 
   test('answers from another folder, and writes neither there nor into its own', () => {
     const before = files(installed)

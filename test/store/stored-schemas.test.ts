@@ -154,6 +154,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       )
       await expectAll('incidents', ({ workspace, place, number }) => store.slos.incident(workspace, place, number))
       await expectAll('policies', async (row) => ({ ...row, text: await store.slos.policy(row.workspace, row.place) }))
+      await expectAll('tokens', ({ hash, at }) => store.tokens.find(hash, at))
+      await expectAll('trackers', async ({ workspace, place, setBy }) => {
+        return { workspace, place, setBy, address: await store.slos.tracker({ workspace, place }) }
+      })
       await expectAll('weeklyPosts', ({ workspace, place, kind }) => store.weeklyPosts.get({ workspace, place, kind }))
       await expectAll('terms', async (row) =>
         (await store.terms.ofWorkspace(row.workspace)).find(({ key }) => key === row.key),

@@ -142,6 +142,8 @@ export const SINCE_THREADS = [
   'unlogged_incidents',
   'channel_reviews',
   'documents',
+  'tokens',
+  'trackers',
 ]
 
 /** Something of every kind, in one place of a workspace. Resolves to the id of its post. */
@@ -207,6 +209,8 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
   } as const
   await store.slos.add({ ...incident, ...logged })
   await store.slos.setPolicy({ workspace, place, text: 'no deploys', setBy: 'U1' })
+  await store.slos.setTracker({ workspace, place }, 'https://linear.app/team/OPS/new', 'U1')
+  await store.tokens.create({ workspace, place, person: 'U1', at: 1 })
   const weekly = { workspace, place, kind: 'slo-weekly', day: 'mon', time: '09:00', zone: 'UTC' }
   await store.weeklyPosts.put({ ...weekly, setBy: 'U1', nextAt: null, reason: null, failures: 0 })
   await store.terms.put({ workspace, key: 'foo', title: 'FOO', text: 'our order service', setBy: 'U1', at: 1 })

@@ -213,4 +213,13 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     read: ({ number, text: ticket = '' }) =>
       isTicket(ticket) ? sloCall('line', { line: `action ${number}`, ticket }) : undefined,
   },
+  {
+    does: "Gives links that create the actions' tickets",
+    templates: [
+      '[can you|could you] (create|open|file|make) [jira|linear|github|gitlab] (tickets|issues) (for|from) [all|each of] [the|these|those|our] [open] (actions|action items|follow-ups)',
+    ],
+    examples: ['create tickets for the actions', 'create Jira tickets for the action items'],
+    after: `${LOGGED} || action: add fencing`,
+    read: () => sloCall('actions', { as: 'tickets' }),
+  },
 ]

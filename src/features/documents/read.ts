@@ -8,9 +8,10 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import { count, plainText } from '../../values/literals.ts'
 import { type Document, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from './document.ts'
 import { excerptAt, pageFrom } from './excerpt.ts'
+import { withFrontMatter } from './front-matter.ts'
 import { outlineOf, pieceAt } from './outline.ts'
 import { passagesOf } from './passages.ts'
-import { findDocument } from './readable.ts'
+import { documentsIn, findDocument, loadCorpus } from './readable.ts'
 import { documentButton, showAnswer, showExcerpt } from './show.ts'
 
 /** A button that opens a document at a passage. It's labelled with the title by default. */
@@ -57,6 +58,27 @@ export const read = subcommand({
       parts: shown.parts,
       answer: { type: 'documents', documents: [documentToJson(document, shown.markdown)] },
       thread: { document: id },
+      remembered: NOT_REMEMBERED,
+    }
+  },
+})
+
+export const readWhole = subcommand({
+  about: 'A whole document, for a reader who has no buttons',
+  hidden: 'plumbing',
+  options: { path: needed(plainText('path', 1000, SEARCH_EXAMPLE), 'Its path or its title') },
+  async run({ path }, context): Promise<Reply> {
+    const corpus = await loadCorpus(context)
+    // An upload may have the same name as a file of the folder.
+    const found = documentsIn(corpus).filter((each) => each.path === path || each.title === path)
+    if (found.length === 0)
+      throw new Refusal('not-known', corpus.gap ?? 'I have no document with that path here.', SEARCH_EXAMPLE)
+    return {
+      blocks: found.flatMap((each) => [
+        text('From ', ...sourceText(each), ':'),
+        { kind: 'code', text: withFrontMatter(each.frontMatter, each.text) } as const,
+      ]),
+      answer: { type: 'documents', documents: found.map((each) => documentToJson(each, '')) },
       remembered: NOT_REMEMBERED,
     }
   },

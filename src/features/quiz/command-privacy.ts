@@ -67,7 +67,7 @@ export const privacy = subcommand({
           ? []
           : [
               text(
-                'I store your quiz answers, your practice history, the time zone you set, what you save in our direct messages, and your id on actions and on what you set up for the team. ',
+                'I store your quiz answers, your practice history, the time zone you set, your tokens, what you save in our direct messages, and your id on actions and on what you set up for the team. ',
                 'With a language model, I may also keep your messages to me, my replies and your wishes for drafts, for 30 days. ',
                 code(context.typed('/quiz privacy delete')),
                 ' deletes all of it.',
@@ -97,7 +97,7 @@ async function deleteData(context: Context): Promise<{ readonly said: string; re
     .filter(([, count]) => count > 0)
     .map(([noun, count]) => plural(count, noun))
   const deletedLines = [
-    "I've deleted your answers, practice history, time zone and board setting.",
+    "I've deleted your answers, practice history, time zone, tokens and board setting.",
     (messages > 0 || context.model) &&
       `I've also deleted ${plural(messages, 'message')} of yours that I kept for the language model, with my replies, and your wishes for drafts.`,
     direct.length > 0 &&

@@ -8,6 +8,7 @@ import { loadSlos } from './command-context.ts'
 import { connect, disconnect, discover, discoveredAnswer } from './connect.ts'
 import { incidentAnswer } from './edit.ts'
 import { exportAnswer, exported } from './export.ts'
+import { gate, gateAnswer } from './gate.ts'
 import { importAnswer, imported, importing, readingTable } from './import/subcommands.ts'
 import { undoImport } from './import/undo.ts'
 import { policy, policyAnswer, restore } from './policy.ts'
@@ -15,6 +16,7 @@ import { redo } from './redo.ts'
 import { deploy, freeze, show, slosAnswer } from './remaining.ts'
 import { forget, offer, set, sloAnswer } from './set.ts'
 import { remainingAnswer } from './status.ts'
+import { tracker, trackerAnswer } from './tracker.ts'
 import { trafficSubcommand } from './traffic.ts'
 import { undo } from './undo.ts'
 import { weekly, weeklyAnswer } from './weekly.ts'
@@ -38,6 +40,8 @@ export const slo = command({
     disconnect,
     discover,
     burns,
+    tracker,
+    gate,
     offer,
     would,
     undo,
@@ -63,5 +67,7 @@ export const slo = command({
     importAnswer,
     discoveredAnswer,
     burnsAnswer,
+    gateAnswer,
+    trackerAnswer,
   ]),
 })

@@ -52,6 +52,7 @@ export const COMMAND_WORDS: Readonly<Record<string, SubcommandName<'slo'>>> = {
   list: 'incidents',
   deploy: 'deploy',
   policy: 'policy',
+  tracker: 'tracker',
   weekly: 'weekly',
   postmortem: 'postmortem',
   export: 'export',
@@ -98,6 +99,7 @@ export const LEDGER_READERS: Readers = {
   },
   postmortem: (words) => sloCall('postmortem', whichIncident(words)),
   policy: ({ text }) => sloCall('policy', { text }),
+  tracker: ({ text }) => sloCall('tracker', { address: text }),
   import: ({ text }) => sloCall('import', { text }),
   weekly: ({ text }) => sloCall('weekly', { when: text }),
   export(words) {

@@ -7,9 +7,21 @@ import { type Args, optional } from '../../../declarations/option.ts'
 import { caveat } from '../../../declarations/parts.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
+import {
+  type Block,
+  bold,
+  buttons,
+  code,
+  compact,
+  list,
+  type Reply,
+  spans,
+  type Text,
+  text,
+} from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -24,17 +36,19 @@ import { slosMeant, withStore } from '../../slo/command-context.ts'
 import { rowsToCsv } from '../../slo/csv.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
+import { askForTracker, loadTracker } from '../../slo/tracker.ts'
 import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
 import { hasOutage, linesOfKind } from '../record/review.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
+import { loadTicketLinks } from './tickets.ts'
 
 export const actionsAnswer = z.strictObject({ type: z.literal('actions'), actions: z.array(lineFields) })
 
 const MOST_LISTED = 30
 
-type Format = 'csv' | 'checklist'
+type Format = 'csv' | 'checklist' | 'tickets'
 
 export const byDueDay = (a: ReviewLine, b: ReviewLine): number => String(a.due).localeCompare(String(b.due))
 
@@ -50,10 +64,49 @@ export const threadAfterActions = (actions: readonly ReviewLine[], isInReview: b
     ),
 })
 
-const cappedListBlocks = (items: readonly string[]): Block[] => [
-  list(items.slice(0, MOST_LISTED).map((item) => spans(item))),
+const cappedListBlocks = (items: readonly Text[]): Block[] => [
+  list(items.slice(0, MOST_LISTED)),
   ...(items.length > MOST_LISTED ? [text(`And ${items.length - MOST_LISTED} more.`)] : []),
 ]
+
+/** Each action that lacks a ticket has a link to create it, if the channel has a tracker. */
+async function listBlocks(
+  actions: readonly ReviewLine[],
+  isInReview: boolean,
+  context: Context,
+  clock: Clock,
+): Promise<Block[]> {
+  const links = await loadTicketLinks(actions.slice(0, MOST_LISTED), context)
+  return cappedListBlocks(
+    actions.map((action) => {
+      const link = links?.get(action)
+      return spans(`${actionTitle(action, isInReview)}: ${actionText(action, clock)}`, link && ' ', link)
+    }),
+  )
+}
+
+/** Answers "create tickets for the actions". */
+async function ticketsReply(
+  open: readonly ReviewLine[],
+  isInReview: boolean,
+  context: Context,
+  raw: Raw,
+): Promise<Reply> {
+  const lacking = open.filter(({ ticket }) => !ticket)
+  const answer = { type: 'actions' as const, actions: lacking.map(fieldsOfLine) }
+  if (lacking.length === 0) return { blocks: [text('Every open action has a ticket already.')], answer }
+  if (!(await loadTracker(context))) {
+    const csv = context.button('CSV', sloCall('actions', { ...raw, as: 'csv' }))
+    return { blocks: [askForTracker(context), text('Or import the actions there as CSV.'), ...buttons([csv])], answer }
+  }
+  const lead = text(
+    "Each link opens your tracker's form, filled in, and you submit it. Then tell me its key, as in ",
+    code(`link action ${lacking[0]?.number} to OPS-412`),
+    !isInReview && " in the review's thread.",
+  )
+  const blocks = [lead, ...(await listBlocks(lacking, isInReview, context, await clockOf(context)))]
+  return { blocks, answer, thread: threadAfterActions(lacking, isInReview) }
+}
 
 async function exportActions(actions: readonly ReviewLine[], as: Format, { asker }: Context): Promise<Block> {
   const named = await loadMentionReplacer(
@@ -114,7 +167,10 @@ export async function ownedBy(
 }
 
 const OPTIONS = {
-  as: optional(oneOf<Format>('format', ['csv', 'checklist']), 'To export them'),
+  as: optional(
+    oneOf<Format>('format', ['csv', 'checklist', 'tickets']),
+    'To export them, or for links that create their tickets',
+  ),
   ...WHICH,
   overdue: optional(yesOrNo, "Only those past their due day, from all the channel's reviews"),
   owner: optional(ownerKind, "Only this person's"),
@@ -150,12 +206,12 @@ async function filteredReply(
     owned.length === 0 && owners.length > 0 && ` I have some for ${listText(owners)}.`,
   )
   const answer = { type: 'actions' as const, actions: picked.map(fieldsOfLine) }
+  if (as === 'tickets' && picked.length > 0) return ticketsReply(picked, review !== undefined, context, raw)
   if (as && picked.length > 0) return { blocks: [summary, await exportActions(picked, as, context)], answer }
-  const items = picked.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)
   return {
     blocks: [
       summary,
-      ...(picked.length > 0 ? cappedListBlocks(items) : []),
+      ...(picked.length > 0 ? await listBlocks(picked, review !== undefined, context, clock) : []),
       ...buttons([
         open.length > picked.length &&
           context.button('All open actions', sloCall('actions', { ...which, incident: which.incident ?? 'all' })),
@@ -183,7 +239,9 @@ export const actionsSubcommand = subcommand({
     const open = all.filter(({ done }) => !done)
     const answer = { type: 'actions' as const, actions: (as ? all : open).map(fieldsOfLine) }
     const parts = compact([caveat(review && unconfirmedLinesText(review, ['action'], thread))])
-    if (as && all.length > 0)
+    if (as === 'tickets' && open.length > 0)
+      return { ...(await ticketsReply(open, review !== undefined, context, raw)), parts }
+    if (as && as !== 'tickets' && all.length > 0)
       return {
         blocks: [
           text(`Here ${all.length > 1 ? 'are' : 'is'} ${plural(all.length, 'action')}.`),
@@ -207,9 +265,7 @@ export const actionsSubcommand = subcommand({
     return {
       blocks: [
         ownersText(open),
-        ...cappedListBlocks(
-          open.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`),
-        ),
+        ...(await listBlocks(open, review !== undefined, context, clock)),
         ...buttons([
           context.button('My actions', sloCall('my-actions')),
           context.button('CSV', sloCall('actions', { ...scope, as: 'csv' })),
@@ -251,7 +307,7 @@ export const myActionsSubcommand = subcommand({
         '/slo actions',
       )
     const clock = await clockOf(context)
-    const items = visible.map((action) => actionText({ ...action, owner: null }, clock))
+    const items = visible.map((action) => spans(actionText({ ...action, owner: null }, clock)))
     return {
       private: true,
       // Others in the thread don't see this list, and its asker no longer means the one before.

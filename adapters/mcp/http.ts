@@ -1,0 +1,111 @@
+// The port for assistants and pipelines: /mcp and the gate for deploys. The SDK checks no token, origin or rate, so that happens here.
+
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { createMcpHandler, localhostAllowedOrigins } from '@modelcontextprotocol/server'
+import type { Bot } from '../../src/bot/bot.ts'
+import { createInFlight } from '../../src/bot/platform/in-flight.ts'
+import type { LogProblem } from '../../src/declarations/adapter.ts'
+import { sloCall } from '../../src/declarations/call.ts'
+import type { Asker } from '../../src/declarations/context.ts'
+import { createHttp, type HttpOptions } from '../../src/ops/http.ts'
+import { type AccessOptions, createAccess, HttpError } from './access.ts'
+import { createServers } from './app.ts'
+
+export const LIMITS = { bodyBytes: 64 * 1024, atOnce: 20 }
+
+/** The codes of refusals that aren't the request's fault. */
+const UNAVAILABLE = ['no-data', 'not-now']
+
+interface ApiOptions extends AccessOptions, HttpOptions {
+  readonly bot: Bot
+  readonly log: LogProblem
+}
+
+async function readJson(request: IncomingMessage): Promise<unknown> {
+  const tooLarge = new HttpError(413, `A request can have ${LIMITS.bodyBytes} bytes at most.`, { connection: 'close' })
+  if (Number(request.headers['content-length']) > LIMITS.bodyBytes) throw tooLarge
+  const chunks: Buffer[] = []
+  let size = 0
+  for await (const chunk of request.iterator({ destroyOnReturn: false })) {
+    size += chunk.length
+    if (size > LIMITS.bodyBytes) throw tooLarge
+    chunks.push(chunk)
+  }
+  try {
+    const body: unknown = JSON.parse(Buffer.concat(chunks).toString())
+    // A batch would get hundreds of calls past the rate limit, and neither revision has batches.
+    if (!Array.isArray(body)) return body
+  } catch {}
+  throw new HttpError(400, 'The body has to be one JSON-RPC message.')
+}
+
+export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
+  const authenticate = createAccess(access)
+  const serverFor = createServers(bot, ['documents', 'channel'])
+  const inFlight = createInFlight()
+  let running = 0
+
+  async function mcp(request: IncomingMessage, url: URL, asker: Asker): Promise<Response> {
+    const parsedBody = await readJson(request)
+    const headers = Object.entries(request.headers).map(([name, value]): [string, string] => [name, String(value)])
+    // No list ever changes, so nothing is worth a stream that stays open.
+    const handler = createMcpHandler(() => serverFor(() => asker), { maxSubscriptions: 0 })
+    return handler.fetch(new Request(url, { method: 'POST', headers }), { parsedBody })
+  }
+
+  async function gate(_: IncomingMessage, { searchParams }: URL, asker: Asker): Promise<Response> {
+    // A misspelt name or an unset variable mustn't open the gate by its default.
+    for (const [name, value] of searchParams)
+      if (!['slo', 'min'].includes(name) || value.trim() === '' || searchParams.getAll(name).length > 1)
+        throw new HttpError(400, 'I take slo and min, each once and with a value, as in ?slo=checkout&min=25.')
+    const { slo, min } = Object.fromEntries(searchParams)
+    const { answer } = await bot.read(sloCall('gate', { slo, min }), asker)
+    if ('allowed' in answer) return Response.json(answer, { status: answer.allowed ? 200 : 409 })
+    if (answer.type === 'bug') return Response.json(answer, { status: 500 })
+    throw new HttpError(UNAVAILABLE.includes(answer.code ?? '') ? 503 : 400, answer.message ?? '')
+  }
+
+  const routes = new Map([
+    ['/mcp', { method: 'POST', answer: mcp }],
+    ['/v1/deploy', { method: 'GET', answer: gate }],
+  ])
+
+  async function route(request: IncomingMessage): Promise<Response> {
+    const { origin, authorization } = request.headers
+    if (origin !== undefined && !localhostAllowedOrigins().includes(URL.parse(origin)?.hostname ?? ''))
+      throw new HttpError(403, "I don't answer web pages.")
+    const url = URL.parse(request.url ?? '', 'http://nines')
+    const found = url && routes.get(url.pathname)
+    if (!found) throw new HttpError(404, 'I only serve /mcp and /v1/deploy here.')
+    if (request.method !== found.method) throw new HttpError(405, `Use ${found.method}.`, { allow: found.method })
+    return found.answer(request, url, await authenticate(authorization, request.socket.remoteAddress ?? ''))
+  }
+
+  function refusal(error: unknown): Response {
+    if (error instanceof HttpError) return Response.json({ message: error.message }, error)
+    log('warn', 'a request to the API failed', error)
+    return refusal(new HttpError(503, "My database or your chat didn't answer. Try again in a minute."))
+  }
+
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const busy = ++running > LIMITS.atOnce && new HttpError(429, 'Too many requests at once.', { 'retry-after': '1' })
+    try {
+      const answer = busy ? refusal(busy) : await route(request).catch(refusal)
+      // The SDK answers before its tool has run, so a request only ends with its body.
+      const body = await answer.text()
+      response
+        .writeHead(answer.status, { ...Object.fromEntries(answer.headers), 'cache-control': 'no-store' })
+        .end(body)
+    } catch (error) {
+      log('error', 'a response of the API failed', error)
+      response.destroy()
+    } finally {
+      running--
+    }
+  }
+
+  const http = createHttp({ host, port, setting: 'NINES_API_PORT' }, (request, response) => {
+    void inFlight.run(() => respond(request, response))
+  })
+  return { ...http, stop: () => http.stop(() => inFlight.idle()) }
+}

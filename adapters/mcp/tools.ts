@@ -1,0 +1,127 @@
+// The tools that an assistant gets. Each is a name, a schema and the calls that it stands for.
+
+import { z } from 'zod'
+import { budgetCall, conceptCall, type ForeignCall, homeCall, sloCall } from '../../src/declarations/call.ts'
+import { type Commands, isAskable } from '../../src/declarations/command.ts'
+
+/** A tool is only listed where it can answer. */
+export type Need = 'documents' | 'channel'
+
+export interface Tool<Shape extends z.ZodRawShape = z.ZodRawShape> {
+  readonly about: string
+  readonly needs?: Need
+  readonly input: Shape
+  /** The first call gives the answer, and a second one adds its first sentences. A text is the answer itself. */
+  calls(args: z.infer<z.ZodObject<Shape>> & { page?: number }): readonly [ForeignCall, ForeignCall?] | string
+}
+
+const tool = <Shape extends z.ZodRawShape>(declared: Tool<Shape>): Tool => declared as unknown as Tool
+
+/** Every value is text until its option parses it, but a model may well send 99.9 as a number. */
+const value = z.preprocess((given) => (typeof given === 'number' ? String(given) : given), z.string().max(4000))
+const needed = (about: string) => value.describe(about)
+const optional = (about: string) => value.optional().describe(about)
+
+const slo = optional("An SLO's name. All by default")
+
+/** The calculations by their names, such as "quorum" or "budget burn". */
+const calculations = (commands: Commands) =>
+  new Map(
+    commands
+      .filter(({ calculates }) => calculates)
+      .flatMap(({ name: command, subcommands }) =>
+        Object.entries(subcommands)
+          .filter(([, each]) => isAskable(each) && !each.hidden && Object.keys(each.options).length > 0)
+          .map(
+            ([form, each]) => [command === 'calc' ? form : `${command} ${form}`, { command, form, ...each }] as const,
+          ),
+      ),
+  )
+
+function calculate(commands: Commands): Tool {
+  const all = calculations(commands)
+  return tool({
+    about: `Exact reliability arithmetic, with its working. Call it without values to learn what a calculator takes.\n${[...all].map(([name, { about }]) => `${name}: ${about}`).join('\n')}`,
+    input: {
+      name: z.enum([...all.keys()]),
+      values: z.record(z.string(), value).optional().describe('By option, with units: {"rate": "250 rps"}'),
+    },
+    calls({ name, values = {} }) {
+      const { command = '', form = '', about, options = {} } = all.get(name) ?? {}
+      if (Object.keys(values).length > 0) return [{ command, form, raw: values }]
+      const takes = Object.entries(options).map(
+        ([key, each]) => `- ${key}${each.needed ? ' (required)' : ''}: ${each.about}`,
+      )
+      return [`${about}. Its values:`, ...takes].join('\n')
+    },
+  })
+}
+
+export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => ({
+  explain_term: tool({
+    about: 'Explains a term of distributed systems or reliability, with its sources, or compares two.',
+    input: { query: needed('A term, "rto vs rpo", or a symptom') },
+    calls: ({ query }) => [conceptCall('show', { term: query, part: 'copy' })],
+  }),
+  error_budget: tool({
+    about: "What's left of an error budget after the outages that you give. It knows nothing of the team's record.",
+    input: {
+      target: needed('The SLO in percent: 99.9'),
+      window: optional('30d (the default), 4w, "this month" or Q3'),
+      outages: optional('Downtime (47m, "12m; 20m", "30% for 47m") or failed requests ("8300 of 12M")'),
+    },
+    calls: ({ target, window, outages }) => [budgetCall('left', { target, window, outages })],
+  }),
+  calculate: calculate(commands),
+  search_documents: tool({
+    about: "Searches the team's runbooks, postmortems and logged incidents. Without a query, it lists the documents.",
+    needs: 'documents',
+    input: { query: optional('A few words, a question, an error or an alert') },
+    calls: ({ query, page = 1 }) => [
+      query ? homeCall('search', { words: query }) : homeCall('documents', { page: `${page}` }),
+    ],
+  }),
+  read_document: tool({
+    about: 'A whole runbook or postmortem, with its secrets masked.',
+    needs: 'documents',
+    input: { path: needed('Its path or title, from search_documents') },
+    calls: ({ path }) => [homeCall('read-whole', { path })],
+  }),
+  slo_status: tool({
+    about:
+      "The team's SLOs: what's left of each budget, whether that allows a deploy, the team's policy, and outages that nobody has confirmed.",
+    needs: 'channel',
+    input: { slo, period: optional('In place of the SLO\'s own window: October, Q3 or "1 Nov to 10 Dec"') },
+    calls: ({ slo: name, period }) =>
+      period ? [sloCall('show', { name, period })] : [sloCall('show', { name }), sloCall('deploy', { name })],
+  }),
+  list_incidents: tool({
+    about: 'The incidents of a period with their cost, and the times to detect and repair. It lists 200 at most.',
+    needs: 'channel',
+    input: {
+      slo,
+      period: optional("October, 90d, 2026 or all. The SLO's window by default"),
+      about: optional('Only those with these words in their cause or note'),
+      severity: optional('Only these: SEV1,SEV2'),
+    },
+    calls: ({ slo: name, period, about, severity }) => [sloCall('incidents', { name, period, about, severity })],
+  }),
+  get_review: tool({
+    about: "An incident's review: its times, cost, timeline, cause, fix, lessons and actions, and what it lacks.",
+    needs: 'channel',
+    input: { incident: needed('Its id from list_incidents, its day, or "last"'), slo: optional("Its SLO's name") },
+    calls: ({ incident, slo: name }) => [sloCall('review', { part: 'summary', incident, name })],
+  }),
+  list_actions: tool({
+    about: 'The open action items of all reviews, with their owners, due days and tickets.',
+    needs: 'channel',
+    input: {
+      slo,
+      owner: optional("Only this person's"),
+      overdue: z.boolean().optional().describe('Only those past their due day'),
+    },
+    calls: ({ slo: name, owner, overdue }) => [
+      sloCall('actions', { as: 'checklist', name, owner, overdue: overdue ? 'yes' : undefined }),
+    ],
+  }),
+})

@@ -1,0 +1,34 @@
+// Links that open the tracker's form for an action. Whoever follows one submits the ticket as themselves.
+
+import type { Context } from '../../../declarations/context.ts'
+import { loadMentionReplacer } from '../../../declarations/people.ts'
+import { compact, link, type Span } from '../../../declarations/reply.ts'
+import type { ReviewLine } from '../../../store/schema.ts'
+import { ticketLink } from '../../../values/tracker.ts'
+import { loadTracker } from '../../slo/tracker.ts'
+
+/** The link of each action that has no ticket yet. Undefined if the channel has no tracker. */
+export async function loadTicketLinks(
+  actions: readonly ReviewLine[],
+  context: Context,
+): Promise<ReadonlyMap<ReviewLine, Span> | undefined> {
+  const tracker = await loadTracker(context)
+  if (!tracker) return undefined
+  const lacking = actions.filter(({ ticket }) => !ticket)
+  const named = await loadMentionReplacer(
+    context.asker,
+    lacking.flatMap(({ text, owner }) => [text, owner ?? '']),
+  )
+  return new Map(
+    lacking.flatMap((action) => {
+      const { text, owner, due, incident } = action
+      const details = compact([
+        owner && `Owner: ${named(owner).replace(/^@/, '')}`,
+        due && `Due: ${due}`,
+        incident ? `Incident: ${incident}` : '',
+      ])
+      const url = ticketLink(tracker, { action: named(text), details, link: action.link ?? undefined })
+      return url ? [[action, { ...link('Create ticket', url), hasNames: true }] as const] : []
+    }),
+  )
+}

@@ -1,0 +1,134 @@
+// /nines token: makes, lists and revokes the tokens with which an assistant or a pipeline reads a channel's record.
+
+import { z } from 'zod'
+import { type Call, homeCall } from '../../declarations/call.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
+import { needed, optional } from '../../declarations/option.ts'
+import { checkOwner } from '../../declarations/people.ts'
+import { Refusal } from '../../declarations/refusal.ts'
+import { bold, buttons, code, list, menu, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
+import { mention } from '../../format/mentions.ts'
+import { plural } from '../../format/numbers.ts'
+import { ifAnswered } from '../../runtime/timeout.ts'
+import type { TokenRow } from '../../store/schema.ts'
+import { hashToken, TOKEN_LIFETIME_MS } from '../../store/tokens.ts'
+import { namedChoice } from '../../values/choice.ts'
+import { dateText } from '../../values/day.ts'
+import { plainText } from '../../values/literals.ts'
+import { placeKey, withStore } from '../slo/command-context.ts'
+
+export const tokensAnswer = z.strictObject({
+  type: z.literal('tokens'),
+  /** Only in the reply that makes it. */
+  token: z.string().optional(),
+  tokens: z.array(z.strictObject({ id: z.string(), owner: z.string(), ends: z.string() })),
+})
+type TokensReply = Reply<z.infer<typeof tokensAnswer>>
+
+const EXAMPLE = '/nines token list'
+const MOST_OWNED = 10
+/** As many as a menu holds. */
+const MOST_LISTED = 25
+const LIST: Call = homeCall('token', { what: 'list' })
+
+const idOf = (hash: string): string => hash.slice(0, 8)
+
+const toJson = ({ hash, person, at }: Pick<TokenRow, 'hash' | 'person' | 'at'>) => ({
+  id: idOf(hash),
+  owner: mention(person),
+  ends: dateText(at + TOKEN_LIFETIME_MS, 'UTC'),
+})
+
+const loadTokens = (context: Context): Promise<TokenRow[]> =>
+  withStore(context, ({ tokens }) => tokens.list(placeKey(context.asker), context.asker.now.epochMilliseconds))
+
+/** Why the asker can't have a token here, if that's so. */
+async function whyNot(asker: Asker): Promise<string | undefined> {
+  if (asker.isPrivateThread) return 'A token reads a whole channel, so ask for it outside this private thread.'
+  if (asker.isOutsider || asker.readOnly || (await asker.isRestricted()))
+    return 'Only full members of this workspace who may write here can have a token.'
+  // The console has no members to ask about.
+  if (!asker.isIn || (await ifAnswered(asker.isIn(placeKey(asker).place)))) return undefined
+  return "A token only works while you're in its channel, and I can't check that here. Ask in a channel that I'm in."
+}
+
+async function create(context: Context): Promise<TokensReply> {
+  const { asker } = context
+  const reason = await whyNot(asker)
+  if (reason) throw new Refusal('not-yours', reason, EXAMPLE)
+  if ((await loadTokens(context)).filter(({ person }) => person === asker.person).length >= MOST_OWNED)
+    throw new Refusal('too-many', `You have ${MOST_OWNED} tokens here already. Revoke one first.`, EXAMPLE)
+  const owner = { ...placeKey(asker), person: asker.person, at: asker.now.epochMilliseconds }
+  const token = await withStore(context, ({ tokens }) => tokens.create(owner))
+  const made = toJson({ ...owner, hash: hashToken(token) })
+  return {
+    private: true,
+    blocks: [
+      text(bold('Copy your token now'), ", because I won't show it again."),
+      { kind: 'code', text: token },
+      text(
+        "Whoever has it can read this channel's budgets, reviews and documents, and change nothing. ",
+        `It ends on ${made.ends}, or when you leave the channel. Its id is `,
+        code(made.id),
+        '.',
+      ),
+      ...buttons([context.button('All tokens', LIST)]),
+    ],
+    answer: { type: 'tokens', token, tokens: [made] },
+  }
+}
+
+/** A manager sees everybody's, and anybody else their own. */
+async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
+  const { asker } = context
+  const isManager = asker.manager || (await ifAnswered(asker.manages?.()))
+  const all = (await loadTokens(context)).filter(({ person }) => isManager || person === asker.person).map(toJson)
+  const shown = all.slice(0, MOST_LISTED)
+  const count = all.length === 0 ? 'no tokens' : plural(all.length, 'token')
+  return {
+    private: true,
+    blocks: [
+      text(
+        lead,
+        isManager ? `This channel has ${count}.` : `You have ${count} here.`,
+        all.length > shown.length && ' These are the newest.',
+      ),
+      ...(shown[0] ? [list(shown.map(({ id, owner, ends }) => spans(code(id), ` of ${owner}, until ${ends}`)))] : []),
+      ...buttons([context.button('New token', homeCall('token'))]),
+      ...menu(
+        'Revoke',
+        shown.map(({ id }) => context.button(`Revoke ${id}`, homeCall('revoke-token', { id }))),
+      ),
+    ],
+    answer: { type: 'tokens', tokens: all },
+  }
+}
+
+const ACTS = ['new', 'list', 'revoke'].map((name) => ({ name, written: name }))
+
+export const token = subcommand({
+  about: "A token with which your assistant or pipeline reads this channel's record",
+  options: { what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, or list to see and revoke them') },
+  example: EXAMPLE,
+  // A sentence may be misread, so it only gets the button.
+  inWords: (): Call => LIST,
+  run({ what }, context): Promise<TokensReply> {
+    // Where a reply can't be for the asker alone, that of a button still is.
+    const isOverheard = context.asker.canWhisper === false
+    return (what && what.name !== 'new') || isOverheard ? listTokens(context) : create(context)
+  },
+})
+
+export const revokeToken = subcommand({
+  about: 'Revokes a token',
+  hidden: 'plumbing',
+  options: { id: needed(plainText('id', 8, EXAMPLE), 'Which token') },
+  async run({ id }, context): Promise<TokensReply> {
+    const found = (await loadTokens(context)).find(({ hash }) => idOf(hash) === id)
+    if (!found) return listTokens(context, 'That token has already ended. ')
+    await checkOwner(context.asker, found.person, 'made that token', EXAMPLE)
+    await withStore(context, ({ tokens }) => tokens.remove({ ...placeKey(context.asker), hash: found.hash }))
+    return listTokens(context, `I've revoked ${id}. `)
+  },
+})

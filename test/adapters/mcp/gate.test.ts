@@ -1,0 +1,107 @@
+// The gate only lets a pipeline deploy if the record leaves no doubt.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { openApi } from './run-api.ts'
+
+/** Its budget is 100 minutes and 48 seconds. */
+const SAVED = '/slo set checkout 99 7d'
+
+async function gateAfter(said: string) {
+  const api = await openApi()
+  await api.chat.say(`${SAVED} || ${said}`)
+  const token = await api.token()
+  return { ...api, ask: (query: string) => api.gate(token, query) }
+}
+
+test('it compares the exact share that is left', async () => {
+  const { ask, chat } = await gateAfter('/slo log checkout yesterday 75m36s')
+
+  expect(await ask('slo=checkout&min=25')).toMatchObject({
+    status: 200,
+    allowed: true,
+    remainingSeconds: 1512,
+    remainingRatio: 0.25,
+    message: expect.stringContaining('Yes, at least 25% of the budget is left. 25.2 minutes left'),
+  })
+  expect(await ask('min=26')).toMatchObject({ status: 409, allowed: false, reason: 'budget' })
+  await chat.say('^/slo log checkout today 25m12s')
+  expect([await ask(''), await ask('min=0')]).toMatchObject([{ status: 409, remainingSeconds: 0 }, { status: 200 }])
+})
+
+test("with a policy of the team's own, it needs min", async () => {
+  const { ask } = await gateAfter('/slo policy Freeze below a quarter.')
+
+  expect(await ask('')).toMatchObject({ status: 400, message: expect.stringContaining('Freeze below a quarter.') })
+  expect((await ask('min=25')).status).toBe(200)
+})
+
+test('a running incident closes it until it ends', async () => {
+  const { ask, chat } = await gateAfter('checkout went down at 16:58')
+
+  expect(await ask('')).toMatchObject({ status: 409, reason: 'running' })
+  await chat.say('/slo end checkout 16:59')
+  expect((await ask('')).status).toBe(200)
+})
+
+test('an unconfirmed outage only closes it if it could change the answer', async () => {
+  const { ask, chat } = await gateAfter('^checkout was down yesterday from 09:00 to 09:40')
+
+  expect(await ask('min=50')).toMatchObject({ status: 200, message: expect.stringContaining('nobody has logged') })
+  expect(await ask('min=75')).toMatchObject({ status: 409, reason: 'unconfirmed' })
+  await chat.say('^checkout had an outage on Tuesday at 11:00')
+  expect(await ask('min=1')).toMatchObject({ status: 409, reason: 'unconfirmed' })
+})
+
+test("a measured SLO that can't be measured gets 503", async () => {
+  const { ask, parts } = await gateAfter('/slo')
+  const { slos } = await parts.store()
+  for (const slo of await slos.list('W1', 'C1'))
+    await slos.put({ ...slo, revision: slo.revision + 1, indicator: JSON.stringify({ kind: 'up', selector: 'up' }) })
+
+  expect(await ask('')).toMatchObject({ status: 503, message: expect.stringContaining('Prometheus') })
+})
+
+test('a query that may not mean what it says gets 400', async () => {
+  const { ask } = await gateAfter('/slo set search 99.5 30d')
+
+  expect((await ask('slo=Checkout')).status).toBe(200)
+  for (const query of ['', 'slo=chekout', 'slo=billing', 'slo=', 'name=checkout', 'slo=checkout&slo=search'])
+    expect((await ask(query)).status, query).toBe(400)
+  for (const query of ['min=', 'min=%20', 'min=0.25', 'min=101', 'min=-1', 'min=?', 'minimum=25', 'min=90&min=1'])
+    expect((await ask(`slo=checkout&${query}`)).status, query).toBe(400)
+})
+
+const EVENTS = [
+  '/slo log checkout yesterday 08:00-08:30',
+  '/slo log checkout Monday 10:00-11:20',
+  '/slo log checkout Tuesday 10:00-14:00 planned',
+  'checkout went down at 16:55',
+  'checkout was down on Wednesday from 09:00 to 09:50',
+  'checkout was down on Wednesday for 45 minutes',
+  'checkout was degraded on Sunday from 01:00 to 04:00',
+  'we had an outage on Tuesday at 18:00',
+  'GitHub was down yesterday from 12:00 to 15:00',
+  'checkout fell over at 16:42',
+]
+
+test('it never opens unless the chat says yes, whether it is asked by a command or in words', {
+  tags: 'slow',
+}, async () => {
+  const api = await openApi()
+  const seen = new Set<unknown>()
+  let channels = 0
+  await fc.assert(
+    fc.asyncProperty(fc.shuffledSubarray(EVENTS, { maxLength: 3 }), async (events) => {
+      const here = { place: `C${channels++}` }
+      await api.chat.say([SAVED, ...events].join(' || ^'), here)
+      const { status, reason } = await api.gate(await api.token(here), 'min=0')
+      seen.add(reason)
+      for (const asked of status === 200 ? ['^/slo deploy', '^can we deploy?'] : [])
+        expect((await api.chat.say(asked, here)).text).toMatch(/^Yes/)
+    }),
+    { numRuns: 80, examples: [[[]], [EVENTS.slice(0, 2)], ...EVENTS.map((each): [string[]] => [[each]])] },
+  )
+
+  expect(seen).toEqual(new Set(['enough', 'budget', 'running', 'unconfirmed']))
+})
