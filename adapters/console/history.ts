@@ -1,31 +1,85 @@
-// Remembers the lines that JSON lines give as `overhear`, in place of a platform's threads. It's all in memory.
+// Remembers the lines that JSON lines give as `overhear`, in place of a platform's threads and channels. It's all in memory.
 
 import { LRUCache } from 'lru-cache'
+import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
 import type { Asker } from '../../src/declarations/context.ts'
-import { MOST_MESSAGES, type Recent, type ThreadMessage } from '../../src/declarations/history.ts'
+import {
+  type ChannelReader,
+  MOST_MESSAGES,
+  type Recent,
+  readInTime,
+  type ThreadMessage,
+} from '../../src/declarations/history.ts'
+import { DAY_MS } from '../../src/values/time.ts'
 
 /** In characters. Past a limit the oldest messages go, except a thread's first, and the threads that were used longest ago. */
-const LIMITS = { message: 40_000, thread: 1_000_000, all: 10_000_000, perMessage: 100 }
+const LIMITS = { message: 40_000, thread: 1_000_000, all: 10_000_000, perMessage: 100, channels: 5000 }
 
 export interface Overheard {
   add(asker: Asker, message: ThreadMessage): void
-  /** What reads the asker's thread. If nothing was overheard there, catching up asks for a transcript. */
-  readers(asker: Asker): Pick<Asker, 'history' | 'recent' | 'parent'>
+  name(asker: Asker, name: string): void
+  /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
+  readers(asker: Asker, readsChannels?: boolean): Partial<Asker>
+}
+
+interface Channel {
+  name?: string
+  /** The threads that have talk. */
+  readonly threads: Set<string>
+  /** When the conversation at its top level began. */
+  askedAt?: number
 }
 
 const sizeOfAll = (messages: readonly ThreadMessage[]): number =>
   messages.reduce((sum, { text }) => sum + text.length + LIMITS.perMessage, 0)
 
-const threadKey = ({ workspace, place, thread }: Asker): string => JSON.stringify([workspace, place, thread])
+const keyOf = ({ workspace, place }: Asker, thread?: string): string => JSON.stringify([workspace, place, thread])
 
 export function createOverheard(): Overheard {
   const threads = new LRUCache<string, Recent>({
     maxSize: LIMITS.all,
-    sizeCalculation: ({ messages }) => sizeOfAll(messages),
+    sizeCalculation: ({ messages }) => sizeOfAll(messages) + LIMITS.perMessage,
   })
+  const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
+
+  function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
+    const { name = '', threads: ids } = channels.memo(keyOf(asker))
+    const talkIn = (id?: string): Recent => threads.get(keyOf(asker, id)) ?? { messages: [] }
+    async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
+      const { messages: all, missing } = talkIn()
+      const messages = all.filter(({ at }) => from <= at && at <= to)
+      const latest = [...ids].map((id) => ({ id, lastAt: talkIn(id).messages.at(-1)?.at ?? 0 }))
+      yield { messages, count: messages.length, threads: latest, hasMore: !!missing && (all[1]?.at ?? from) >= from }
+    }
+    async function* readThread(id: string): AsyncGenerator<Recent> {
+      yield talkIn(id)
+    }
+    return {
+      isTopLevel,
+      describe: async () => ({ name, isPrivate: false }),
+      read: (part, ms) =>
+        readInTime(
+          part === 'whole' ? readChannel(pages(0, Infinity), readThread) : readChannel(pages(part.from, part.to)),
+          () => false,
+          ms,
+        ),
+    }
+  }
+
+  /** Questions about the top level's talk go on from each other for a day, so that its review can be kept. */
+  function atTopLevel(asker: Asker, readsChannels: boolean): Partial<Asker> {
+    const channel = channels.memo(keyOf(asker))
+    const reader = { channelReader: channelReader(asker, true) }
+    if (!readsChannels || !threads.has(keyOf(asker))) return reader
+    const now = asker.now.epochMilliseconds
+    if (now - (channel.askedAt ?? 0) > DAY_MS) channel.askedAt = now
+    return { ...reader, conversation: { id: `top level/${channel.askedAt}` } }
+  }
+
   return {
     add(asker, message) {
-      const before = threads.get(threadKey(asker))
+      const key = keyOf(asker, asker.thread)
+      const before = threads.get(key)
       const text = message.text.slice(0, LIMITS.message)
       const messages = [...(before?.messages ?? []), { ...message, text }]
       let isPart = before?.missing !== undefined || text !== message.text
@@ -33,15 +87,23 @@ export function createOverheard(): Overheard {
         messages.splice(1, 1)
         isPart = true
       }
-      threads.set(threadKey(asker), { messages, ...(isPart && { missing: 'part' }) })
+      threads.set(key, { ...before, messages, ...(isPart && { missing: 'part' }) })
+      if (asker.thread !== undefined) channels.memo(keyOf(asker)).threads.add(asker.thread)
     },
 
-    readers(asker) {
-      if (asker.thread === undefined) return {}
-      const thread = threads.get(threadKey(asker))
-      if (!thread) return { recent: async () => ({ messages: [] }) }
+    name(asker, name) {
+      channels.memo(keyOf(asker)).name = name
+    },
+
+    readers(asker, readsChannels = false) {
+      if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
+      const key = keyOf(asker, asker.thread)
+      const thread = threads.get(key) ?? { messages: [], askedAt: asker.now.epochMilliseconds }
+      threads.set(key, thread)
+      const readers = { recent: async () => thread, channelReader: channelReader(asker, false) }
+      if (!thread.messages[0]) return readers
       return {
-        recent: async () => thread,
+        ...readers,
         parent: async () => thread.messages[0],
         history: async (after = 0) => ({ messages: thread.messages.filter(({ at }) => at > after) }),
       }

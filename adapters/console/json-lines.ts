@@ -47,12 +47,17 @@ async function answerLine(
   }
   const { asker, echo } = line
   if (asker.name !== NAMELESS) outbox.met(asker.person, asker.name)
+  if (line.placeName) overheard.name(asker, line.placeName)
   if ('overheard' in line) {
     overheard.add(asker, line.overheard)
     return { ...echo, ms: ms() }
   }
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
-  const { reply, updateCards } = await bot.answer(line.input, { ...asker, ...overheard.readers(asker), names })
+  const { reply, updateCards } = await bot.answer(line.input, {
+    ...asker,
+    ...overheard.readers(asker, bot.readsChannels),
+    names,
+  })
   const took = ms()
   await updateCards?.()
   const { posts, edits } = outbox.take()

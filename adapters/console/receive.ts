@@ -40,12 +40,14 @@ const message = z
     explain: z.string(),
     overhear: z.string(),
     pinned: z.boolean(),
+    app: z.boolean(),
     fill: z.strictObject({ token: z.string(), values: raw }),
     files: z.array(z.strictObject({ name: z.string(), text: z.string() })).max(10),
     tick: z.literal(true),
     person: z.string().min(1),
     name: z.string(),
     place: z.string().min(1),
+    placeName: z.string().min(1).max(100),
     thread: z.string().min(1),
     workspace: z.string().min(1),
     direct: z.boolean(),
@@ -82,10 +84,16 @@ export const operator = (now: Temporal.Instant): Asker => ({
 export const typedInput = (text: string): Input =>
   text.trim().toLowerCase() === '/new' ? { call: sloCall('move-on') } : { say: text }
 
+interface FromAsker {
+  readonly asker: Asker
+  readonly echo: Readonly<Record<string, unknown>>
+  readonly placeName?: string
+}
+
 export type JsonLine =
   | { readonly tick: Temporal.Instant }
-  | { readonly input: Input; readonly asker: Asker; readonly echo: Readonly<Record<string, unknown>> }
-  | { readonly overheard: ThreadMessage; readonly asker: Asker; readonly echo: Readonly<Record<string, unknown>> }
+  | ({ readonly input: Input } & FromAsker)
+  | ({ readonly overheard: ThreadMessage } & FromAsker)
   | { readonly error: { readonly code: string; readonly message: string } }
 
 const failure = (code: string, message: string): JsonLine => ({ error: { code, message } })
@@ -113,19 +121,22 @@ export function readJsonLine(line: string, now: Temporal.Instant, commands: Comm
   const mismatch = findMismatch(parsed.data)
   if (mismatch) return failure('bad-line', mismatch)
   const at = parsed.data.now ?? now
-  return parsed.data.tick ? { tick: at } : readRequest(parsed.data, createAsker(parsed.data, at), commands)
+  const { tick, placeName } = parsed.data
+  if (tick) return { tick: at }
+  const request = readRequest(parsed.data, createAsker(parsed.data, at), commands)
+  return placeName && 'asker' in request ? { ...request, placeName } : request
 }
 
 /** Why the keys of a line don't go together, if they don't. */
 function findMismatch(line: Line): string | undefined {
-  const { say, call, args, files, overhear, thread } = line
+  const { say, call, args, files, overhear } = line
   const given = KINDS.filter((kind) => line[kind] !== undefined)
   if (given.length !== 1)
     return `A line needs exactly one of ${KINDS.join(', ')}. This one has ${given.join(' and ') || 'none'}`
   if (files && (say ?? call) === undefined) return '"files" only goes with "say" or "call"'
   if (args && call === undefined) return '"args" only goes with "call"'
-  if (line.pinned && overhear === undefined) return '"pinned" only goes with "overhear"'
-  if (overhear !== undefined && !thread) return '"overhear" needs a "thread"'
+  const mark = (['pinned', 'app'] as const).find((key) => line[key])
+  if (mark && overhear === undefined) return `"${mark}" only goes with "overhear"`
   return undefined
 }
 
@@ -154,7 +165,8 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   const { say, call, args, press, explain, fill, overhear, files } = line
   const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
-    const overheard = { author: mention(asker.person), text: parseMentions(overhear), at: asker.now.epochMilliseconds }
+    const by = line.app ? { author: line.name ?? 'An app', isApp: true } : { author: mention(asker.person) }
+    const overheard = { ...by, text: parseMentions(overhear), at: asker.now.epochMilliseconds }
     return { overheard: { ...overheard, ...(line.pinned && { isPinned: true }) }, asker, echo: { overhear } }
   }
   if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }

@@ -1,13 +1,30 @@
-// Reads the messages of one thread, when somebody there asks for that.
+// Reads the messages of a thread or a channel, when somebody there asks for that.
 //
 // The Message Content switch of the application is all that this needs. The gateway never asks for that intent, so the text of other
 // messages doesn't reach the bot.
 
-import { type AnyThreadChannel, type Client, type Message, MessageType, SnowflakeUtil } from 'discord.js'
 import {
+  type AnyThreadChannel,
+  ChannelType,
+  type Client,
+  type Guild,
+  type GuildTextBasedChannel,
+  type Message,
+  MessageType,
+  type NewsChannel,
+  PermissionFlagsBits,
+  SnowflakeUtil,
+  type TextChannel,
+} from 'discord.js'
+import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
+import type { Asker } from '../../src/declarations/context.ts'
+import {
+  type ChannelPart,
+  type ChannelReader,
   cannotRead,
   type History,
   isBlank,
+  MOST_MESSAGES,
   MOST_RECENT,
   notInThread,
   PARENT_MS,
@@ -18,6 +35,7 @@ import {
 } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
+import { placeOf } from '../../src/values/slo-names.ts'
 import { failureOf } from './errors.ts'
 import { withoutWaiting } from './gateway.ts'
 import { isPreview, readTarget, readWhole } from './receive.ts'
@@ -56,10 +74,12 @@ export function readThreadMessage(message: Message): ThreadMessage {
   }
 }
 
-function isTalk({ system, type, author, mentions, client, guild }: Message): boolean {
-  const role = guild?.roles.botRoleFor(client.user)
-  const isToBot = mentions.users.has(client.user.id) || mentions.roles.has(role?.id ?? '')
-  return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot
+const isToBot = ({ mentions, client, guild }: Message): boolean =>
+  mentions.users.has(client.user.id) || mentions.roles.has(guild?.roles.botRoleFor(client.user)?.id ?? '')
+
+function isTalk(message: Message): boolean {
+  const { system, type, author, client } = message
+  return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot(message)
 }
 
 /** Without the Message Content switch, Discord sends messages like this. It doesn't hide stickers. */
@@ -82,15 +102,14 @@ export async function readThread(client: Client, place: string, since?: number):
   if (!thread?.isThread()) throw notInThread()
   let [count, emptied] = [0, 0]
 
-  // An id begins with its time, so this one lies just before all messages of the next millisecond.
-  const start = since && String((BigInt(since + 1 - SnowflakeUtil.epochNumber) << 22n) - 1n)
+  const start = since && idBefore(since + 1)
 
   const history = await readPages(async (cursor) => {
     const after = cursor ?? start
     const page = await thread.messages.fetch({ after: after || '0', limit: PAGE, cache: false })
     const all = oldestFirst(page.values())
     // A thread's first message stands in its channel, except in a forum.
-    const first = after || page.has(thread.id) ? null : await thread.fetchStarterMessage().catch(() => null)
+    const first = after || page.has(thread.id) ? null : await firstMessageIn(thread).catch(() => null)
     const talk = [first ?? [], all].flat().filter(isTalk)
     count += all.length
     emptied += talk.filter(isEmptied).length
@@ -107,43 +126,114 @@ export async function readThread(client: Client, place: string, since?: number):
       isRefusal(error) ? NO_PERMISSION : "Discord doesn't answer right now. Ask me again in a few minutes.",
     )
   })
-  // Discord reports neither: without the permission it sends no messages, and without the intent it sends them empty.
   if (count === 0 && !since && (thread.messageCount ?? 0) > 0) throw cannotRead(NO_PERMISSION)
   if (emptied > 0 && history.messages.length === 0) throw cannotRead(NO_INTENT)
   return history
 }
 
-/** A thread's first message has the thread's id. It stands in the channel, except in a forum, and may have been deleted. */
+/**
+ * A thread's first message has the thread's id. It stands in the channel, except in a forum, and may have been deleted. Without `force`,
+ * the SDK returns the gateway's copy while that's the channel's latest message, and that has no text.
+ */
 const firstMessageIn = (thread: AnyThreadChannel): Promise<Message | null> =>
   thread
-    .fetchStarterMessage({ cache: false })
+    .fetchStarterMessage({ force: true, cache: false })
     .catch((error: unknown) => (isRefusal(error) ? null : Promise.reject(error)))
 
-/** Reads backwards from the latest message. */
-async function* readEnd(client: Client, place: string): AsyncGenerator<Recent> {
+/** An id begins with its time, so this one lies just before all messages of that millisecond. */
+const idBefore = (at: number): string => String((BigInt(Math.floor(at) - SnowflakeUtil.epochNumber) << 22n) - 1n)
+
+/** Each page has the oldest first, and the latest page comes first. */
+async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): AsyncGenerator<Message[]> {
+  let before = until === undefined ? undefined : idBefore(until + 1)
+  for (let size = PAGE; size === PAGE; ) {
+    const page = oldestFirst((await messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })).values())
+    yield page
+    ;[before, size] = [page[0]?.id, page.length]
+  }
+}
+
+/** Discord reports neither: without the permission it sends no messages, and without the intent it sends them empty. */
+function isHidden(all: readonly Message[], hasMessages: boolean): boolean {
+  const talk = all.filter(isTalk)
+  return readAll(talk).length === 0 && (talk.some(isEmptied) || (all.length === 0 && hasMessages))
+}
+
+/** A thread may have been started on a question to the bot, or on the answer. */
+const isAsked = (first: Message): boolean =>
+  isToBot(first) || (first.author.id === first.client.user.id && first.type === MessageType.Reply)
+
+/** Reads backwards from the latest message. As a part of its channel, a thread needs no first message. */
+async function* readEnd(client: Client, place: string, isOfChannel = false): AsyncGenerator<Recent> {
   const thread = await client.channels.fetch(place)
   if (!thread?.isThread()) return
-  const starter = firstMessageIn(thread).catch(() => undefined)
+  if (isOfChannel && thread.type === ChannelType.PrivateThread) return yield { messages: [] }
+  const starter = isOfChannel ? null : firstMessageIn(thread).catch(() => undefined)
   let all: Message[] = []
-  for (let hasMore = true; hasMore && all.length < MOST_RECENT; ) {
-    const before = all[0]?.id
-    const page = await thread.messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })
-    all = [...oldestFirst(page.values()), ...all]
-    hasMore = page.size === PAGE
-    const talk = all.filter(({ id }) => id !== thread.id).filter(isTalk)
-    const messages = readAll(talk)
-    const isHidden = messages.length === 0 && (talk.some(isEmptied) || (all.length === 0 && !!thread.messageCount))
-    if (isHidden) return yield { messages, missing: 'refused' }
+  for await (const page of pagesBack(thread)) {
+    all = [...page, ...all]
+    if (isHidden(all, Boolean(thread.messageCount))) return yield { messages: [], missing: 'refused' }
+    const messages = readAll(all.filter(({ id }) => id !== thread.id).filter(isTalk))
     // The first message may be slow.
-    if (!before) yield { messages, missing: 'part' }
+    if (all.length === page.length) yield { messages, missing: 'part' }
     const first = await starter
-    const whole = [...readAll(first && isTalk(first) ? [first] : []), ...messages]
-    yield hasMore || first === undefined ? { messages: whole, missing: 'part' } : { messages: whole }
+    yield {
+      messages: [...readAll(first && isTalk(first) ? [first] : []), ...messages],
+      ...((page.length === PAGE || first === undefined) && { missing: 'part' }),
+      ...(first && isAsked(first) && { askedAt: first.createdTimestamp }),
+    }
+    if (all.length >= (isOfChannel ? MOST_MESSAGES : MOST_RECENT)) return
   }
 }
 
 export const readRecent = (client: Client, place: string): Promise<Recent> =>
   withoutWaiting(() => readInTime(readEnd(client, place), isRefusal))
+
+class HiddenError extends Error {}
+
+/** The SDK knows the active threads, and learns of an archived one from the message that began it, or from Discord's notice of it. */
+function threadsIn(channel: TextChannel | NewsChannel, page: readonly Message[]): ChannelPage['threads'] {
+  const noticed = page.flatMap(({ type, reference, createdTimestamp: lastAt }) =>
+    type === MessageType.ThreadCreated && reference ? { id: reference.channelId, lastAt } : [],
+  )
+  const known = channel.threads.cache
+    .filter(({ type }) => type !== ChannelType.PrivateThread)
+    .map(({ id, lastMessageId }) => ({ id, lastAt: SnowflakeUtil.timestampFrom(lastMessageId ?? id) }))
+  return [...noticed, ...known]
+}
+
+async function* pagesOf(channel: TextChannel | NewsChannel, part: ChannelPart): AsyncGenerator<ChannelPage> {
+  const { from = 0, to } = part === 'whole' ? {} : part
+  const me = channel.guild.members.me
+  if (me && !channel.permissionsFor(me).has(PermissionFlagsBits.ReadMessageHistory)) throw new HiddenError()
+  let hasText = false
+  for await (const page of pagesBack(channel, to)) {
+    const within = page.filter(({ createdTimestamp }) => createdTimestamp >= from)
+    if (!hasText && isHidden(within, false)) throw new HiddenError()
+    const messages = readAll(within.filter(isTalk))
+    hasText ||= messages.length > 0
+    yield { messages, count: within.length, threads: threadsIn(channel, page), hasMore: within.length === PAGE }
+    if (within.length < PAGE) return
+  }
+}
+
+/** Undefined in a forum, whose posts stand by themselves, and in a voice channel. */
+export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | undefined {
+  const channel = guild.channels.cache.get(placeOf(asker))
+  if (channel?.type !== ChannelType.GuildText && channel?.type !== ChannelType.GuildAnnouncement) return undefined
+  const readThread = (id: string) => readEnd(guild.client, id, true)
+  return {
+    isTopLevel: asker.channel === undefined,
+    describe: async () => ({
+      name: channel.name,
+      isPrivate: !channel.permissionsFor(guild.roles.everyone).has(PermissionFlagsBits.ViewChannel),
+    }),
+    read(part, ms) {
+      const reading = readChannel(pagesOf(channel, part), part === 'whole' ? readThread : undefined)
+      return withoutWaiting(() => readInTime(reading, (error) => error instanceof HiddenError || isRefusal(error), ms))
+    },
+  }
+}
 
 /** The message that this one replies to, or that began its thread. The gateway sends the first without its text, so it's fetched again. */
 export async function readParent({ channel, reference, type }: Message): Promise<ThreadMessage | undefined> {

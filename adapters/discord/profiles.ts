@@ -4,7 +4,7 @@ import { ChannelType, type Client, type Guild, PermissionFlagsBits, type Permiss
 import type { Asker } from '../../src/declarations/context.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
 import { failureOf } from './errors.ts'
-import { readRecent, readThread } from './history.ts'
+import { channelReaderFor, readRecent, readThread } from './history.ts'
 
 /**
  * @param guild the server, if the bot is a member of it
@@ -16,7 +16,9 @@ export function lookupsFor(
   guild: Guild | null,
   permissions: Readonly<PermissionsBitField> | null,
 ): Partial<Asker> {
+  const channelReader = guild && !asker.isPrivateThread && channelReaderFor(asker, guild)
   return {
+    ...(channelReader && { channelReader }),
     names: (people) => namesIn(client, guild, people),
     isIn: (place, person = asker.person) => canRead(client, guild, place, person),
     history: (after) => readThread(client, asker.place, after),

@@ -83,7 +83,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     const whole = files ? { ...input, files: await downloadFiles(client, files) } : input
     return bot.answer(whole, { ...sender, ...linked, ...lookUp(client, sender) })
   }
-  const channels = createChannels(store, !install)
+  const channels = createChannels(store, !install, log)
   const { forgetMessages } = bot
   const listening = { answer, forgetMessages, locate: channels.locate, respond: createRespond(fetch), claims, links }
   const onCommand = createCommandListener(listening)

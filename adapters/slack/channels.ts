@@ -3,13 +3,15 @@
 
 import type { Context, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
+import type { LogProblem } from '../../src/declarations/adapter.ts'
+import type { ChannelFacts, ChannelReader } from '../../src/declarations/history.ts'
 import { Refusal, storeIsDown } from '../../src/declarations/refusal.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
 import type { Store } from '../../src/store/store.ts'
 import { reasonOf } from './errors.ts'
-import { type Reader, readParent, readRecent, readThread } from './history.ts'
+import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
 import { type Sender, threadOf, workspaceOf } from './receive.ts'
-import { showWaiting } from './send.ts'
+import { createStatusWarning, showWaiting } from './send.ts'
 
 /** What Bolt gives every listener. */
 export interface Delivery {
@@ -40,7 +42,13 @@ const OUTSIDER = {
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 
 /** @param hasOneToken the app has a single installation, so all that is stored belongs to it */
-export function createChannels(store: (() => Promise<Store>) | undefined, hasOneToken: boolean): Channels {
+export function createChannels(
+  store: (() => Promise<Store>) | undefined,
+  hasOneToken: boolean,
+  log: LogProblem,
+): Channels {
+  const warnOfStatus = createStatusWarning(log)
+  const described = new LRUCache<string, ChannelFacts>({ ...CACHE, noDeleteOnStaleGet: true })
   const homes = new LRUCache<string, string>(CACHE)
   const withBot = new LRUCache<string, boolean>({ max: CACHE.max })
 
@@ -89,6 +97,16 @@ export function createChannels(store: (() => Promise<Store>) | undefined, hasOne
     return found
   }
 
+  /** If Slack fails, the last answer stands, so that an incident's channel stays one conversation. */
+  async function describe({ client }: Delivery, { workspace, place }: Sender): Promise<ChannelFacts | undefined> {
+    const key = `${workspace}/${place}`
+    if (!described.has(key)) {
+      const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
+      if (channel?.name) described.set(key, { name: channel.name, isPrivate: channel.is_private !== false })
+    }
+    return described.get(key, { allowStale: true })
+  }
+
   return {
     home,
     async locate(delivery, sender) {
@@ -100,9 +118,9 @@ export function createChannels(store: (() => Promise<Store>) | undefined, hasOne
       ])
       // A change under the wrong workspace would split the channel's ledger.
       const stored = workspace === undefined ? { readOnly: storeIsDown().message } : { workspace }
-      const showWorking = () => showWaiting(delivery.client, sender)
+      const showWorking = () => showWaiting(delivery.client, sender, warnOfStatus)
       const lookups = {
-        ...threadReaders(delivery, { ...sender, direct }),
+        ...threadReaders(delivery, { ...sender, direct }, () => describe(delivery, sender)),
         showWorking,
         isDirect: (place: string) => isDirect(delivery, sender, place),
         hasOutsiders: async () => isOutside || (!direct && (await mayBeShared(delivery, sender.place))),
@@ -112,7 +130,7 @@ export function createChannels(store: (() => Promise<Store>) | undefined, hasOne
   }
 }
 
-function threadReaders(delivery: Delivery, sender: Sender): Pick<Sender, 'history' | 'recent' | 'parent'> {
+function threadReaders(delivery: Delivery, sender: Sender, describe: ChannelReader['describe']): Partial<Sender> {
   const { event, is_ext_shared_channel } = delivery.body as Body
   const reader: Reader = {
     ...delivery,
@@ -124,6 +142,9 @@ function threadReaders(delivery: Delivery, sender: Sender): Pick<Sender, 'histor
   const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
   return {
     history: (after) => readThread(reader, sender, after),
+    ...(!sender.direct && {
+      channelReader: { isTopLevel: !hasTalk, describe, read: (part, ms) => readChannelPart(reader, sender, part, ms) },
+    }),
     ...(hasTalk && {
       recent: () => readRecent(reader, sender, thread),
       parent: () => readParent(reader, sender, thread),

@@ -1,10 +1,13 @@
-// Reads the messages of one thread, when somebody there asks for that.
+// Reads the messages of a thread or a channel, when somebody there asks for that.
 
 import type { AllMiddlewareArgs } from '@slack/bolt'
+import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
 import {
+  type ChannelPart,
   cannotRead,
   type History,
   isBlank,
+  MOST_MESSAGES,
   MOST_RECENT,
   notInThread,
   PARENT_MS,
@@ -26,8 +29,6 @@ const PAGE = 200
 /** The most that Slack gives at once. */
 const LARGEST_PAGE = 1000
 const MOST_REQUESTS = 5
-/** An app that gets 15 messages a minute has only one request, so the first asks for this much before the question. */
-const LAST_MINUTES_MS = 10 * 60_000
 
 interface SlackMessage {
   readonly ts: string
@@ -47,6 +48,7 @@ interface SlackMessage {
   /** Of a thread's first message. */
   readonly reply_count?: number
   readonly latest_reply?: string
+  readonly reply_users?: readonly string[]
 }
 
 const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
@@ -61,13 +63,16 @@ export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
   isOutside(person: string, team: string): Promise<boolean>
 }
 
+const isToBot = ({ text = '' }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
+  text.includes(`<@${context.botUserId}`)
+
 /** Makes a function that keeps what people and apps said to each other. It looks each author up once. */
 function createDecoder({ client, context, isOutside }: Reader, link: (ts: string) => string) {
-  const isTalk = ({ subtype, user, bot_id, text = '' }: SlackMessage): boolean =>
-    WRITTEN.includes(subtype) &&
-    user !== context.botUserId &&
-    (bot_id === undefined || bot_id !== context.botId) &&
-    !text.includes(`<@${context.botUserId}`)
+  const isTalk = (message: SlackMessage): boolean =>
+    WRITTEN.includes(message.subtype) &&
+    message.user !== context.botUserId &&
+    (message.bot_id === undefined || message.bot_id !== context.botId) &&
+    !isToBot(message, { context })
 
   const authors = new Map<string, Promise<{ isApp: boolean; isOutsider: boolean }>>()
   async function lookUp(message: SlackMessage) {
@@ -101,6 +106,15 @@ function createDecoder({ client, context, isOutside }: Reader, link: (ts: string
     (await Promise.all(messages.filter(isTalk).map(decode))).filter((message) => !isBlank(message))
 }
 
+/** If the token has all that the manifest asks for, this is a group DM, which would need mpim:history. */
+function missingScopeText(error: unknown): string {
+  const { provided = '' } = (error as { data: { provided?: string } }).data
+  const lacking = HISTORY_SCOPES.filter((scope) => !provided.split(',').includes(scope))
+  return lacking[0]
+    ? `I'm not allowed to read threads yet. An admin can add the ${lacking[1] ? 'scopes' : 'scope'} ${lacking.join(' and ')} to the app and reinstall it.`
+    : "I don't read group DMs. Ask me in a channel, or paste the messages under “catch up”."
+}
+
 export async function readThread(reader: Reader, sender: Sender, after = 0): Promise<History> {
   const { client } = reader
   const [channel, thread] = [sender.place, threadOf(sender)]
@@ -130,10 +144,7 @@ export async function readThread(reader: Reader, sender: Sender, after = 0): Pro
       next: page.response_metadata?.next_cursor || undefined,
     }
   }).catch((error: unknown) => {
-    if (reasonOf(error) === 'missing_scope')
-      throw cannotRead(
-        `I'm not allowed to read threads yet. An admin can add the scopes ${HISTORY_SCOPES.join(' and ')} to the app and reinstall it.`,
-      )
+    if (reasonOf(error) === 'missing_scope') throw cannotRead(missingScopeText(error))
     throw cannotRead(
       isRefused(error)
         ? `Slack won't show me this thread (${reasonOf(error)}). Check that I'm in this channel.`
@@ -176,14 +187,16 @@ function nextStart(page: readonly SlackMessage[], first: SlackMessage | undefine
   return guess > msOf(last ?? '0') + 1 ? { oldest: tsOf(guess), skippedTo: guess } : { oldest: last, skippedTo }
 }
 
-/** Slack only pages forwards. So this reads the last minutes, then from the start, and skips the middle of a long thread. */
-async function* readEnd(reader: Reader, { place: channel, now }: Sender, thread: string): AsyncGenerator<Recent> {
+/**
+ * Slack only pages forwards, so this reads from the start and skips the middle of a long thread. An app that gets one request a minute
+ * then has all of a short thread, however old that is.
+ */
+async function* readEnd(reader: Reader, sender: Sender, thread: string, most = MOST_RECENT): AsyncGenerator<Recent> {
+  const { place: channel, now } = sender
   const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
   const isReply = ({ ts }: SlackMessage): boolean => ts !== thread
   const found = new Map<string, SlackMessage>()
-  const lastMinutes = now.epochMilliseconds - LAST_MINUTES_MS
-  let isFromStart = lastMinutes <= msOf(thread)
-  let next = { oldest: isFromStart ? undefined : tsOf(lastMinutes), skippedTo: 0 }
+  let next: ReturnType<typeof nextStart> = { oldest: undefined, skippedTo: 0 }
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
     const { oldest, skippedTo } = next
     const page = await fetchPage(reader, channel, thread, oldest)
@@ -192,22 +205,46 @@ async function* readEnd(reader: Reader, { place: channel, now }: Sender, thread:
     const replies = [...found.values()].filter(isReply).sort((a, b) => Number(a.ts) - Number(b.ts))
     const afterGap = replies.filter(({ ts }) => msOf(ts) >= skippedTo)
     const talk = await decode(afterGap.length > 0 ? afterGap : replies)
-    const hasAll = !page.hasMore && skippedTo === 0 && (isFromStart || replies.length === first?.reply_count)
-    const messages = [...(await decode(first ? [first] : [])), ...talk.slice(-MOST_RECENT)]
-    yield hasAll && talk.length <= MOST_RECENT ? { messages } : { messages, missing: 'part' }
-
-    if (page.hasMore) next = nextStart(page.messages.filter(isReply), first, now.epochMilliseconds, skippedTo)
-    else if (hasAll || isFromStart || skippedTo > 0 || talk.length >= MOST_RECENT) return
-    else {
-      // The last minutes had too few messages, so the thread is read from its start.
-      next = { oldest: undefined, skippedTo }
-      isFromStart = true
+    const hasAll = !page.hasMore && skippedTo === 0 && talk.length <= most
+    yield {
+      messages: [...(await decode(first ? [first] : [])), ...talk.slice(-most)],
+      ...(!hasAll && { missing: 'part' }),
+      ...(first && isToBot(first, reader) && { askedAt: msOf(thread) }),
     }
+    if (!page.hasMore) return
+    next = nextStart(page.messages.filter(isReply), first, now.epochMilliseconds, skippedTo)
   }
 }
 
 export const readRecent = (reader: Reader, sender: Sender, thread: string): Promise<Recent> =>
   readInTime(readEnd(reader, sender, thread), isRefused)
+
+/** A short page isn't the end. Without `latest`, Slack may give the earliest page instead of the latest. */
+async function* pagesOf(reader: Reader, { place: channel }: Sender, part: ChannelPart): AsyncGenerator<ChannelPage> {
+  const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts))
+  const stretch = part !== 'whole' && { oldest: tsOf(part.from), latest: tsOf(part.to) }
+  // Every answer to a mention in the channel begins a thread, and most of those have nothing else.
+  const hasTalk = ({ reply_count, reply_users = [''] }: SlackMessage): boolean =>
+    Boolean(reply_count) && reply_users.some((user) => user !== reader.context.botUserId)
+  let cursor: string | undefined
+  do {
+    const request = { channel, limit: LARGEST_PAGE - 1, ...stretch, ...(cursor && { cursor }) }
+    const page = await reader.client.conversations.history(request)
+    const all = (page.messages ?? []) as readonly SlackMessage[]
+    cursor = page.response_metadata?.next_cursor || undefined
+    yield {
+      messages: await decode(all),
+      count: all.length,
+      threads: all.filter(hasTalk).map(({ ts, latest_reply = ts }) => ({ id: ts, lastAt: msOf(latest_reply) })),
+      hasMore: cursor !== undefined || page.has_more === true,
+    }
+  } while (cursor)
+}
+
+export function readChannelPart(reader: Reader, sender: Sender, part: ChannelPart, ms: number): Promise<Recent> {
+  const readThread = part === 'whole' ? (id: string) => readEnd(reader, sender, id, MOST_MESSAGES) : undefined
+  return readInTime(readChannel(pagesOf(reader, sender, part), readThread), isRefused, ms)
+}
 
 /** The message that began a thread. */
 export async function readParent(

@@ -6,10 +6,10 @@ import { notAllowedToPost } from '../../src/bot/deliver/delivery.ts'
 import { createSender } from '../../src/bot/platform/resend.ts'
 import { notice, share } from '../../src/bot/platform/respond.ts'
 import type { Outcome } from '../../src/bot/turn/outcome.ts'
-import type { PostOutcome } from '../../src/declarations/adapter.ts'
+import type { LogProblem, PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import { cut } from '../../src/format/text.ts'
-import { failureOf, isRefused, ResponseError, retryAfterIn } from './errors.ts'
+import { failureOf, isRefused, ResponseError, reasonOf, retryAfterIn } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { applyMessageEdit, render, type SlackMessage, withFallbacks } from './render.ts'
@@ -216,10 +216,25 @@ export async function post(
 const STATUS_EVERY_MS = 90_000
 const NOTICE_AFTER_MS = 2000
 
+type OnError = (error: unknown) => void
+
+/** Slack is replacing the method behind the status line. Answers work without it, so a refusal is only logged once. */
+export function createStatusWarning(log: LogProblem): OnError {
+  let isLogged = false
+  return (error) => {
+    if (isLogged || !isRefused(error)) return
+    isLogged = true
+    log(
+      'warn',
+      `Slack refused the "is thinking..." line (${reasonOf(error)}), so people may not see that an answer is coming`,
+    )
+  }
+}
+
 /** Shows "Nines is thinking..." under a thread until the result is called. Slack has no such sign outside threads. */
-function showStatus(client: webApi.WebClient, channel: string, thread: string): () => void {
+function showStatus(client: webApi.WebClient, channel: string, thread: string, onError: OnError): () => void {
   const set = (status: string): Promise<unknown> =>
-    client.assistant.threads.setStatus({ channel_id: channel, thread_ts: thread, status }).catch(() => {})
+    client.assistant.threads.setStatus({ channel_id: channel, thread_ts: thread, status }).catch(onError)
   let shown = set('is thinking...')
   const timer = setInterval(() => {
     shown = set('is thinking...')
@@ -232,9 +247,9 @@ function showStatus(client: webApi.WebClient, channel: string, thread: string): 
 }
 
 /** Shows that an answer is on its way. Outside a thread, the sender gets a line of their own if the answer takes a while. */
-export function showWaiting(client: webApi.WebClient, sender: Sender): () => void {
+export function showWaiting(client: webApi.WebClient, sender: Sender, onError: OnError): () => void {
   const thread = threadOf(sender)
-  if (thread !== undefined) return showStatus(client, sender.place, thread)
+  if (thread !== undefined) return showStatus(client, sender.place, thread, onError)
   const tell = () => sendPrivately(client, sender, undefined, notice('Working on it…'), async () => {}).catch(() => {})
   const timer = setTimeout(tell, NOTICE_AFTER_MS)
   return () => clearTimeout(timer)

@@ -37,6 +37,7 @@ import { bug, errorReference } from './layout/refuse.ts'
 import { createWorked } from './layout/worked-examples.ts'
 import { withAlertShortened } from './read/alerts.ts'
 import { type Autocomplete, createAutocomplete } from './read/autocomplete.ts'
+import { withChannelTalk } from './read/channel-talk.ts'
 import { meaningAfter, UNCHANGED } from './read/edits.ts'
 import { namingUnread, withFilesPasted } from './read/files.ts'
 import { checkLength, parsePress, readInput } from './read/input.ts'
@@ -65,6 +66,7 @@ import type { Tell, Turn, TurnResult } from './turn/turn.ts'
 export interface Bot extends Autocomplete {
   readonly commands: Commands
   readonly readsThreads: boolean
+  readonly readsChannels: boolean
   /** Writes a command line such as "/concept cap" the way it has to be typed on this platform. */
   typed(line: string): string
   /** Answers an input. It never throws, because an error becomes a reply too. */
@@ -103,6 +105,7 @@ export interface BotOptions {
   readonly prefix?: string
   readonly readsThreads?: boolean
   readonly overhears?: boolean
+  readonly readsChannels?: boolean
   /** Without it, a platform's export is no transcript. */
   readonly readExport?: ExportReader
   readonly onEvent?: ((event: Event) => void) | undefined
@@ -128,7 +131,7 @@ async function withLayout(answered: TurnResult, input: Input, { context, buttons
 
 export function createBot(options: BotOptions): Bot {
   const { commands, library, store, quiz, prometheus, documents, withModel, tell } = options
-  const { prefix = '', readsThreads = false, overhears = false, onEvent = () => {} } = options
+  const { prefix = '', readsThreads = false, overhears = false, readsChannels = false, onEvent = () => {} } = options
   const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
   const storeBreaker = createStoreBreaker(store, onStoreProblem)
   const termCache = createTermCache(async (workspace) =>
@@ -321,6 +324,7 @@ export function createBot(options: BotOptions): Bot {
   return {
     commands,
     readsThreads,
+    readsChannels,
     typed: (line) => typed(line),
 
     async explain(say, asker) {
@@ -356,7 +360,9 @@ export function createBot(options: BotOptions): Bot {
       let answered: TurnResult
       try {
         input = withAlertShortened(withFilesPasted(sent))
-        const located = await withMessageAbove(input, asker, { readsThreads, overhears })
+        const ownThread = () => loadThread(createLookups(store, storeBreaker, asker), asker)
+        const widened = readsChannels ? await withChannelTalk(asker, ownThread) : asker
+        const located = await withMessageAbove(input, widened, { readsThreads, overhears })
         answered = await answerAnywhere(input, located, 'say' in input && readableFiles(sent).length > 0)
         if (sent.files && (await withModel?.(asker, async (model) => model !== undefined)))
           answered = await offeringModel(answered, sent, asker, storeBreaker, documents)

@@ -22,13 +22,18 @@ import { checkPrometheus } from './prometheus-doctor.ts'
 /** Prints the findings as they come. Resolves to the exit code. */
 export async function doctor(): Promise<number> {
   let problems = 0
+  let readsThreads = true
   for await (const { about, ok, says, fix } of check()) {
     process.stdout.write(
       `${ok ? 'ok   ' : 'WRONG'}  ${about}: ${says}\n${fix === undefined ? '' : `       -> ${fix}\n`}`,
     )
     if (!ok) problems++
+    if (about === 'Threads' && fix) readsThreads = false
   }
-  process.stdout.write(problems === 0 ? '\nEverything looks good.\n' : `\n${plural(problems, 'problem')} to fix.\n`)
+  const allFine = readsThreads
+    ? 'Everything looks good.'
+    : "Nothing is broken, but I can't answer from what people write to each other."
+  process.stdout.write(`\n${problems === 0 ? allFine : `${plural(problems, 'problem')} to fix.`}\n`)
   return problems === 0 ? 0 : 1
 }
 
@@ -75,14 +80,18 @@ async function* check(): AsyncGenerator<Finding> {
 }
 
 /** A team may well choose not to have its threads read, so that's advice and no fault. */
-function threadsFinding({ readsThreads, overhears }: Config['core']): Finding {
-  if (overhears) return fine('Threads', 'I read a thread when somebody there asks me about it')
+function threadsFinding({ readsThreads, overhears, readsChannels }: Config['core']): Finding {
+  if (overhears)
+    return fine(
+      'Threads',
+      `I read a thread${readsChannels ? ' or a channel' : ''} when somebody there asks me about it`,
+    )
   const reads = readsThreads
     ? 'I only read a thread when somebody says "catch up"'
     : 'I only see messages that mention me'
   return {
     ...fine('Threads', `${reads}, so I can't answer "what did that cost us?" from what people wrote to each other`),
-    fix: 'To allow that, set NINES_READ_THREADS=questions. See "Let it read threads" in docs/install.md',
+    fix: 'To allow that, set NINES_READ_THREADS=channels. See "Let it read threads" in docs/install.md',
   }
 }
 

@@ -227,6 +227,7 @@ export async function open(
     prefix: core.prefix,
     readsThreads: core.readsThreads,
     overhears: core.overhears,
+    readsChannels: core.readsChannels,
     readExport,
     onEvent,
     cards,

@@ -1,6 +1,7 @@
-// What people wrote to each other in a thread. It's only read if NINES_READ_THREADS allows that, and when somebody there asks.
+// What people wrote to each other in a thread or a channel. It's only read if NINES_READ_THREADS allows that, and when somebody there asks.
 
 import { within } from '../runtime/timeout.ts'
+import type { Asker } from './context.ts'
 import { Refusal } from './refusal.ts'
 import type { Thread } from './thread.ts'
 
@@ -46,6 +47,8 @@ export interface History {
   readonly messages: readonly ThreadMessage[]
   /** If the thread goes on after them: when the last one that was read was written, even if that's left out. */
   readonly cutAt?: number | undefined
+  /** Some of a channel's messages couldn't be read, and reading on wouldn't help. */
+  readonly isPart?: boolean
   /** For a transcript: how the times were read that can be read in two ways. Each completes "I took …". */
   readonly taken?: readonly string[]
 }
@@ -56,7 +59,39 @@ export interface Recent {
   readonly messages: readonly ThreadMessage[]
   /** Why that isn't all: the thread is longer, or the platform was too slow, failed or refused. */
   readonly missing?: 'part' | 'slow' | 'refused'
+  /** When the thread's first message was written, if that's a question to the bot or the answer to one. */
+  readonly askedAt?: number | undefined
 }
+
+export interface ChannelFacts {
+  readonly name: string
+  readonly isPrivate: boolean
+}
+
+/** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
+export type ChannelPart = { readonly from: number; readonly to: number } | 'whole'
+
+/** Reads the channel that the asker is in. Only `bot/read/channel-talk.ts` does that, and only if the operator allows it. */
+export interface ChannelReader {
+  /** The asker is in none of its threads. */
+  readonly isTopLevel: boolean
+  /** Undefined if the platform doesn't say. */
+  describe(): Promise<ChannelFacts | undefined>
+  /** Never rejects, and gives up after `ms` with what it has. */
+  read(part: ChannelPart, ms: number): Promise<Recent>
+}
+
+declare module './context.ts' {
+  interface Asker {
+    readonly channelReader?: ChannelReader
+    /** The channel is there for one incident, so all of it is one conversation. */
+    readonly incidentChannel?: ChannelFacts
+  }
+}
+
+/** What a question reads there, as a reply names it. */
+export const talkText = ({ incidentChannel, channelReader }: Asker): string =>
+  incidentChannel ? 'this channel' : channelReader?.isTopLevel ? "the last day's messages" : 'this thread'
 
 export const MOST_MESSAGES = 1000
 /** How long reading may wait for a platform's rate limit. A reply to a button has to come within 15 minutes. */
@@ -95,20 +130,21 @@ export async function readPages(read: (from: string | undefined, seconds: number
 
 /** About as many as fit into a request to a model. */
 export const MOST_RECENT = 300
-const RECENT_MS = 2000
+export const RECENT_MS = 2000
 /** How long a question waits for the message that it stands under. */
 export const PARENT_MS = 3000
 
 export const isBlank = ({ text, forwarded, hasPicture }: ThreadMessage): boolean => !(text || forwarded || hasPicture)
 
 /**
- * Reads for two seconds at most, and gives what there is by then.
+ * Reads for `ms` at most, and gives what there is by then.
  * @param reading yields all that it has after each request, and is only asked for more while there's time
  * @param isRefusal whether an error means that the platform won't show the thread
  */
 export async function readInTime(
   reading: AsyncIterable<Recent>,
   isRefusal: (error: unknown) => boolean,
+  ms = RECENT_MS,
 ): Promise<Recent> {
   let latest: Recent = { messages: [] }
   let isOver = false
@@ -116,9 +152,8 @@ export async function readInTime(
     for await (latest of reading) if (isOver) break
     return latest
   }
-  return within(RECENT_MS, read()).catch((error: unknown) => {
+  return within(ms, read()).catch((error: unknown) => {
     isOver = true
-    const { messages } = latest
-    return { messages, missing: isRefusal(error) ? 'refused' : messages.length > 0 ? 'part' : 'slow' }
+    return { ...latest, missing: isRefusal(error) ? 'refused' : latest.messages[0] ? 'part' : 'slow' }
   })
 }

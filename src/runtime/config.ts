@@ -140,8 +140,8 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `1`, it only does when somebody asks it to catch up',
-      read: z.enum(['0', '1', 'questions'], 'must be 0, 1 or questions').default('0'),
+        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `channels`, it also reads the channel. With `1`, it only reads a thread when somebody asks it to catch up',
+      read: z.enum(['0', '1', 'questions', 'channels'], 'must be 0, 1, questions or channels').default('0'),
       fallback: '0',
     },
   },
@@ -153,7 +153,8 @@ export const coreConfig = part(
     caches: NINES_CACHE_DIR === undefined ? CACHES : [...CACHES, NINES_CACHE_DIR],
     prefix: COMMAND_PREFIX,
     readsThreads: NINES_READ_THREADS !== '0',
-    overhears: NINES_READ_THREADS === 'questions',
+    overhears: NINES_READ_THREADS === 'questions' || NINES_READ_THREADS === 'channels',
+    readsChannels: NINES_READ_THREADS === 'channels',
   }),
 )
 

@@ -44,10 +44,14 @@ test('a pinned line is proposed for the timeline, whatever it says', async () =>
   expect(wrong.error.message).toBe('"pinned" only goes with "overhear"')
 })
 
-test('it needs a thread', async () => {
-  expect(await send('1', { overhear: 'hello' })).toEqual([
-    { error: { code: 'bad-line', message: '"overhear" needs a "thread"' } },
-  ])
+test("without a thread it's said at the top level, and `app` marks an app's message", async () => {
+  const top = { thread: undefined, direct: false }
+  const alert = { ...MIA, ...top, name: 'Grafana', app: true, overhear: '[FIRING:1] HighErrorRate checkout' }
+  const [, , caughtUp] = await send('channels', alert, { ...CAUSE, ...top }, { ...CATCH_UP, ...top })
+  const [, , off] = await send('questions', alert, { ...CAUSE, ...top }, { ...CATCH_UP, ...top })
+
+  expect(caughtUp.answer.proposals).toMatchObject([{ kind: 'timeline', author: 'Grafana' }, { kind: 'cause' }])
+  expect(off.text).not.toContain('pool')
 })
 
 test('a long thread keeps its first message and the latest, and says that it is a part', async () => {

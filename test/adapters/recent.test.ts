@@ -81,7 +81,7 @@ describe('on Slack', () => {
 
     expect(textsIn(recent)).toEqual(['alert', 'm0', 'm1', 'm2', '', 'look'])
     expect(recent?.messages.slice(-2)).toMatchObject([{ hasPicture: true }, { forwarded: 'theirs' }])
-    expect([recent?.missing, thread.requests()]).toEqual([undefined, 2])
+    expect([recent?.missing, thread.requests()]).toEqual([undefined, 1])
   })
 
   test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {
@@ -106,12 +106,46 @@ describe('on Slack', () => {
     expect(thread.requests()).toBeLessThanOrEqual(3)
   })
 
-  test('an app that gets 15 messages a minute gets the latest, and does not wait for more', async () => {
+  test('an app that gets one request a minute reads all of a short thread, however old', async () => {
+    await using thread = await open(
+      talk(6, (at) => (300 - at) * MINUTE),
+      { pageSize: 15, mostRequests: 1 },
+    )
+    const recent = await (await thread.ask()).recent?.()
+
+    expect([textsIn(recent), recent?.missing]).toEqual([['alert', ...numbered(0, 6)], undefined])
+  })
+
+  test.each([
+    ['commands,channels:history,groups:history', "I don't read group DMs."],
+    ['commands,channels:history', 'can add the scope groups:history to'],
+  ])('a token with %s is told what it lacks, and no more', async (provided, refusal) => {
+    await using thread = await open([])
+    const { history } = await thread.ask()
+    thread.api.answer = thread.answer
+    thread.api.next('conversations.replies', { body: { ok: false, error: 'missing_scope', provided } })
+
+    await expect(history?.()).rejects.toThrow(refusal)
+  })
+
+  test('a status line that Slack refuses is logged once', async () => {
+    await using thread = await open([])
+    const { showWorking } = await thread.ask()
+    const refusal = { body: { ok: false, error: 'method_deprecated' } }
+    for (let nth = 0; nth < 4; nth++) thread.api.next('assistant.threads.setStatus', refusal)
+    showWorking?.()()
+    showWorking?.()()
+
+    await expect.poll(() => thread.slack.slack.calls('assistant.threads.setStatus').length).toBe(4)
+    expect(thread.slack.problems).toEqual([expect.stringMatching(/^warn: Slack refused .*method_deprecated/)])
+  })
+
+  test('an app that gets 15 messages a minute gets a part of a longer one, and does not wait for more', async () => {
     const replies = talk(100, (at) => (99.5 - at) * MINUTE)
     await using thread = await open(replies, { pageSize: 15, mostRequests: 1 })
     const recent = await (await thread.ask()).recent?.()
 
-    expect(textsIn(recent)).toEqual(['alert', ...numbered(90, 100)])
+    expect(textsIn(recent)).toEqual(['alert', ...numbered(0, 15)])
     expect([recent?.missing, thread.requests()]).toEqual(['part', 2])
   })
 
@@ -176,16 +210,17 @@ describe('on Discord', () => {
     const program = await running({ bot })
     const { discord } = program
     discord.history.push({ ...written(OTHER_BOT, 'alert', CHANNEL), id: THREAD }, ...messages)
+    const hear = (event: string, data: Json) => after(program, event, data)
     async function act(event: string, data: Json): Promise<Asker> {
       const before = last()
-      await after(program, event, data)
+      await hear(event, data)
       expect(last()).not.toBe(before)
       return last()
     }
     const ask = (place = THREAD, more: Json = {}) =>
       act('MESSAGE_CREATE', people.mention('what is a quorum?', ADA, place, more))
     const requests = () => discord.requests.filter(({ method, path }) => method === 'GET' && PAGES.test(path)).length
-    return { ask, act, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
+    return { ask, act, hear, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
   }
   const talk = (count: number): Json[] => numbered(0, count).map((text) => written(EVE, text, THREAD))
 
@@ -197,6 +232,14 @@ describe('on Discord', () => {
     expect(textsIn(recent)).toEqual(['alert', 'm0', 'm1', ''])
     expect([recent?.messages.at(-1)?.hasPicture, recent?.missing]).toEqual([true, undefined])
     expect((await thread.ask(CHANNEL)).recent).toBeUndefined()
+  })
+
+  test("a thread's first message has its text, though the gateway has just sent it without", async () => {
+    await using thread = await open(talk(1))
+    const { recent, parent } = await thread.ask()
+    await thread.hear('MESSAGE_CREATE', { ...written(OTHER_BOT, '', CHANNEL), id: THREAD })
+
+    expect([textsIn(await recent?.()), (await parent?.())?.text]).toEqual([['alert', 'm0'], 'alert'])
   })
 
   test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {

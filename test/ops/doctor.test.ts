@@ -181,9 +181,16 @@ describe('Slack', () => {
     }))
 
   test.each([
-    ['0', /I only see messages that mention me, so I can't answer.*\n.*NINES_READ_THREADS=questions/],
-    ['1', /when somebody says "catch up", so I can't answer.*\n.*NINES_READ_THREADS=questions/],
-    ['questions', /Threads: I read a thread when somebody there asks me about it\nok/],
+    [
+      '0',
+      /I only see messages that mention me, so I can't answer.*\n.*NINES_READ_THREADS=channels.*\n.*\n\nNothing is broken, but I can't/,
+    ],
+    [
+      '1',
+      /when somebody says "catch up", so I can't answer.*\n.*NINES_READ_THREADS=channels.*\n.*\n\nNothing is broken, but I can't/,
+    ],
+    ['questions', /Threads: I read a thread when somebody there asks me about it\nok.*\n\nEverything looks good/],
+    ['channels', /Threads: I read a thread or a channel when somebody there asks me about it\nok/],
   ])('with NINES_READ_THREADS=%s says what the team misses, and calls it no problem', (NINES_READ_THREADS, says) =>
     onSlack(async (slack, env) => {
       slack.api.next('auth.test', known([...SCOPES, 'channels:history', 'groups:history']))

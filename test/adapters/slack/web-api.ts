@@ -76,6 +76,7 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
               'users:read',
               'channels:read',
               'groups:write',
+              'channels:manage',
               'im:write',
               'chat:write',
               'channels:join',
@@ -143,6 +144,7 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
       if (instead) return instead
       if (token !== (method === 'apps.connections.open' ? APP_TOKEN : BOT_TOKEN)) return failed('invalid_auth')
       if (method === 'apps.connections.open') return { body: { ok: true, url: socketUrl() } }
+      if (method === 'assistant.threads.setStatus') return { body: { ok: true } }
       if (method === 'conversations.replies') return replies(form)
       if (isRefused(new URLSearchParams(form).get('blocks') ?? '')) return failed('invalid_blocks')
       const { status = 200, body } = await forward(method, token, form)

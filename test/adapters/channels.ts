@@ -1,0 +1,207 @@
+// A team's channel and an incident's own on Slack or Discord, through the real SDK, with a bot that may read channels.
+
+import { expect } from 'vitest'
+import type { Bot } from '../../src/bot/bot.ts'
+import { createPoster, type Route } from '../../src/declarations/adapter.ts'
+import type { Asker } from '../../src/declarations/context.ts'
+import type { Store } from '../../src/store/store.ts'
+import { openBot, remembering } from '../support/world.ts'
+import type { Seen } from './contract.ts'
+import type { Json } from './discord/check.ts'
+import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
+import * as people from './discord/people.ts'
+import { running } from './discord/run-bot.ts'
+import { ADA, CHANNEL, EVE, GUILD, guild, MENTION, snowflake, THREAD, THREADS, written } from './discord/world.ts'
+import { mentioned, run } from './slack/run-bot.ts'
+import type { Handle } from './slack/seen.ts'
+import { BOT, type Fields } from './slack/web-api.ts'
+
+export type Channel = 'team' | 'incident'
+type Failure = 'refused' | 'rate limit' | 'slow'
+
+export interface Workspace extends AsyncDisposable {
+  /** Somebody writes to the others, or "@Nines …" to the bot long ago. Resolves to the id of the thread that it may begin. */
+  write(channel: Channel, at: number, text: string, thread?: string): Promise<string>
+  ask(channel: Channel, text: string, thread?: string): Promise<Seen[]>
+  press(on: Seen | undefined, label: string): Promise<Seen[]>
+  fill(form: Seen | undefined, values: Readonly<Record<string, string>>): Promise<Seen[]>
+  /** The next request for the channel's top level, or for this thread, meets that. Call the result to end a wait. */
+  fail(how: Failure, channel: Channel, thread?: string): () => void
+  /** How many requests for messages came. */
+  reads(): number
+}
+
+export const INCIDENT_CHANNEL = 'inc-2026-12-21-checkout'
+
+async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean): Promise<[Workspace, Route]> {
+  const program = await run('socket', async () => bot, store)
+  const { api, calls } = program.slack
+  const { channel } = await api.act<{ channel: { id: string } }>('conversations.create', {
+    name: INCIDENT_CHANNEL,
+    is_private: `${isPrivate}`,
+  })
+  await api.act('conversations.join', { channel: api.channel })
+  const ids = { team: api.channel, incident: channel.id }
+  const all: (Fields & { ts: string })[] = []
+  const repliesTo = (ts: unknown) => all.filter(({ thread_ts }) => thread_ts === ts)
+  function withReplies(message: Fields): Fields {
+    const replies = repliesTo(message.ts)
+    const reply_users = [...new Set(replies.map(({ user }) => user))]
+    return replies[0]
+      ? { ...message, reply_count: replies.length, latest_reply: replies.at(-1)?.ts, reply_users }
+      : message
+  }
+  const failures = new Map<string, Failure | Promise<void>>()
+  const { answer } = api
+  api.answer = async (method, token, form) => {
+    if (!['conversations.history', 'conversations.replies'].includes(method)) return answer(method, token, form)
+    const {
+      channel,
+      ts = '',
+      oldest = 0,
+      latest = Infinity,
+      cursor = 0,
+    } = Object.fromEntries(new URLSearchParams(form))
+    const failure = failures.get(`${channel}${ts}`)
+    failures.delete(`${channel}${ts}`)
+    if ((await failure) === 'refused') return { body: { ok: false, error: 'not_in_channel' } }
+    if (failure) return { status: 429, headers: { 'retry-after': '60' }, body: { ok: false, error: 'ratelimited' } }
+    const top = all.filter((each) => each.channel === channel && !each.thread_ts).map(withReplies)
+    if (ts) return { body: { ok: true, messages: [...top.filter((each) => each.ts === ts), ...repliesTo(ts)] } }
+    const found = top.filter((each) => Number(oldest) < Number(each.ts) && Number(each.ts) < Number(latest)).reverse()
+    // Slack may give less than was asked for.
+    const next = Number(cursor) + 400
+    const response_metadata = { next_cursor: next < found.length ? `${next}` : '' }
+    return { body: { ok: true, messages: found.slice(Number(cursor), next), response_metadata } }
+  }
+  const workspace: Workspace = {
+    async write(channel, at, words, thread_ts) {
+      const ts = (at / 1000 + all.length / 1e6).toFixed(6)
+      all.push({
+        channel: ids[channel],
+        ts,
+        thread_ts,
+        user: api.people.bob,
+        text: words.replace('@Nines', `<@${BOT}>`),
+      })
+      return ts
+    },
+    async ask(channel, text, thread_ts) {
+      const ts = await workspace.write(channel, Date.now(), `@Nines ${text}`, thread_ts)
+      return program.event('app-mention', { text: mentioned(text), channel: ids[channel], ts, thread_ts })
+    },
+    press: (on, label) => program.press(on as Seen, label, api.people.ada),
+    fill(form, changes) {
+      const values = ((form as Seen).handle as Handle).blocks.flatMap(({ block_id, element }) =>
+        element ? [[block_id, (element as Fields).initial_value ?? '']] : [],
+      )
+      return program.fill(form as Seen, { ...Object.fromEntries(values), ...changes })
+    },
+    fail(how, channel, thread = '') {
+      const { promise, resolve } = Promise.withResolvers<void>()
+      failures.set(`${ids[channel]}${thread}`, how === 'slow' ? promise : how)
+      return resolve
+    },
+    reads: () => calls('conversations.history').length + calls('conversations.replies').length,
+    async [Symbol.asyncDispose]() {
+      await program.stop()
+      expect(program.problems).toEqual([])
+    },
+  }
+  return [workspace, program.adapter()]
+}
+
+async function onDiscord(bot: Bot, store: () => Promise<Store>, closed: boolean): Promise<[Workspace, Route]> {
+  const program = await running({ bot, store })
+  const { discord, adapter } = program
+  async function send(event: string, data: Json): Promise<Seen[]> {
+    const before = discord.effects.length
+    await discord.deliver(event, data)
+    await discord.probe()
+    await adapter.idle()
+    return discord.effects.slice(before).map(seen)
+  }
+  const ids = { team: CHANNEL, incident: '1180000000000000260' }
+  const [usual] = guild(GUILD, ids.incident, { closed }).channels as [Json]
+  const allowsBot = { id: MENTION.slice(2, -1), type: 1, allow: String(1n << 10n), deny: '0' }
+  const permission_overwrites = [...(usual.permission_overwrites as Json[]), allowsBot]
+  const channels = new Map([[ids.incident, { ...usual, name: INCIDENT_CHANNEL, permission_overwrites } as Json]])
+  // The server learns of a channel by the first event, and the SDK by the second.
+  for (const event of ['THREAD_CREATE', 'CHANNEL_CREATE']) await send(event, channels.get(ids.incident) as Json)
+  async function placeOf(channel: Channel, id: string | undefined, at: number): Promise<string> {
+    if (id === undefined) return ids[channel]
+    const thread = { ...THREADS[THREAD], id, parent_id: ids[channel], message_count: 0, last_message_id: snowflake(at) }
+    if (!channels.has(id)) await send('THREAD_CREATE', thread)
+    channels.set(id, thread)
+    return id
+  }
+  /** An interaction brings its channel along. */
+  const interact = (data: Json) =>
+    send('INTERACTION_CREATE', { ...data, channel: channels.get(String(data.channel_id)) ?? data.channel })
+  const pathOf = (id: string): RegExp => new RegExp(`^/channels/${id}/messages$`)
+  const workspace: Workspace = {
+    async write(channel, at, text, thread) {
+      const id = snowflake(at)
+      discord.history.push(written(EVE, text.replace('@Nines', MENTION), await placeOf(channel, thread, at), { id }))
+      return id
+    },
+    async ask(channel, text, thread) {
+      const message = people.mention(text, ADA, await placeOf(channel, thread, Date.now()))
+      discord.history.push(message)
+      return send('MESSAGE_CREATE', { ...message, channel_type: thread ? 11 : 0 })
+    },
+    press(on, label) {
+      const [{ message }, button] = [on?.handle as DiscordHandle, on?.buttons.find((each) => each.label === label)]
+      if (!message || !button) throw new Error(`there is no button ${label} on ${on?.text}`)
+      return interact(people.press(message, button.token))
+    },
+    fill(on, changes) {
+      const { form = {}, message } = (on as Seen).handle as DiscordHandle
+      const values = (form.components as { component?: Json }[]).flatMap(({ component }) =>
+        component ? [[component.custom_id, component.value ?? '']] : [],
+      )
+      return interact(people.fill(form, { ...Object.fromEntries(values), ...changes }, message))
+    },
+    fail(how, channel, thread) {
+      const { promise, resolve } = Promise.withResolvers<void>()
+      const path = pathOf(thread ?? ids[channel])
+      const answer =
+        how === 'refused'
+          ? { status: 403, body: { message: 'Missing Access', code: 50001 } }
+          : { status: 429, headers: { 'retry-after': '0.05' }, body: { retry_after: 0.05, global: false } }
+      if (how === 'slow') discord.onRequest((request) => request.method === 'GET' && path.test(request.path) && promise)
+      else discord.fail({ method: 'GET', path, answer })
+      return resolve
+    },
+    reads: () => discord.requests.filter(({ method, path }) => method === 'GET' && pathOf('\\d+').test(path)).length,
+    [Symbol.asyncDispose]: program[Symbol.asyncDispose],
+  }
+  return [workspace, adapter]
+}
+
+export const PLATFORMS = ['Slack', 'Discord'] as const
+
+/** @returns also the asker of the last input, as the adapter made it */
+export async function openWorkspace(
+  platform: (typeof PLATFORMS)[number],
+  { readsChannels = true, isPrivate = false } = {},
+): Promise<Workspace & { asker(): Asker }> {
+  const routes: Record<string, Route> = {}
+  const poster = createPoster(routes)
+  const parts = remembering({ poster })
+  await parts.store()
+  const cards = { poster, settleMs: 0 }
+  const bot = await openBot({ ...parts, readsThreads: true, overhears: true, readsChannels, cards })
+  let last: Asker
+  const answer: Bot['answer'] = (input, asker) => {
+    last = asker
+    return bot.answer(input, asker)
+  }
+  const [workspace, route] = await (platform === 'Slack' ? onSlack : onDiscord)(
+    { ...bot, answer },
+    parts.store,
+    isPrivate,
+  )
+  routes[platform.toLowerCase()] = route
+  return { ...workspace, asker: () => last }
+}
