@@ -210,17 +210,16 @@ describe('on Discord', () => {
     const program = await running({ bot })
     const { discord } = program
     discord.history.push({ ...written(OTHER_BOT, 'alert', CHANNEL), id: THREAD }, ...messages)
-    const hear = (event: string, data: Json) => after(program, event, data)
     async function act(event: string, data: Json): Promise<Asker> {
       const before = last()
-      await hear(event, data)
+      await after(program, event, data)
       expect(last()).not.toBe(before)
       return last()
     }
     const ask = (place = THREAD, more: Json = {}) =>
       act('MESSAGE_CREATE', people.mention('what is a quorum?', ADA, place, more))
     const requests = () => discord.requests.filter(({ method, path }) => method === 'GET' && PAGES.test(path)).length
-    return { ask, act, hear, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
+    return { ask, act, last, discord, requests, [Symbol.asyncDispose]: program[Symbol.asyncDispose] }
   }
   const talk = (count: number): Json[] => numbered(0, count).map((text) => written(EVE, text, THREAD))
 
@@ -236,8 +235,11 @@ describe('on Discord', () => {
 
   test("a thread's first message has its text, though the gateway has just sent it without", async () => {
     await using thread = await open(talk(1))
-    const { recent, parent } = await thread.ask()
-    await thread.hear('MESSAGE_CREATE', { ...written(OTHER_BOT, '', CHANNEL), id: THREAD })
+    // `ask` would send a probe into the channel, after which the alert isn't its latest message any more.
+    await thread.discord.deliver('MESSAGE_CREATE', { ...written(OTHER_BOT, '', CHANNEL), id: THREAD })
+    await thread.discord.deliver('MESSAGE_CREATE', people.mention('what is a quorum?', ADA, THREAD))
+    await expect.poll(thread.last).toBeDefined()
+    const { recent, parent } = thread.last()
 
     expect([textsIn(await recent?.()), (await parent?.())?.text]).toEqual([['alert', 'm0'], 'alert'])
   })
