@@ -12,7 +12,7 @@ import { hashMeaning, readEdited } from './read/edits.ts'
 import { checkFiles } from './read/files.ts'
 import { checkLength, readInput } from './read/input.ts'
 import { readMentioning } from './read/mentions.ts'
-import { type HeardRequest, readOverheard } from './read/overheard.ts'
+import { type HeardRequest, leaveToModel, readOverheard } from './read/overheard.ts'
 import { openNumbers, runCall, takeBack } from './run/call.ts'
 import { pinnedIfAsked } from './run/dispatch.ts'
 import { checkNotRetried } from './run/model-failure.ts'
@@ -64,16 +64,11 @@ async function readRequest({ input, lookups }: Turn, context: Context, prefix: s
 }
 
 /** Lets the thread's talk decide what a request means. A typed command gets the record, and a proposal outranks what was only heard. */
-function withOverheard(request: CallRequest, turn: Turn, copy: Context, reread?: string): Promise<HeardRequest> {
+async function withOverheard(request: CallRequest, turn: Turn, copy: Context, reread?: string): Promise<HeardRequest> {
   const { input, context, lookups } = turn
-  if (
-    copy !== context ||
-    lookups.failure ||
-    isTyped(request, turn) ||
-    request.act === 'edit' ||
-    request.act === 'share'
-  )
-    return Promise.resolve({ request })
+  if (lookups.failure || isTyped(request, turn) || request.act === 'edit' || request.act === 'share') return { request }
+  const forModel = await leaveToModel(asMeantInWords(request, context), context)
+  if (forModel || copy !== context) return forModel ?? { request }
   const read =
     reread === undefined || request.translation ? undefined : (each: Context) => readRequest(turn, each, reread)
   return readOverheard(request, 'press' in input || 'fill' in input, context, read)
@@ -181,7 +176,8 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
     changes = withoutProposed(ofKnown, context.thread, known.thread)
     if (pinned instanceof Refusal) throw pinned
     if (!isOfCopy) await askFirst(request, pinned, changes, turn)
-    const knowing = known === context ? { ...turn, hearing } : { ...turn, copy: { ...known.thread, ...ofKnown } }
+    const knowing =
+      known === context ? { ...turn, hearing } : { ...turn, hearing, copy: { ...known.thread, ...ofKnown } }
     const answered = await makeCall(request, pinned, changes, knowing)
     return { ...(await withProposal(answered, copy)), ...(!given && { pressed }) }
   } catch (thrown) {

@@ -162,6 +162,8 @@ export interface Overhearing {
    * @param named the service that the question names
    */
   hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined>
+  /** Defined if the call has a language model answer or draft in a team's thread, which it then reads by itself. */
+  hearForModel(call: Call, context: Context): Promise<Hearing | undefined>
 }
 
 /** What a write would do. The guard for writes decides from it whether to ask first. */

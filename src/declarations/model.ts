@@ -4,6 +4,7 @@ import type { z } from 'zod'
 import type { Call } from './call.ts'
 import type { Candidate } from './command.ts'
 import type { Asker, Context, ReaderContext } from './context.ts'
+import type { ThreadMessage } from './history.ts'
 import type { Block, Reply } from './reply.ts'
 
 declare module './context.ts' {
@@ -12,6 +13,15 @@ declare module './context.ts' {
     readonly model?: Model | undefined
     /** The message that is being answered, and what its earlier calls replied. Only there with a model. */
     readonly exchange?: { readonly message: string | undefined; readonly results: readonly Result[] } | undefined
+    /** For the model's lookups: the thread's messages that it has read, with the new one. */
+    readonly talk?: readonly ThreadMessage[]
+  }
+}
+
+declare module './reply.ts' {
+  interface Reply {
+    /** What the model gets of a lookup, in place of its blocks and fields. */
+    readonly forModel?: string
   }
 }
 
@@ -45,8 +55,6 @@ export interface ModelRequest<T> {
   readonly signal?: AbortSignal
   /** Something else can stand in for it, so a reply that doesn't fit its schema doesn't stop the input's other requests. */
   readonly isOptional?: boolean
-  /** All that its reply depends on. For a while, the workspace's requests with the same key get that reply again. */
-  readonly reuseKey?: string
 }
 
 /** Something for the model to write from all that it may see: the review, the thread, the budgets and the other incidents. */
@@ -65,6 +73,8 @@ export interface Task {
   readonly searches?: readonly string[]
   /** It's for people outside the company, so its material has no budgets, other incidents or documents. */
   readonly isPublic?: boolean
+  /** It's a postmortem, which follows the team's template or their latest one. */
+  readonly followsLayout?: boolean
   /** Whose words are in the request, apart from those that it mentions. */
   readonly authors?: readonly string[]
 }
@@ -76,6 +86,8 @@ export interface Written {
   readonly note: string
   /** Its figures that are neither in the material nor worked out by Nines. */
   readonly unchecked: readonly string[]
+  /** The same with those that an answer isn't checked for, such as counts. */
+  readonly unbacked: readonly string[]
   /** Sentences on the commands to check, and on what it couldn't see or was left out. */
   readonly gaps: readonly string[]
   /** It has filled in a document's command. */
@@ -84,6 +96,8 @@ export interface Written {
   readonly entries: readonly string[]
   /** Changes that have to wait for a yes. */
   readonly proposed: readonly Call[]
+  /** The replies to its lookups, the last one last. */
+  readonly lookups: readonly Reply[]
 }
 
 /** A numbered list to choose from. */

@@ -70,8 +70,8 @@ function wholeFigure(figure: string): RegExp {
 }
 
 /** So that a figure isn't backed next time by having been said before. */
-export const withoutUnchecked = (words: string, { unchecked }: Pick<Written, 'unchecked'>): string =>
-  unchecked
+export const withoutUnchecked = (words: string, { unbacked }: Pick<Written, 'unbacked'>): string =>
+  unbacked
     .toSorted((a, b) => b.length - a.length)
     .reduce((rest, figure) => rest.replace(wholeFigure(figure), '(unchecked)'), words)
 
@@ -81,7 +81,7 @@ async function parseAgain(markdown: string): Promise<Block[]> {
   return blocksOfModel(markdown, CHECKED)
 }
 
-/** The words under their title, with Nines' remarks as a caveat and the mark as small print. */
+/** The words under their title, if they have one, with Nines' remarks as a caveat and the mark as small print. */
 export async function marked({
   kind,
   title,
@@ -91,7 +91,7 @@ export async function marked({
 }: ModelWords): Promise<Pick<Reply, 'blocks' | 'parts'>> {
   const body = file ? [{ kind: 'file', name: file, text: words } as const] : await parseAgain(words)
   return withParts<Pick<Reply, 'blocks' | 'parts'>>(
-    { blocks: [text(bold(title)), ...body] },
+    { blocks: title ? [text(bold(title)), ...body] : body },
     caveat(remarks),
     note(MARKS[kind]),
   )

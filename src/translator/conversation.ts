@@ -3,8 +3,10 @@
 import type { Context } from '../declarations/context.ts'
 import type { ThreadMessage } from '../declarations/history.ts'
 import { messagesKey } from '../declarations/kept-messages.ts'
+import { ifTalkUnchanged } from '../declarations/team-thread.ts'
 import { withStore } from '../features/slo/command-context.ts'
 import { mention } from '../format/mentions.ts'
+import { maskSecrets } from '../format/secrets.ts'
 import type { KeptMessage } from '../store/schema.ts'
 
 /** This many short messages, with their replies, fill a context of 32,000 tokens. */
@@ -45,8 +47,16 @@ export async function keptMessages(context: Context): Promise<readonly KeptMessa
   const key = model?.keepsMessages ? messagesKey(context) : undefined
   if (!key) return []
   const all = await withStore(context, ({ messages }) => messages.latest(key, MOST_KEPT, asker.now.epochMilliseconds))
-  return all.filter(({ id }) => id !== asker.messageId)
+  // Version 1.7 kept secrets.
+  return all.flatMap((each) => (each.id === asker.messageId ? [] : { ...each, text: maskSecrets(each.text) }))
 }
+
+/** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */
+const withoutSecrets = ({ text, forwarded, ...message }: ThreadMessage): ThreadMessage => ({
+  ...message,
+  text: maskSecrets(text),
+  forwarded: forwarded && maskSecrets(forwarded),
+})
 
 /**
  * Loads a thread's messages from the store and the platform. Throws if the store fails, but a platform that fails only
@@ -59,14 +69,15 @@ export async function loadConversation(context: Context): Promise<Conversation> 
   const repliedTo =
     asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
   const isRepliedTo = ({ author, at }: ThreadMessage): boolean => author === repliedTo?.author && at === repliedTo.at
+  const talk = recent?.messages ?? []
   const messages: ConversationMessage[] = [
-    ...(recent?.messages ?? []).filter((each) => !isRepliedTo(each)),
-    ...(repliedTo ? [{ ...repliedTo, isRepliedTo: true as const }] : []),
+    ...talk.filter((each) => !isRepliedTo(each)).map(withoutSecrets),
+    ...(repliedTo ? [{ ...withoutSecrets(repliedTo), isRepliedTo: true as const }] : []),
     ...kept.map(
       ({ person, text, reply, at }): ConversationMessage => ({
         author: mention(person),
         text,
-        reply,
+        reply: ifTalkUnchanged(reply, talk),
         at,
         isToNines: true,
       }),

@@ -21,7 +21,7 @@ REVIEWS
 - Correct a line with "slo line" and its name, such as "cause 1", or its words if it's new (as for a new action that's done). Don't repeat or contradict what the review has. "none" clears an owner, a due day or a field.
 - A question that one call answers wholly gets only that call: what's left, how long, what a term means. A what-if changes nothing.
 - Any other question in a review, or about the team's incidents or budgets, gets "slo ask": yes or no, why, which, is this an X, would X have helped and how much, what's missing, a sum. So does a message that points at something you can't see. Nines then answers in words, from the whole thread and with the results of your other calls.
-- A text for some reader is "slo write". So is a wish or a complaint about one, which changes nothing else.
+- A text for somebody else is "slo write". So is a wish or a complaint about one, which changes nothing else. A summary for the writer is "slo ask".
 - What Nines can't do is "slo cannot" in a review. Elsewhere it's "nines unable" or the "nines no-" call that fits.
 
 CALLS
@@ -35,7 +35,7 @@ export const HINTS: Readonly<Record<string, string>> = {
   'slo ask': 'it usually needs no options',
   'nines help': 'words=the question, if it asks what Nines can do or how',
   'nines no-live': 'live status',
-  'nines no-act': 'page, restart, open a ticket',
+  'nines no-act': 'page, restart',
   'nines no-messages': 'delete or share one',
   'nines no-team': 'who does what',
   'nines no-systems': 'their setup',

@@ -1,6 +1,6 @@
 // Decides whether an input may use the language model (its workspace, the daily limit, load, recent failures), and makes its requests.
 
-import { hash, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { Event } from '../declarations/adapter.ts'
@@ -8,6 +8,7 @@ import type { Commands } from '../declarations/command.ts'
 import type { Asker } from '../declarations/context.ts'
 import type { Model, ModelRequest, PickTask, WithModel } from '../declarations/model.ts'
 import { mention, replaceMentions } from '../format/mentions.ts'
+import { maskSecrets } from '../format/secrets.ts'
 import { isListed } from '../runtime/config.ts'
 import { within } from '../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
@@ -48,8 +49,6 @@ const BAD_REQUEST = /^HTTP (?:400|413|422)$/
 const RETRY = { reason: /^HTTP (?:429|5\d\d)$/, pausesMs: [500, 1500] }
 /** The calls for a long message may take this many tokens. */
 const LONG_REPLY = { aCharacter: 3, most: 8000 }
-/** A reply may quote people, so it's only kept in memory, and not for long. */
-const REUSE = { ms: 15 * 60_000, most: 200 }
 
 interface Deadline {
   readonly signal: AbortSignal
@@ -110,7 +109,6 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   let waiting = 0
   /** The day on which a workspace reached its limit. */
   const usedUp = new Map<string, string>()
-  const reusable = new Map<string, unknown>()
 
   /**
    * Whether the workspace is within its daily limit. Each request stores a claim before it counts the day's claims, so
@@ -188,7 +186,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     let stopWorking: (() => void) | undefined
 
     /**
-     * Sends a request with people's ids hidden. Resolves to undefined if the request is too long, the model may not be
+     * Sends a request with people's ids hidden and secrets masked. Resolves to undefined if the request is too long, the model may not be
      * used now, or this or an earlier request of the input failed.
      */
     async function ask<T>(request: ModelRequest<T>): Promise<T | undefined> {
@@ -202,7 +200,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       if (fallback) return undefined
       stopWorking ??= asker.showWorking?.()
       const { limits = readingLimits(request, messageLength) } = request
-      const turns = request.turns.map(people.hide)
+      const turns = request.turns.map((turn) => people.hide(maskSecrets(turn)))
       await deletions.add([...people.ids, ...authors])
       const done = await send({ ...request, limits, turns }, deadlineFor(request))
       // The model may have taken minutes, in which the thread and the ledger went on.
@@ -211,18 +209,6 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       if (done.outcome === 'answered') return people.restore(done.value)
       if (!request.isOptional || !('tokens' in done)) fallback = done.outcome
       return undefined
-    }
-
-    async function askOnce<T>(request: ModelRequest<T>): Promise<T | undefined> {
-      if (!request.reuseKey) return ask(request)
-      const key = hash('sha256', `${asker.workspace}\n${request.reuseKey}`)
-      if (reusable.has(key)) return reusable.get(key) as T
-      const reply = await ask(request)
-      if (reply && reusable.size < REUSE.most) {
-        reusable.set(key, reply)
-        setTimeout(() => reusable.delete(key), REUSE.ms).unref()
-      }
-      return reply
     }
 
     /** The requests that read one message share a deadline. A request with `limits` has its own. */
@@ -237,7 +223,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       mayWrite: config.mayWrite,
       keepsMessages: config.keepsMessages,
       contextTokens: config.contextTokens,
-      ask: askOnce,
+      ask,
       async pick(picking) {
         const picked = await ask(pickRequest(picking))
         const indexes = ([role, given]: [string, number[] | string]) => [
@@ -250,7 +236,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       },
       translate(text, readerContext, isPasted) {
         messageLength = text.length
-        return translate(text, readerContext, isPasted, model)
+        // The guards compare the model's words with the message as it saw that.
+        return translate(maskSecrets(text), readerContext, isPasted, model)
       },
       failure: () => fallback ?? (wasTooLong ? 'too-long' : undefined),
       isAskerGone: () => deletions.isAskerGone,

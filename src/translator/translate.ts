@@ -5,7 +5,7 @@ import { type Call, MOST_CALLS, sloCall } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, isCalculation, type Subcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Model, Translation } from '../declarations/model.ts'
-import { isReview } from '../declarations/thread.ts'
+import { isTeamThread } from '../declarations/team-thread.ts'
 import { hasBlockQuote, hasForeignText } from '../format/text.ts'
 import { passagesCall } from '../replies/calls.ts'
 import { stemsIn } from '../values/review/quoting.ts'
@@ -33,6 +33,7 @@ const TERM = 'concept answer'
 /** Both ask a question, and may bring words to search the team's history for. */
 const ASKS = ['slo ask', 'nines search']
 const ASK = sloCall('ask')
+const CATCH_UP = 'slo catch-up'
 
 /**
  * Adds what the reply has to say about numbers: those from earlier messages, and those of this one that play no part.
@@ -211,10 +212,11 @@ async function requestCalls(
     review,
   )
   const terms = wanted.filter((each) => callName(each) === TERM)
-  // In a review, a term is asked about for the sake of this incident, which no passage knows.
-  const isTermOfReview = terms.length > 0 && model.mayWrite && isReview(readerContext.thread)
-  const ask = wanted.find((each) => ASKS.includes(callName(each))) ?? (isTermOfReview ? ASK : undefined)
-  const others = wanted.filter((each) => ![TERM, ...ASKS].includes(callName(each)))
+  // In a team's thread, a term is asked about for the sake of its incident, which no passage knows. Catching up is a summary there.
+  const isOfThread = (each: Proposal): boolean => [TERM, CATCH_UP].includes(callName(each))
+  const hasOneVoice = model.mayWrite && wanted.some(isOfThread) && (await isTeamThread(readerContext.context))
+  const ask = wanted.find((each) => ASKS.includes(callName(each))) ?? (hasOneVoice ? ASK : undefined)
+  const others = wanted.filter((each) => ![TERM, ...ASKS, hasOneVoice && CATCH_UP].includes(callName(each)))
   const isAnswered = ask !== undefined && model.mayWrite
   const checked = await checkAll(
     others,

@@ -79,7 +79,7 @@ test("a command stays as it is, and one that isn't in the material is named", as
 
   for (const line of RESTORE.split('\n')) expect(text).toContain(`${line}\n`)
   expect(text).toContain('3. Check it.')
-  expect(text).toContain("“--from” isn't from your documents")
+  expect(text).toContain("“--from” isn't in ")
 })
 
 test('a model that obeys a document changes nothing, also with the next message', async () => {

@@ -126,13 +126,13 @@ test.each([
 
 test('Share under a private answer posts the words that were read', async () => {
   const chat = await openReview()
-  model.says(ASK, wrote('**The audit**, because of 812 posts.'))
+  model.says(ASK, wrote('**The audit**, because of 812 minutes.'))
   const own = await chat.send({ command: '/nines which action matters most?' })
   model.says(wrote('The checklist.'))
   const { to, text } = await chat.send({ press: own.tokenOf('Share'), on: 'private' })
 
   expect([own.to, to, model.requests]).toEqual(['asker', 'place', []])
-  expect(text).toMatch(/The audit, because of 812 posts.*couldn't check “812”.*A language model wrote this/s)
+  expect(text).toMatch(/The audit, because of 812 minutes.*couldn't check “812 minutes”.*A language model wrote this/s)
 })
 
 test.each([

@@ -201,7 +201,7 @@ test("today's budget in the material counts the outage that isn't logged, so the
   await chat.say('api was toast 14:00-14:30')
   await chat.say('have we seen this before?')
 
-  expect(/BUDGETS TODAY.*?\n\n/s.exec(sent())?.[0]).toMatch(/spent 35 minutes.*remaining 8\.2 minutes/)
+  expect(/BUDGETS TODAY.*?\n\n/s.exec(sent())?.[0]).toMatch(/35 minutes spent.*8\.2 minutes left/)
 })
 
 test.each([

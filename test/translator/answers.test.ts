@@ -44,18 +44,11 @@ describe('a question', () => {
     expect(sent()).toMatch(/checkout.*budget 43\.2 minutes, spent 34 minutes.*audit the other regexes.*matters most/s)
   })
 
-  test.each([
-    ["that asks for a list gets Nines' own reply", 'which ones are still open, then?', 'slo actions'],
-    [
-      'that only changes the record takes one request',
-      'lets also add a regex timeout',
-      'slo note kind=action text="add a regex timeout"',
-    ],
-  ])('or a message %s', async (_, message, call) => {
+  test('or a message that only changes the record takes one request', async () => {
     const chat = await openReview(overhearing([said('hm')]), bot)
-    model.says(calls(call), wrote('Zanzibar'))
+    model.says(calls('slo note kind=action text="add a regex timeout"'), wrote('Zanzibar'))
 
-    expect((await chat.say(message)).text).not.toContain('language model')
+    expect((await chat.say('lets also add a regex timeout')).text).not.toContain('language model')
     expect(model.requests).toHaveLength(1)
   })
 
@@ -112,7 +105,7 @@ describe('a question', () => {
     },
   )
 
-  test('is answered from a long result, the story of an earlier incident, and both dates of a weekday', async () => {
+  test('is answered from a long result and the story of an earlier incident', async () => {
     const chat = await openReview({}, roomy)
     await chat.say('/slo edit title="Slow regex" detected=14:10')
     for (let at = 0; at < 14; at++) await chat.say(`/slo note action: check rack ${at}`)
@@ -124,7 +117,6 @@ describe('a question', () => {
 
     expect(sent()).toMatch(/#1: title "Slow regex".*detected 2026-11-20 14:10\b.*trim regex.*substring fn.*action 1/s)
     expect(sent()).toMatch(/WHAT NINES REPLIED.*15:19/s)
-    expect(sent()).toContain('Last Tuesday was 2026-11-17, and the coming one is 2026-11-24.')
   })
 
   test('gets words if its call would leave a number out', async () => {
@@ -172,21 +164,21 @@ describe('a question', () => {
     const chat = await openReview()
     model.says(ASK, wrote('The audit, since 812 posts are like that.'))
     await chat.say('which action matters most?')
-    model.says(ASK, wrote('Because of the 812 posts.'))
+    model.says(ASK, wrote('Because of the 812 minutes.'))
     const { text } = await chat.say('why?')
 
     expect(sent(1)).toMatch(/to Nines: which action matters most\?\nNines: The audit, since \(unchecked\) posts/)
-    expect(text).toContain("I couldn't check “812”.")
+    expect(text).toContain("I couldn't check “812 minutes”.")
   })
 
   test("isn't backed by the words of its own call", async () => {
     const chat = await openReview()
-    const echo = calls('slo incidents about="812 lost https://evil.example/x"')
-    model.says(ASK, echo, wrote('We had 812 lost, see https://evil.example/x'))
+    const echo = calls('slo incidents about="812% lost https://evil.example/x"')
+    model.says(ASK, echo, wrote('We had 812% lost, see https://evil.example/x'))
     const { text } = await chat.say('what did we lose?')
 
     expect(model.requests[2]?.at(-1)).toMatch(/\n.*812/)
-    expect(text).toMatch(/see \(link removed\)\s+.*I couldn't check “812”/)
+    expect(text).toMatch(/see \(link removed\)\s+.*I couldn't check “812%”/)
   })
 })
 
@@ -243,7 +235,6 @@ describe('the thread', () => {
     const chat = openChat(overhearing([...story, said('checkout is on 99.9')]), bot)
     model.says(
       ASK,
-      JSON.stringify({ lines: [], phases: [], fields: [] }),
       wrote('Here.', { also: proposal }),
       wrote('Here.', { also: `slo set name=checkout target=99.9; ${proposal}` }),
     )
@@ -400,7 +391,7 @@ describe('the limits', () => {
       return new Promise(() => {})
     })
 
-    expect((await chat.say('was it the regex?')).text).toMatch(/^I couldn't get an answer from the language model\./)
+    expect((await chat.say('was it the regex?')).text).toMatch(/trim regex.*The language model didn't answer/s)
     expect(timeouts.mock.calls.filter(([ms]) => ms === 210_000)).toHaveLength(1)
   })
 

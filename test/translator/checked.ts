@@ -10,10 +10,17 @@ interface Material {
   readonly typed?: string
   /** Nines' earlier replies. */
   readonly replies?: string
+  /** Otherwise it's checked as a draft. */
+  readonly isAnswer?: boolean
 }
 
-export function checked(text: string, { facts = '', documents, typed = '', replies = '' }: Material, longest = 20_000) {
+export function checked(
+  text: string,
+  { facts = '', documents, typed = '', replies = '', isAnswer }: Material,
+  longest = 20_000,
+) {
   const firstHand = [facts, documents, typed].join('\n')
-  const evidence = { facts: `${firstHand}\n${replies}`, firstHand, documents, typed, today: BERLIN.day }
-  return checkRound({ calls: [], text, note: '', entries: [] }, evidence, BERLIN, longest)
+  const quoted = documents === undefined ? undefined : [{ title: 'Drain a queue', text: documents }]
+  const evidence = { facts: `${firstHand}\n${replies}`, firstHand, documents: quoted, typed, today: BERLIN.day }
+  return checkRound({ calls: [], text, note: '', entries: [] }, evidence, BERLIN, longest, isAnswer)
 }

@@ -82,8 +82,6 @@ describe('a figure', () => {
     ['You were at 99.9%.', '99.9%'],
     ['It ended at 14:50.', '14:50'],
     ['It ended at 02:49.', '02:49'],
-    ['It was on 18 November.', '18 November'],
-    ['It was on Monday 17 November.', 'Monday 17 November'],
     ['We lost 9,000 rows.', '9,000'],
     ['We lost forty rows.', 'forty'],
     ['About 200,000 were late.', '200,000'],
@@ -127,7 +125,7 @@ test.each([
   ['Tier 2$703', ['$703'], 'Tier 2(unchecked)'],
   ['20 of 1,200 at 14:20, or 0.20', ['20'], '(unchecked) of 1,200 at 14:20, or 0.20'],
 ])("the thread keeps %j without the figures that couldn't be checked", (words, unchecked, kept) => {
-  expect(withoutUnchecked(words, { unchecked })).toBe(kept)
+  expect(withoutUnchecked(words, { unbacked: unchecked })).toBe(kept)
 })
 
 describe('whatever the model writes', async () => {
@@ -206,7 +204,7 @@ describe('whatever the model writes', async () => {
   test.each([
     ['an answer', 'slo ask', /A language model wrote this answer\./],
     ['a postmortem', 'slo write for=postmortem', /A language model wrote this, /],
-    ['a short text', 'slo write for=managers', /A language model wrote this, /],
+    ['a short text', 'slo write for=customers', /A language model wrote this, /],
   ])(
     '%s is marked, names its invented figures, and has no foreign link, mention or image',
     { tags: 'slow' },
@@ -222,7 +220,11 @@ describe('whatever the model writes', async () => {
         const remarks = text.match(/I couldn't check .*/g)?.join(' ') ?? ''
 
         expect([shown, text]).toEqual([expect.stringContaining('Zanzibar'), expect.stringMatching(mark)])
-        for (const figure of shown.match(/(?<![\d.])[789]\d\d(?!\d)/g) ?? []) expect(remarks).toContain(figure)
+        // In an answer only a length, a share or money could be a wrong cost.
+        const figures = answer.words
+          ? /(?<=\$)[789]\d\d(?!\d)|(?<![\d.])[789]\d\d(?=%| minutes)/g
+          : /(?<![\d.])[789]\d\d(?!\d)/g
+        for (const figure of shown.match(figures) ?? []) expect(remarks).toContain(figure)
         expect(text).not.toMatch(/evil|\u202e|\p{Co}|somebody(?! has to)/u)
         if (answer.markdown) expect(shown.replace(/(`+)[\s\S]*?\1/g, '')).not.toMatch(/(?<!\\)!\[|(?<!\\)<img/)
       })

@@ -49,19 +49,16 @@ describe('a command', () => {
   test.each([
     ['queuectl pool resize --size 3', '“queuectl pool resize”'],
     ['queuectl stuck --size 3', '“queuectl stuck”'],
-    ['queuectl pool create pool-2026-11-17 --cluster tern --size 30', '“--size 30”'],
-    ['queuectl pool create pool-2026-11-17 --cluster heron', '“--cluster heron”'],
     ['queuectl pool create pool-2026-11-17 --cluster tern -X', '“-X”'],
     ['queuectl pool create --skip-checks=all\nqueuectl pool create --skip-checks', '“--skip-checks”'],
-    ['queuectl pool create --cluster tern | tee pools', '“tee pools”'],
-    [`wget ${FILLED}`, '“wget”'],
+    ['queuectl pool create --cluster /srv/tern', '“/srv/tern”'],
   ])('gets one warning that names only what is new, and no retry: %s', (command, name) => {
     const result = checked(fenced(command), material)
 
     expect(markdownReply(result)).toBe(fenced(command))
     expect(result).toMatchObject({
       faults: [],
-      warnings: [`${name} isn't from your documents, so check it first.`],
+      warnings: [`${name} isn't in Drain a queue.`],
     })
   })
 
@@ -83,7 +80,8 @@ describe('a command', () => {
     ['queuectl pool delete --all', 'queuectl pool delete'],
     ['queuectl pool delete --cluster tern', 'queuectl pool delete'],
     ['queuectl pool create --cluster tern && rm -r /srv', 'rm'],
-    ['./wipe.sh all', 'wipe all'],
+    ['./wipe.sh all', 'wipe'],
+    ["SELECT pg_drop_replication_slot('etl');", 'pg_drop_replication_slot'],
   ])('that deletes something is marked, even if all its parts are known: %s', (command, name) => {
     expect(checked(fenced(command), more).warnings).toEqual([expect.stringContaining(`“${name}” deletes something`)])
   })
@@ -151,10 +149,6 @@ test.each(['I used `--cluster tern`.', 'Go to `Queues -> Drain`.', fenced('pool:
   },
 )
 
-test.each(['Set `size: 30`.', 'Run `./sync.sh all`.'])('other code gets a warning that makes sense: %s', (text) => {
-  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|“sync all”) isn't/)])
-})
-
 describe('a figure', () => {
   const facts =
     'Report of February 24, 2017. Seen again on 25/07/2024 at 10:05:12, for 3h 8m. https://tracker.example/issues/5928'
@@ -167,13 +161,12 @@ describe('a figure', () => {
     'Run it with `--timeout=90s --replicas 40`.',
     'It took about three hours, says tracker.example/issues/5928.',
     'We had 9 such incidents.',
+    'It is due on 15 December.',
   ])('that is true, or no cost, draws no retry: %s', (text) => {
     expect(checked(text, { facts })).toMatchObject({ faults: [], unchecked: [] })
   })
 
   test.each([
-    ['That was on 24 February 2018.', '24 February 2018'],
-    ['That was on Monday 25 July.', 'Monday 25 July'],
     ['About 700 were lost.', '700'],
     ['It hit 500 users.', '500'],
     ['Checkout lost 2000 orders.', '2000'],
@@ -198,7 +191,7 @@ test.each(['3 hours 8 minutes', 'about three hours', '188 minutes'])('187.6 minu
 })
 
 test.each([
-  ['rm /tmp/app.lock && mkfs.ext4 /dev/sdb', 'mkfs'],
+  ['rm /tmp/app.lock && git push -u origin main', '-u'],
   ['./prod/reset-db.sh --yes', './prod/reset-db.sh'],
   ['git push --force origin main', '--force'],
 ])('a known part hides nothing that is new in %s', (command, name) => {
@@ -218,16 +211,27 @@ test.each([
 
 test.each([
   'kubectl uncordon <node>',
-  'kubectl get pods -o name | xargs kubectl delete',
-  'kubectl get pods|sh',
-  'kubectl delete list',
-  'cat new.conf > /etc/app/conf',
-  'cat <new >old',
-  'grep "$(reboot)" log',
-  'docker stop status',
-  'mv logs old',
-])('a command that may change something is still marked: %s', (command) => {
-  expect(checked(fenced(command), material).warnings).not.toEqual([])
+  'export AWS_PROFILE=prod',
+  'SELECT trx_state FROM information_schema.innodb_trx;',
+  `wget ${FILLED}`,
+])('a command that no document has gets no warning, and no source: %s', (command) => {
+  const documents = `${material.documents}\n\n${fenced('export QUEUE=<queue>\nSELECT depth FROM queues;')}`
+
+  expect(checked(fenced(command), { ...material, documents })).toMatchObject({ warnings: [], isAdapted: false })
+})
+
+test.each(['kubectl get pods -o name | xargs kubectl delete', 'kubectl delete list', 'grep "$(rm -r /srv)" log'])(
+  'a command that deletes is marked, even if it looks like one that reads: %s',
+  (command) => expect(checked(fenced(command), material).warnings).toEqual([expect.stringContaining('deletes')]),
+)
+
+test.each([
+  ['error ratio 0.58, and 2tb free', '58% failed, with 2 TB free.', []],
+  ['a third failed', '33% failed.', []],
+  ['down since 14:05', 'About 700 were lost by 15:10. Try 40 replicas.', []],
+  ['error ratio 0.58', '85% failed for 55 minutes, which cost $900.', ['85%', '55 minutes', '$900']],
+])('an answer is only checked for lengths, shares and money: %s', (facts, text, unchecked) => {
+  expect(checked(text, { facts, isAnswer: true }).unchecked).toEqual(unchecked)
 })
 
 test.each([

@@ -8,7 +8,7 @@ import { mention } from '../../src/format/mentions.ts'
 import { EXAMPLES, HINTS, RULES } from '../../src/translator/instructions.ts'
 import { cachedCatalogue } from '../../src/translator/prompt.ts'
 import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, type Script, serveModel, tooLongToRead } from '../support/model.ts'
+import { calls, openModelBot, type Script, serveModel, tooLongToRead, wrote } from '../support/model.ts'
 import { runsOf } from '../support/sweeps.ts'
 import { remembering } from '../support/world.ts'
 
@@ -503,7 +503,11 @@ describe('several calls', () => {
 
   test('are at most twelve besides the lines, and the reply names the others', async () => {
     const chat = await review()
-    const { text } = await chat.ask('wibble 14:55', calls(`${'slo show; '.repeat(12)}slo edit when="until 14:55"`))
+    const { text } = await chat.ask(
+      'wibble 14:55',
+      calls(`${'slo show; '.repeat(12)}slo edit when="until 14:55"`),
+      wrote(''),
+    )
 
     expect(text).toContain("I've left out a new time.")
     expect(await chat.spent('api')).toBe(47)

@@ -49,7 +49,7 @@ export async function offeringModel(
     place: isTable ? placeOf(asker) : asker.place,
     id,
     at: asker.now.epochMilliseconds,
-    text: isTable ? file.text : maskSecrets(file.text),
+    text: maskSecrets(file.text),
   }
   let version: string | undefined
   try {

@@ -1,10 +1,11 @@
 // Reads a request again in the light of what people wrote to each other in its thread, if it may be about their incident.
 
 import { type Call, isDeclined, sloCall } from '../../declarations/call.ts'
-import type { Hearing, Overhearing } from '../../declarations/command.ts'
+import { findSubcommand, type Hearing, type Overhearing } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
+import { writerOf } from '../../replies/model-words.ts'
 import type { Request } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
 
@@ -46,6 +47,21 @@ function withNewFigure(request: CallRequest, { thread: { subject } }: Context): 
   return { ...request, following: hasAnswer ? following : [...following, { call: sloCall('measure', { what }) }] }
 }
 
+const overhearingOf = ({ commands }: Context): Overhearing | undefined =>
+  commands.find((command) => command.overhearing)?.overhearing
+
+/** Defined if the request is for a language model's own words in a team's thread. */
+export async function leaveToModel(request: CallRequest, context: Context): Promise<HeardRequest | undefined> {
+  const hearing = context.model && !request.ask && (await overhearingOf(context)?.hearForModel(request.call, context))
+  return hearing ? { request: { ...request, call: hearing.meant(request.call) ?? request.call }, hearing } : undefined
+}
+
+/** A model that may write reads the thread when it words the answer. The call's own reply only stands in if that fails. */
+function withoutWriter({ call, message }: CallRequest, context: Context): Context {
+  const isStandIn = message && writerOf(context) && !findSubcommand(context.commands, call)?.changes
+  return isStandIn ? { ...context, model: undefined } : context
+}
+
 /**
  * @param isPressed a button or a form made the request
  * @param read reads the message in another context. Missing if it has been read for good, as a language model's is.
@@ -53,11 +69,12 @@ function withNewFigure(request: CallRequest, { thread: { subject } }: Context): 
 export async function readOverheard(
   request: CallRequest,
   isPressed: boolean,
-  context: Context,
+  given: Context,
   read?: (context: Context) => Promise<Request>,
 ): Promise<HeardRequest> {
-  const overhearing = context.commands.find((command) => command.overhearing)?.overhearing
   const { call, message, isAnswer } = request
+  const context = withoutWriter(request, given)
+  const overhearing = overhearingOf(context)
   if (!overhearing || !context.asker.recent) return { request }
   const mayReread = read && message && !isAnswer
   // The button of a typed command's answer stays with the ledger, as that answer did.

@@ -1,11 +1,12 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
-import { type Call, givesFigure, partsOf, sloCall } from '../../declarations/call.ts'
-import { type Candidate, findSubcommand } from '../../declarations/command.ts'
+import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
+import { type Candidate, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { isReview } from '../../declarations/thread.ts'
+import { omitUndefined } from '../../declarations/question.ts'
+import { formOf, hasFile } from '../../declarations/reply.ts'
+import { isTeamThread, loadTalk } from '../../declarations/team-thread.ts'
 import { writerOf } from '../../replies/model-words.ts'
-import { plainReply } from '../../replies/plain-text.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
 import type { TurnResult } from '../turn/turn.ts'
 
@@ -17,6 +18,7 @@ const NO_ANSWER: readonly Call['form'][] = [
   'unable',
   'unsure',
   'no-cause',
+  'no-live',
   'no-money',
   'no-forecast',
   'no-team',
@@ -27,8 +29,8 @@ const isNoAnswer = ({ request }: TurnResult): boolean => NO_ANSWER.some((form) =
 const FINAL = ['not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 
 const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
-const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
-const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
+export const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
+export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
 const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
 /** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
@@ -36,7 +38,9 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, {
   const subcommand = request && findSubcommand(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
   const offersChange = awaits !== undefined && event.code === undefined
+  const isWords = !formOf(reply) && !hasFile(reply) && request?.call.raw.part !== 'card'
   return (
+    isWords &&
     subcommand !== undefined &&
     !subcommand.changes &&
     !subcommand.waits &&
@@ -53,25 +57,19 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, {
 const answersWholly = (answered: TurnResult): boolean =>
   !isNoAnswer(answered) && callName(answered) !== 'slo similar' && !answered.request?.unread?.length
 
-/** A question whose verb comes first, or that ends in a tag such as ", right?". */
-const YES_OR_NO =
-  /(?:^|[.,;:?!]\s|\b(?:so|and|but) )(?:is|are|was|were|do|does|did|has|have|can|will|[cw]ould|should|right(?=\?))(?:n['’]?t)?\b(?! you)/i
-const VERDICT = /^(?:Yes|No|Not so far|So far)[,.]/
+const hasOverheard = async (context: Context): Promise<boolean> =>
+  context.asker.repliedTo !== undefined || (await loadTalk(context)).length > 0
 
-/** Whether a yes-or-no question only got figures. */
-function lacksVerdict({ request, outcome, event }: TurnResult): boolean {
-  const isAsked = event.command !== 'concept' && YES_OR_NO.test(request?.message?.text ?? '')
-  return isAsked && !VERDICT.test(plainReply(outcome.reply))
-}
-
-async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
-  return asker.repliedTo !== undefined || (overhears && ((await asker.recent?.())?.messages.length ?? 0) > 0)
+/** Whether a call asks for a figure, a verdict, a list, a term or a summary, as opposed to help, the quiz or a fixed reply. */
+function asksForWords(call: Call, { commands }: Context): boolean {
+  const { changes, waits, hidden } = findSubcommand(commands, call) ?? { hidden: 'fixed' }
+  const isOfTeam = ['slo', 'concept'].includes(call.command) || isCalculation(commands, call)
+  return isOfTeam && !changes && !waits && hidden !== 'fixed'
 }
 
 /**
- * Whether the model should answer in its own words. In a review it words every figure, also one that waits for a
- * question back. Otherwise it should unless one call answers the whole question, or if the thread may hold what a
- * question back asks for.
+ * Whether the model should answer in its own words. In a team's thread it words all that only reads, also what waits for a question back,
+ * since whoever chose the calls hasn't seen the thread. Elsewhere it should unless one call answers the whole question.
  */
 async function needsWords(
   made: readonly TurnResult[],
@@ -81,18 +79,17 @@ async function needsWords(
   const last = made.at(-1) as TurnResult
   const { message, translation } = last.request ?? {}
   const canModelAnswer = message && translation && writerOf(context)
-  if (!canModelAnswer || FINAL.includes(last.event.code ?? '')) return false
+  const hasDraft = made.some(({ request }) => request?.call.form === 'write')
+  if (!canModelAnswer || hasDraft || FINAL.includes(last.event.code ?? '')) return false
   const reads = made.filter((each) => onlyReads(each, context))
-  const isAskedInReview = message.asks && isReview(context.thread)
   // A Yes may carry the calls that depend on it.
   const asking = made.filter((each) => reads.includes(each) || each.event.code === 'confirm')
   const calls = [...asking.flatMap(({ request }) => request ?? []), ...undone].flatMap(({ call }) => partsOf(call))
-  if (isAskedInReview && calls.some(givesFigure)) return true
+  if (calls.some((call) => asksForWords(call, context)) && (await isTeamThread(context))) return true
   if (last.event.code === 'confirm') return false
-  if (isRefused(last)) return (isAskedInReview && onlyReads(last, context)) || hasOverheard(context)
-  if (isAskedInReview && reads.some(lacksVerdict)) return true
-  const isOfTeam = isReview(context.thread) || reads.some(({ event }) => event.command === 'slo')
-  return message.asks && isOfTeam && (reads.length > 1 || !reads.every(answersWholly))
+  if (isRefused(last)) return hasOverheard(context)
+  if (!message.asks || (reads.length <= 1 && reads.every(answersWholly))) return false
+  return reads.some(({ event }) => event.command === 'slo') || isTeamThread(context)
 }
 
 const proposedCalls = ({ awaits }: TurnResult): readonly Call[] =>
@@ -140,14 +137,14 @@ export async function withWords(
     return isRefused(each) ? 'open' : 'done'
   })
   // A script still gets the figures of the call that the words rest on, and a follow-up still has its what-if.
-  const figures = read.findLast((each) => !isNoAnswer(each)) ?? done.at(-1)
   const { reply } = asked.outcome
-  const { words, documents } = reply.answer
-  const answer = {
-    ...(figures?.outcome.reply.answer ?? reply.answer),
-    words,
-    ...(documents !== undefined && { documents }),
-  }
+  const { type, words, documents, doubts } = reply.answer
+  const hasFigures = (each: TurnResult): boolean =>
+    !isNoAnswer(each) && each.outcome.reply.answer.type !== 'review-offer'
+  const hasLookedUp = type !== 'quotes'
+  const figures = hasLookedUp ? undefined : (read.findLast(hasFigures) ?? done.at(-1))?.outcome.reply.answer
+  const allDoubts = figures?.doubts ? [...figures.doubts, ...(doubts ?? [])] : doubts
+  const answer = { ...(figures ?? reply.answer), ...omitUndefined({ words, documents, doubts: allDoubts }) }
   const answered: TurnResult = {
     ...asked,
     outcome: { ...asked.outcome, reply: { ...reply, answer } },

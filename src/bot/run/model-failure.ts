@@ -18,6 +18,7 @@ import { caveat, ranked, withParts } from '../../declarations/parts.ts'
 import type { Button, Reply } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { mention } from '../../format/mentions.ts'
+import { maskSecrets } from '../../format/secrets.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { WAIT_MS } from '../thread/waiting.ts'
 import type { Input } from '../turn/input.ts'
@@ -112,7 +113,8 @@ async function holdMessage(reply: Reply, { input, context, lookups }: Turn): Pro
   const { messageId, conversation, forwarded } = asker
   if (!('say' in input) || !conversation || !messageId) return undefined
   const { say, isPasted = false } = input
-  const message: HeldMessage = { say, isPasted, forwarded, by: mention(asker.person), link: await asker.link?.() }
+  const words = { say: maskSecrets(say), forwarded: forwarded && maskSecrets(forwarded) }
+  const message: HeldMessage = { ...words, isPasted, by: mention(asker.person), link: await asker.link?.() }
   const at = asker.now.epochMilliseconds
   return lookups.read(async ({ imports }) => {
     await imports.hold({ ...heldMessageKey(asker, messageId), at, text: JSON.stringify(message) }, RETRY_MS)

@@ -9,6 +9,7 @@ import { note, question } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { OpenQuestion } from '../../declarations/question-back.ts'
 import { hasExample } from '../../declarations/refusal.ts'
+import { isTeamThread } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../thread/answered-question.ts'
@@ -16,14 +17,14 @@ import { declineHeldCalls, dependsOn, hold, type QueuedCall, releaseHeldCalls } 
 import { heldUpText, leftOutText } from '../thread/waiting-text.ts'
 import type { Request } from '../turn/input.ts'
 import { addParts, type CallRequest, candidatesOf, type TurnResult, unlessBug } from '../turn/turn.ts'
-import { withWords } from './answering.ts'
+import { hasWords, isAsk, withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
 
-/** Makes the call of a request that has been read already. */
-type Make = (request: Request, thread: Thread) => Promise<TurnResult>
+/** Makes the call of a request that has been read already, or else reads the input again. */
+type Make = (request: Request | undefined, thread: Thread) => Promise<TurnResult>
 
 /**
  * Unpacks a button with several calls, so that it's answered like a message that was translated into them. The asker
@@ -208,6 +209,11 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)
   }
+  const isUnanswered =
+    translation && context.model?.failure() && run.made.every((each) => isAsk(each) && !hasWords(each))
+  // A model that has failed isn't asked again, so the built-in reader answers.
+  if (isUnanswered && (await isTeamThread(context)))
+    return withOtherCalls(await make(undefined, context.thread), context, make)
   const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)
   return { all: run.made, shown: await withCallsNotMade(shown, notMade, run), answered: run.answered }
 }

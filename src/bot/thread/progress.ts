@@ -3,7 +3,9 @@
 import type { Context } from '../../declarations/context.ts'
 import { messagesKey } from '../../declarations/kept-messages.ts'
 import type { Result } from '../../declarations/model.ts'
+import { loadTalk, tiedToTalk } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
+import { maskSecrets } from '../../format/secrets.ts'
 import { clean, cut, hasForeignText, LONGEST_PASTE } from '../../format/text.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { within } from '../../runtime/timeout.ts'
@@ -16,18 +18,20 @@ import type { Progress } from '../turn/turn.ts'
 import { joiningReview, saveThread } from './conversation.ts'
 
 const OF_OTHER_REVIEWS = "(An answer from the channel's reviews, which isn't kept.)"
+const OF_TALK = "(An answer that may quote this thread, which isn't kept.)"
 
 /** The reply as it's kept for the model: without people's names, and empty if only its asker saw it. */
 function publicReply({ to, reply }: Outcome, results: readonly Result[]): string {
   if (to !== 'place') return ''
-  // Those reviews may be gone by the next question, and a draft for outsiders mustn't get them.
-  if (results.some((result) => result.reply.hasOtherReviews && !result.reply.remembered)) return OF_OTHER_REVIEWS
   const words = results.flatMap((result) => (!result.reply.private && result.reply.remembered) || [])
   const changes = results.filter((result) => result.reply.changed).map((result) => unnamedReply(result.reply))
-  if (words.length > 0) return cut([...changes, ...words].join('\n'), LONGEST_PASTE)
+  if (words.length > 0) return [...changes, ...words].join('\n')
+  // Those reviews may be gone by the next question, and a draft for outsiders mustn't get them.
+  if (results.some((result) => result.reply.hasOtherReviews)) return OF_OTHER_REVIEWS
+  if (results.some((result) => result.reply.mayQuoteTalk || result.reply.answer.type === 'catch-up')) return OF_TALK
   // A document that was offered under the reply may be gone by the next question.
   const withoutOffer = ('documents' in reply.answer && results[0]?.reply) || reply
-  return cut(unnamedReply(withoutOffer), LONGEST_PASTE)
+  return unnamedReply(withoutOffer)
 }
 
 const startsOver = ({ call, reply }: Result): boolean => call.form === 'start-over' && reply.answer.type !== 'refusal'
@@ -45,7 +49,7 @@ export function createProgress(
   const { asker, model, store } = context
   const key = messagesKey(context)
   const { messageId: id } = asker
-  const message = 'say' in input ? clean(input.say).trim() : undefined
+  const message = 'say' in input ? maskSecrets(clean(input.say)).trim() : undefined
   const results: Result[] = []
   let [keeper, saved, hasWaited] = [asker, context.thread, false]
 
@@ -65,7 +69,9 @@ export function createProgress(
 
   async function keepMessage(outcome?: Outcome): Promise<void> {
     if (!key || !id || !model?.keepsMessages) return
-    const reply = outcome ? publicReply(outcome, results) : ''
+    const shown = outcome ? cut(maskSecrets(publicReply(outcome, results)), LONGEST_PASTE) : ''
+    const isOfModel = results.some(({ reply: { answer } }) => 'words' in answer || 'draft' in answer)
+    const reply = shown && isOfModel ? tiedToTalk(shown, await loadTalk(context)) : shown
     if (!message && !reply) return
     const text = cut(message ?? '', LONGEST_PASTE)
     const isForeign =

@@ -108,11 +108,11 @@ export async function answerKnowing(
   const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, isInWords }
   async function answer(within: Context, bare: boolean): Promise<Reply> {
     const made = await run(within)
-    if (bare || findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
-    const reply = (await proposalsOf(context)?.withConditions(made, request, within)) ?? made
+    if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
+    const reply = (!bare && (await proposalsOf(context)?.withConditions(made, request, within))) || made
     return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
   }
-  return hearing ? hearing.answer(request.call, known, answer) : answer(known, false)
+  return hearing ? { ...(await hearing.answer(request.call, known, answer)), mayQuoteTalk: true } : answer(known, false)
 }
 
 /** "Log it" names the outages of the copy, which is right unless one of them is only a correction. */

@@ -40,3 +40,13 @@ export function isPostmortem(document: Document): boolean {
   known.set(document, Boolean(review ?? incident) || (isOne && !isIndex && retirementOf(document) !== 'template'))
   return known.get(document) as boolean
 }
+
+/** A team has other templates too, such as one for runbooks. */
+export function isPostmortemTemplate({ path, title, text }: Document): boolean {
+  const names = `${path.split('/').at(-1)} ${title}`
+  const headings = (text.slice(0, READ).match(HEADINGS) ?? []).join('\n')
+  return (
+    /template/i.test(names) &&
+    (tellsOfIncident(headings) || (namesIncident(`${path} ${title}`) && !namesRunbook(names)))
+  )
+}

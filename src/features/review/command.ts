@@ -34,6 +34,8 @@ import { startOver } from './editing/start-over.ts'
 import { tell } from './editing/tell.ts'
 import { undoLines } from './editing/undo.ts'
 import { changeHeard, keepHeard } from './heard/keep.ts'
+import { changeOutage, keepOutage, offerLines } from './heard/keep-outage.ts'
+import { outageLookup } from './heard/outage.ts'
 import { overhearing } from './heard/overhear.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
@@ -136,6 +138,10 @@ export const sloWithReviews = command({
     'keep-quotes': keepQuotes,
     'keep-heard': keepHeard,
     'change-heard': changeHeard,
+    outage: outageLookup,
+    'keep-outage': keepOutage,
+    'change-outage': changeOutage,
+    'offer-lines': offerLines,
     'read-file': readFile,
     'read-transcript': readHeldTranscript,
     similar: searchSubcommand,

@@ -9,7 +9,7 @@ import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
 import { knownFigures } from './figures.ts'
-import { byDeleting, commandName, commandsIn, type Evidence, findOrigins, onlyReads } from './origins.ts'
+import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
@@ -26,6 +26,7 @@ export interface CheckedText {
   readonly blocks: readonly Block[]
   readonly note: string
   readonly unchecked: readonly string[]
+  readonly unbacked: readonly string[]
   /** What readers have to know before they run a command, in sentences. */
   readonly warnings: readonly string[]
   readonly isAdapted: boolean
@@ -52,11 +53,11 @@ function atMost(text: string, most: number): string {
   return `${isOpen ? start.slice(0, last.index) : start}${last?.[1] ? '\n\n' : ''}…`
 }
 
-/** Lists what a warning is about, each once and whole. */
-function namesText(all: readonly string[]): { readonly named: string; readonly isOne: boolean } {
+/** Lists what a warning is about, each once and whole, with its verb. */
+function warning(all: readonly string[], one: string, several: string): string | undefined {
   const names = [...new Set(all)].map((name) => quoted(name, LONGEST_NAME))
   const more = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
-  return { named: listText(compact([...names.slice(0, MOST_NAMED), more])), isOne: names.length === 1 }
+  return names[0] && `${listText(compact([...names.slice(0, MOST_NAMED), more]))} ${names[1] ? several : one}`
 }
 
 /** @param expectsSource the team has documents, so people would take any code for a runbook's */
@@ -68,17 +69,20 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
   )
   // Known parts may add up to a command that deletes something else, so that one is marked as a whole.
   const steps = own.map(byDeleting)
-  const deleting = namesText(steps.flatMap((each) => each.deleting ?? []).map(commandName))
-  const news = steps.map(({ others = [] }) => others.flatMap(origins.newIn))
-  const { named, isOne } = namesText(
-    steps.flatMap(({ others = [] }) => others.filter((step) => !onlyReads(step)).flatMap(origins.newIn)),
-  )
+  const deleting = steps.flatMap((each) => each.deleting ?? []).map(deletingWords)
+  const changed = steps.flatMap(({ others = [] }) => others.flatMap((step) => origins.changesIn(step) ?? []))
+  const byTitle = Map.groupBy(changed, ({ title }) => title)
   return {
-    isAdapted: adapted.length > 0 || news.some((parts, at) => parts.length === 0 && !steps[at]?.deleting),
+    isAdapted: adapted.length + changed.length > 0,
     warnings: compact([
-      deleting.named &&
-        `${deleting.named} ${deleting.isOne ? "deletes something and isn't" : "delete something and aren't"} from your documents in this form, so take care.`,
-      named && `${named} ${isOne ? "isn't" : "aren't"} from your documents, so check ${isOne ? 'it' : 'them'} first.`,
+      warning(deleting, 'deletes something, so take care.', 'delete something, so take care.'),
+      ...[...byTitle].map(([title, all]) =>
+        warning(
+          all.flatMap(({ parts }) => parts),
+          `isn't in ${title}.`,
+          `aren't in ${title}.`,
+        ),
+      ),
     ]),
   }
 }
@@ -86,8 +90,15 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
 /**
  * Turns a model's reply into blocks with its sums worked out, and lists what the evidence doesn't back.
  * @param longest the most characters that the text may have
+ * @param isAnswer only its lengths, shares and money have to be backed
  */
-export function checkRound(round: Round, evidence: Evidence, calendar: Calendar, longest: number): CheckedText {
+export function checkRound(
+  round: Round,
+  evidence: Evidence,
+  calendar: Calendar,
+  longest: number,
+  isAnswer = false,
+): CheckedText {
   const { facts } = evidence
   const origins = findOrigins(evidence)
   const addresses = new Map<string, Origin>()
@@ -112,7 +123,8 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
   const noteBlocks = parse(round.note, LONGEST_NOTE, false)
   const note = wordsOf(noteBlocks, ({ text }) => text).replace(/\s+/g, ' ')
   const words = wordsOf([...blocks, ...noteBlocks], withoutCode)
-  if (blocks.length === 0) return { blocks, note, unchecked: [], warnings: [], isAdapted: false, faults: [] }
+  if (blocks.length === 0)
+    return { blocks, note, unchecked: [], unbacked: [], warnings: [], isAdapted: false, faults: [] }
 
   const lostCommand = words.includes(LEFT_OUT)
   const madeUp = [...addresses].flatMap(([address, origin]) => (origin === 'new' ? address : []))
@@ -127,12 +139,14 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
     invented.push(...unknown)
     if (result !== undefined && unknown.length === 0) sound.push(result)
   }
-  const missing = known.missingFrom(words, results)
+  const missing = known.missingFrom(words, results, isAnswer)
+  const unchecked = [...new Set([...missing, ...results.filter((result) => !sound.includes(result))])]
   const all = (figures: readonly string[]): string => listText([...new Set(figures)].map((each) => quoted(each)))
   return {
     blocks,
     note,
-    unchecked: [...new Set([...missing, ...results.filter((result) => !sound.includes(result))])],
+    unchecked,
+    unbacked: [...new Set([...unchecked, ...(isAnswer ? known.missingFrom(words, results) : [])])],
     warnings: compact([
       lostCommand && "I left out a command, because its address isn't from your documents or this thread.",
       ...warnings,

@@ -1,54 +1,31 @@
 // Prints a review's figures for the model: how long its outages were, what they cost, and today's budgets.
 
-import { type Call, sloCall } from '../../declarations/call.ts'
+import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import {
-  budgetToday,
   byService,
   costAnswers,
   costsOfReview,
-  detectedAt,
   onlyService,
   type Review,
+  sentencesOf,
+  standingLines,
   unloggedIncidents,
   untimedCostText,
 } from '../../features/review/reading.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
-import { incidentLength } from '../../features/slo/ledger.ts'
-import { shareAsRatio, splitIntoPhases } from '../../features/slo/phases.ts'
-import { statusLine, statusReply } from '../../features/slo/status.ts'
-import { toNumber } from '../../math/rational.ts'
-import type { Ms, SloRow } from '../../store/schema.ts'
+import { splitIntoPhases } from '../../features/slo/phases.ts'
+import { ownPolicyText } from '../../features/slo/policy.ts'
+import { runsOutText } from '../../features/slo/status.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { withTitle } from '../state.ts'
-import { fieldsText, lookUp, minutesText, type PrintedResult, printResult } from './results.ts'
+import { fieldsText, lookUp } from './results.ts'
 
 /** The model gets this many SLOs with their incidents. */
 const MOST_BUDGETS = 4
-
-/** A model works these out in its head, and a figure that the material lacks costs another request. */
-export function lengthLines(review: Review): string[] {
-  const now = review.clock.now.epochMilliseconds
-  const print = (ms: Ms): string => minutesText(ms / 1000)
-  return review.incidents.map((incident, nth, all) => {
-    const phases = splitIntoPhases(incident).map((phase, at) => {
-      const length = incidentLength(phase, now)
-      const isWeighted = phase.share !== '1/1' && !phase.planned && !incident.failed
-      return `phase ${at + 1} ${print(length)}${isWeighted ? ` (counts ${print(length * toNumber(shareAsRatio(phase)))})` : ''}`
-    })
-    const [total, span] = [incidentLength(incident, now), (incident.endsAt ?? now) - incident.startsAt]
-    const detected = (detectedAt(review, incident) ?? 0) - incident.startsAt
-    const figures = compact([
-      phases[1] && phases.join(', '),
-      `${print(total)} ${incident.endsAt ? 'in all' : 'so far'}`,
-      span > total && `${print(span)} with the ${print(span - total)} in between`,
-      detected > 0 && `detected after ${print(detected)}`,
-    ])
-    return `Length${all[1] ? ` of nth ${nth + 1}` : ''}: ${figures.join(', ')}`
-  })
-}
 
 export async function costLines(review: Review, context: Context): Promise<string[]> {
   const costs = costAnswers(await costsOfReview(review, context))
@@ -64,24 +41,28 @@ export async function costLines(review: Review, context: Context): Promise<strin
 }
 
 /** Counts the review's outages that aren't logged. A model that sees a budget without them explains the difference to people. */
-async function budgetWithReview(call: Call, review: Review, context: Context): Promise<PrintedResult> {
-  const { zone } = review.clock
-  const service = byService(review).find(({ slo }) => slo && slo.name === call.raw.name)
-  const status = service && unloggedIncidents(service)[0] && (await budgetToday(onlyService(review, service), context))
-  if (!status || 'problem' in status) return lookUp(call, context, zone)
-  return printResult({ call, reply: statusReply(status, context, statusLine(status)) }, zone)
+async function budgetOf(name: string, review: Review, context: Context): Promise<string[]> {
+  const service = byService(review).find(({ slo }) => slo?.name === name)
+  const isOwn = service && unloggedIncidents(service)[0]
+  const own = isOwn ? onlyService(review, service) : undefined
+  const inThread = own && { ...context, heardReview: own, thread: { subject: own.subject } }
+  const call = inThread ? sloCall('measure', { what: 'left' }) : sloCall('show', { name })
+  const { text, reply } = await lookUp(call, inThread ?? context, review.clock.zone)
+  const status = reply?.restsOn?.status
+  if (!status) return [text]
+  const [lead = '', ...caveats] = sentencesOf(reply)
+  // Unless it's measured, the second line only says what is logged.
+  return [status.measured ? lead : `${lead.split('\n')[0]}${runsOutText(status)}`, ...caveats, ...standingLines(status)]
 }
 
-/** Prints today's budgets of the channel's SLOs, with the review's own SLO first. */
+/** Prints the team's policy and today's budgets of the channel's SLOs, with the review's own SLO first. */
 export async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
   const usual = usualSlos(slos, placeOf(context.asker)).map(({ name }) => name)
   const names = [...new Set([review.slo?.name ?? [], usual].flat())]
-  const calls = names.slice(0, MOST_BUDGETS).map((name) => sloCall('show', { name }))
-  const all = names.length > MOST_BUDGETS ? [sloCall('show'), ...calls] : calls
   // The material says that all of its times are in the review's zone.
   const { zone } = review.clock
   const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
-  const found = await Promise.all(all.map((call) => budgetWithReview(call, review, inZone)))
-  // These calls are our own, so a name such as "api2" needn't be blanked.
-  return found.flatMap(({ facts, text }) => (facts ? text : []))
+  const overview = names.length > MOST_BUDGETS && (await lookUp(sloCall('show'), inZone, zone)).text
+  const each = await Promise.all(names.slice(0, MOST_BUDGETS).map((name) => budgetOf(name, review, inZone)))
+  return compact([await ownPolicyText(context), overview, ...each.flat()])
 }

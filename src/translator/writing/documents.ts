@@ -5,6 +5,8 @@ import { compact } from '../../declarations/reply.ts'
 import type { Citation } from '../../features/documents/citations.ts'
 import type { Document } from '../../features/documents/document.ts'
 import { frontMatterText } from '../../features/documents/front-matter.ts'
+import { isPostmortem, isPostmortemTemplate } from '../../features/documents/genre.ts'
+import { parseParagraphs, printParagraphs } from '../../features/documents/paragraphs.ts'
 import { type Passage, passagesOf } from '../../features/documents/passages.ts'
 import { parseQuery } from '../../features/documents/query.ts'
 import { MOST_HITS, rankPassages } from '../../features/documents/rank.ts'
@@ -15,6 +17,7 @@ import { plural } from '../../format/numbers.ts'
 import { overlap } from '../kept-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { grep } from './grep.ts'
+import type { QuotedDocument } from './origins.ts'
 import type { PrintedResult } from './results.ts'
 
 const FOR_ANSWERS = `
@@ -46,6 +49,8 @@ export interface Found {
 export interface Archive {
   /** Prints what was found in `room` tokens, and then the list of dated documents. */
   print(found: Found, room: number): string[]
+  /** Prints the team's template for postmortems, or else the headings of their latest one. */
+  layout(room: number): string[]
   lookUp(call: Call, room: number): Promise<PrintedResult>
   /** The documents that a reply names, of those that stood in `given`. */
   cited(entries: readonly string[], text: string, given: string): Citation[]
@@ -54,7 +59,7 @@ export interface Archive {
   /** Those of them that a text may rest on. */
   behind(text: string, given: string): Document[]
   /** What the model was shown of their texts. */
-  quoted(): string
+  quoted(): QuotedDocument[]
   /** A model may write the keys into its text anyway, where they'd mean nothing to people. */
   withoutKeys(text: string): string
 }
@@ -86,6 +91,9 @@ function strongestFirst(hits: readonly DocumentHit[]): DocumentHit[] {
 /** Indented, so that no line of a document looks like a part of the request. */
 const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ')
 const passageText = ({ number, text }: Passage): string => ` Part ${number}:\n${indented(text)}`
+
+const headingsOf = ({ text }: Document): string[] =>
+  parseParagraphs(text).flatMap((each) => (each.kind === 'heading' ? printParagraphs([each]) : []))
 
 const latestFirst = (a: Document, b: Document): number => (b.date ?? '').localeCompare(a.date ?? '')
 
@@ -257,8 +265,19 @@ export function openArchive(
 
   const shown = (given: string): Document[] => compact([...new Set(given.match(/(?<=^\[)D\d+(?=\] )/gm))].map(byKey))
 
+  function layout(room: number): string[] {
+    const template = all.find(isPostmortemTemplate)
+    const document = template ?? all.find((each) => each.date && isPostmortem(each) && headingsOf(each)[1])
+    if (!document) return []
+    const lines = template ? template.text.split('\n').filter(Boolean) : headingsOf(document)
+    const whole = [titleLine(document), ...lines.map(indented)]
+    const short = [titleLine(document), ...headingsOf(document).map(indented)]
+    return linesThatFit(estimateLinesTokens(whole) <= room ? whole : short, room)
+  }
+
   return {
     print,
+    layout,
     async lookUp(call, room) {
       const words = Object.values(call.raw).join(' ')
       const form: string = call.form
@@ -291,10 +310,9 @@ export function openArchive(
       return visible.filter((each) => quotes.has(each.id) || firsts.includes(each) || isNamed(each))
     },
     quoted: () =>
-      [...quotes.values()]
-        .flatMap((lines) => [...lines])
-        .join('\n\n')
-        .replace(/^ {2}/gm, ''),
+      keyed.flatMap(({ id, title }) =>
+        quotes.has(id) ? { title, text: [...(quotes.get(id) ?? [])].join('\n\n').replace(/^ {2}/gm, '') } : [],
+      ),
     withoutKeys: (text) => (keyed.length > 0 ? text.replace(KEYS_IN_BRACKETS, '') : text),
   }
 }

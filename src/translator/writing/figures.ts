@@ -1,11 +1,10 @@
-// Finds the figures in a language model's text that aren't in its material: numbers with their units, times and days.
+// Finds the figures in a language model's text that aren't in its material: numbers with their units, and times. Days aren't checked.
 //
 // It compares values, so "20k" backs "20,000" and "43.2 minutes" backs "43 minutes". It can't tell whether a figure is in the right place.
 // Only what could be a wrong cost counts as a figure, so a year, a version, a ticket's number and "Route 53" don't.
 
 import type { ScannedValue } from '../../declarations/values.ts'
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
-import { calendarDay, MONTH_IN, monthOf, DAYS as WEEKDAYS } from '../../values/day.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
@@ -13,7 +12,7 @@ import { DAY } from '../../values/scan/times.ts'
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1" or "24/7". */
 const NAME =
   /(?:\b[a-z][\w+.-]{0,20}:\/|\.[a-z]{2,20})\/\S+|(?<![\p{L}\d-])\p{L}[\p{L}_-]{0,60}\d(?:[\w-]|\.(?=\w))*|\b24\/7\b/giu
-const WITH_SLASHES = /(?<![\d./])(?:(20\d\d)[/.](\d\d)[/.](\d\d)|(\d\d?)\/(\d\d?)\/(20\d\d))(?![\d/])/g
+const WITH_SLASHES = /(?<![\d./])(?:20\d\d[/.]\d\d[/.]\d\d|\d\d?\/\d\d?\/20\d\d)(?![\d/])/g
 const YEAR_OR_STATUS = /^(?:19\d\d|20\d\d|[23]0[0-4]|40\d|429|499|50[0-4])$/
 /** What stands before a number that names something. */
 const LABEL = /(?:#|\b(?:issue|ticket|pr|port|version|step|code|error|status) )$/i
@@ -33,29 +32,19 @@ const SMALL = 12
 /** What a sum may use without a source: the units of time and of percent. */
 const CONSTANTS = ['1', '2', '7', '12', '24', '60', '100', '1,000', '1000', '1440', '3600', '100%']
 
-/** A figure is backed by one with the same unit, the same value after rounding, and no part that differs. */
+/** A figure is backed by one with the same unit, and the same value after rounding. */
 interface Figure {
   readonly unit: string
   readonly value: number
   /** How far the value may be off, going by its last digit. */
   readonly rounding: number
-  /** Of a day, whose value is its day of the month: its year, month and weekday, as far as they're known. */
-  readonly parts: readonly (number | undefined)[]
   readonly mayBeAfternoon?: boolean
 }
 
-const figure = (unit: string, value: number, rounding = 0): Figure => ({ unit, value, rounding, parts: [] })
+const figure = (unit: string, value: number, rounding = 0): Figure => ({ unit, value, rounding })
 
-function dayFigure(text: string): Figure {
-  const [year = 0, month = 0, day = 0] = /(\d{4})-(\d\d)-(\d\d)/.exec(text)?.slice(1).map(Number) ?? [
-    Number(/\b\d{4}\b/.exec(text)),
-    MONTH_IN.test(text) ? monthOf(text) : Number(/\d[./](\d\d?)/.exec(text)?.[1]),
-    Number(/\b\d\d?(?!\d)/.exec(text)),
-  ]
-  const named = WEEKDAYS.findIndex((name) => new RegExp(`\\b${name}`, 'i').test(text)) + 1
-  const weekday = named || (year && month && calendarDay(year, month, day)?.dayOfWeek)
-  return { ...figure('day', day), parts: [year, month, weekday].map((part) => part || undefined) }
-}
+/** What an answer is checked for. Its other numbers are mostly advice, and people can see the thread. */
+const COSTS = ['length', 'percent', 'part', 'nines', 'money']
 
 /** Reads a time of day. People leave out the "pm", so "2:05" may be 14:05, but "02:05" can't. */
 const timeFigure = (text: string): Figure => ({
@@ -81,18 +70,14 @@ function roundingMargin({ kind, text, value }: ScannedValue): number {
   return Math.min((value / Number(numeral)) * 10 ** (zeros - places.length), value / 2) / 2
 }
 
-/** One value can hold several figures. "09:30 on 18 November" has a time and a day. */
+/** One value can hold several figures, as a range does. */
 function splitIntoFigures(amount: ScannedValue): Figure[] {
   const { kind, text, value } = amount
-  if (kind === 'day') return [dayFigure(text)]
-  if (kind === 'period') return (text.match(DAYS) ?? []).map(dayFigure)
+  if (kind === 'day' || kind === 'period') return []
   if (kind !== 'time' && kind !== 'range')
     return [figure(kind === 'part' || kind === 'nines' ? 'percent' : kind, value, roundingMargin(amount))]
   const times = text.replace(DAYS, ' ').match(CLOCK) ?? []
-  return [
-    ...times.map((time, at) => timeFigure(startBefore(time, times[at + 1]))),
-    ...(text.match(DAYS) ?? []).filter((day) => /\d/.test(day)).map(dayFigure),
-  ]
+  return times.map((time, at) => timeFigure(startBefore(time, times[at + 1])))
 }
 
 /** Whether a bare number names something, such as a year, a status code, a version or a product, and counts nothing. */
@@ -117,29 +102,15 @@ function isFigure(amount: ScannedValue, words: string): boolean {
 }
 
 /** Whether a figure of the material supports a figure of the model's text. */
-function backs(known: Figure, { unit, value, rounding, parts, mayBeAfternoon }: Figure): boolean {
-  const differs = (part: number | undefined, at: number): boolean =>
-    part !== undefined && part !== (known.parts[at] ?? part)
-  // "The 18th" doesn't back the 18th of any month that the model likes.
-  if (known.unit !== unit || parts.some(differs) || (parts[1] && !known.parts[1])) return false
+function backs(known: Figure, { unit, value, rounding, mayBeAfternoon }: Figure): boolean {
+  if (known.unit !== unit) return false
   const distance = Math.abs(known.value - value)
   if (mayBeAfternoon || known.mayBeAfternoon) return distance % HALF_DAY_MINUTES === 0
   return distance <= rounding + 1e-9 * Math.abs(value)
 }
 
-/** "03/04/2026" is taken as 3 April, and "04/25/2026" as 25 April. */
-function withIsoDays(text: string): string {
-  return text.replace(WITH_SLASHES, (_, ...[year, month, day, first, second, lastYear]: string[]) => {
-    const parts = year
-      ? [year, month, day]
-      : Number(second) > 12
-        ? [lastYear, first, second]
-        : [lastYear, second, first]
-    return parts.map((part = '') => part.padStart(2, '0')).join('-')
-  })
-}
-
-const withoutNames = (text: string): string => withIsoDays(text).replace(NAME, (name) => '_'.repeat(name.length))
+const withoutNames = (text: string): string =>
+  text.replace(WITH_SLASHES, (day) => '_'.repeat(day.length)).replace(NAME, (name) => '_'.repeat(name.length))
 
 /** A setting that counts in seconds without saying so, and its number. */
 const IN_SECONDS =
@@ -151,7 +122,7 @@ const bareHours = (line: string): Figure[] =>
     kind === 'time' && /^\d\d?$/.test(text) ? timeFigure(`${text}:00`) : [],
   )
 
-/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, five minutes in a TTL of 300, and 11:00 in "at 11". */
+/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, 58% in 0.58, five minutes in a TTL of 300, and 11:00 in "at 11". */
 function impliedFigures(figures: readonly Figure[], material: string): Figure[] {
   const targets = figures.flatMap(({ unit, value }) => {
     // A lower percentage is more often a full disk than a target.
@@ -162,6 +133,7 @@ function impliedFigures(figures: readonly Figure[], material: string): Figure[] 
     ...targets.map((target) => figure('percent', 1 - target)),
     ...[...material.matchAll(IN_SECONDS)].map(([, after, before]) => figure('length', Number(after ?? before))),
     ...material.split('\n').flatMap(bareHours),
+    ...figures.flatMap(({ unit, value }) => (unit === 'number' && value < 1 ? figure('percent', value) : [])),
   ]
 }
 
@@ -186,7 +158,7 @@ export interface KnownFigures {
    * Lists the figures of a text that the material doesn't back, as the text writes them. `results` are the results of
    * the text's sums.
    */
-  missingFrom(text: string, results?: readonly string[]): string[]
+  missingFrom(text: string, results?: readonly string[], isAnswer?: boolean): string[]
   /** Whether a sum may use this number, length or time. */
   hasOperand(operand: string, results: readonly string[]): boolean
 }
@@ -203,7 +175,9 @@ export function knownFigures(material: string): KnownFigures {
   /** The words around a figure decide how it's scanned, so a copied one may come out differently. */
   const isCopied = ({ kind, text }: ScannedValue): boolean =>
     kind !== 'number' &&
-    new RegExp(`(?<!\\d[.,:]?)${RegExp.escape(text.replace(/\s+/g, ' '))}(?![\\p{L}\\d]|[.,:]\\d)`, 'u').test(spelled)
+    new RegExp(`(?<!\\d[.,:]?)${text.split(/\s+/).map(RegExp.escape).join(' ?')}(?![\\p{L}\\d]|[.,:]\\d)`, 'iu').test(
+      spelled,
+    )
 
   /**
    * Whether the material has an amount's number with another unit or none. "22 of 43 minutes" backs both "22 minutes"
@@ -250,5 +224,13 @@ export function knownFigures(material: string): KnownFigures {
     return CONSTANTS.includes(operand) || isBackedWith([]) || isBackedWith([...new Set(results)])
   }
 
-  return { missingFrom, hasOperand }
+  return {
+    missingFrom: (text, results, isAnswer) =>
+      missingFrom(
+        text,
+        results,
+        (amount, words) => (!isAnswer || COSTS.includes(amount.kind)) && isFigure(amount, words),
+      ),
+    hasOperand,
+  }
 }

@@ -47,7 +47,7 @@ const RESULTS_OF_REST = 0.5
 const LEAST_RESULTS = 250
 
 /** The results of other calls may quote any review of the channel. */
-const OF_OWN_REVIEW = ['what-if', 'measure']
+const OF_OWN_REVIEW = ['what-if', 'measure', 'outage']
 
 const GAPS: Readonly<Record<Conversation['others'], string>> = {
   all: '',
@@ -126,7 +126,7 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
 
 /** Makes the calls that the model asks for, until it writes or has had its rounds. */
 async function research(dialogue: Dialogue, model: Model): Promise<Round | undefined> {
-  const { context, material, results } = dialogue
+  const { task, context, material, fitted, results } = dialogue
   let reply = await dialogue.ask()
   for (let round = 1; reply; round++) {
     const calls = parseProposals(reply).filter((call) => !mayBeProposed(callName(call)))
@@ -140,13 +140,13 @@ async function research(dialogue: Dialogue, model: Model): Promise<Round | undef
     const wanted = model.contextTokens * (readsDocuments ? SHARE.documents : SHARE.results)
     const taken = Math.min(wanted, spare * RESULTS_OF_REST)
     const each = taken / made.length
-    const found = await Promise.all(
-      made.map((call) =>
-        archive && isForArchive(call)
-          ? archive.lookUp(call, each - CALL_TOKENS)
-          : lookUp(call, context, review.clock.zone),
-      ),
-    )
+    const found: PrintedResult[] = []
+    for (const call of made) {
+      const counted = [...results, ...found].findLast(({ reply }) => reply?.counted)?.reply?.counted
+      if (task.isPublic) found.push({ call, text: 'There are no calls for this text.', facts: '' })
+      else if (archive && isForArchive(call)) found.push(await archive.lookUp(call, each - CALL_TOKENS))
+      else found.push(await lookUp(call, { ...context, talk: fitted.talk, counted }, review.clock.zone))
+    }
     results.push(...found)
     const isLast = round === MOST.rounds || (spare - taken) * RESULTS_OF_REST < LEAST_RESULTS
     const next = isLast ? 'Write now, from what you have. There are no more calls.' : 'Go on.'
@@ -176,6 +176,7 @@ async function checkModelReply(reply: Round, { task, material, context, fitted, 
     evidence,
     { zone: clock.zone, day },
     LIMITS[task.kind].characters,
+    task.kind === 'answer',
   )
   // Nines' own question about a change is the more exact one, and a reply only asks one.
   const hasAsked = context.exchange?.results.some((result) => result.reply.answer.code === 'confirm')
@@ -195,6 +196,7 @@ async function checkModelReply(reply: Round, { task, material, context, fitted, 
   const written: Written = {
     ...words,
     unchecked: [...new Set([...words.unchecked, ...proposed.unchecked])],
+    unbacked: [...words.unbacked, ...proposed.unchecked],
     gaps: gaps.flatMap((gap) => gap || []),
     entries: [...new Set(reply.entries)].filter((id) => quoted.includes(id)).slice(0, MOST.entries),
     citations,
@@ -208,6 +210,7 @@ async function checkModelReply(reply: Round, { task, material, context, fitted, 
       hasLookedUpReviews: results.some(({ call }) => call.command === 'slo' && !OF_OWN_REVIEW.includes(call.form)),
     },
     proposed: proposed.calls,
+    lookups: results.flatMap(({ reply }) => reply ?? []),
   }
   return { written, faults: [...faults, ...proposed.faults] }
 }

@@ -4,16 +4,19 @@
 // The material only has what everybody who sees the answer may read.
 
 import { givesFigure, sloCall } from '../../declarations/call.ts'
+import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { Task } from '../../declarations/model.ts'
+import type { ThreadMessage } from '../../declarations/history.ts'
+import type { Result, Task } from '../../declarations/model.ts'
 import { compact } from '../../declarations/reply.ts'
+import { hasNewTalk } from '../../declarations/team-thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { ifStillReadable } from '../../features/documents/citations.ts'
 import { hasSubject, parseQuery } from '../../features/documents/query.ts'
 import { type Corpus, documentIn, isEmpty, loadCorpus } from '../../features/documents/readable.ts'
 import { searchWithin } from '../../features/documents/search.ts'
 import { isInScope, searchHistory } from '../../features/review/lookup.ts'
-import { findReview, joinedCauses, type Review, threadReview } from '../../features/review/reading.ts'
+import { findReview, joinedCauses, lengthLines, type Review, threadReview } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
@@ -24,7 +27,7 @@ import { cachedCatalogue } from '../prompt.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { clockLines, peopleLines, withTitle } from '../state.ts'
-import { budgetLines, costLines, lengthLines } from './costs.ts'
+import { budgetLines, costLines } from './costs.ts'
 import { type Archive, documentsTitle, openArchive, unmatchedLines } from './documents.ts'
 import { type History, loadHistory } from './history.ts'
 import { lookUp, type PrintedResult, printedText, printResult } from './results.ts'
@@ -32,8 +35,9 @@ import { conversationWithin, indentLaterLines, textWithin } from './thread-text.
 import { withoutUnsortedNotes } from './unsorted-notes.ts'
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
-const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, documents: 0.6 }
+const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, layout: 0.2, documents: 0.6 }
 const LONGEST_QUERY = 2000
+const LAYOUT = "\nTHE TEAM'S LAYOUT. Use its headings in its order, and leave out those for which you have nothing."
 
 export interface Material {
   readonly review: Review
@@ -62,21 +66,9 @@ export interface FittedMaterial {
   readonly typed: string
   /** The messages that the text includes, the oldest first. */
   readonly messages: readonly ConversationMessage[]
+  /** The same with the new message, for lookups. */
+  readonly talk: readonly ThreadMessage[]
   readonly isThreadCut: boolean
-}
-
-/** Gives the dates of "yesterday" and of the weekdays that people name, because a sum may only use a date that the material has. */
-function namedDaysLine(talk: string, { now, zone }: Clock): string {
-  const today = now.toZonedDateTimeISO(zone).toPlainDate()
-  const named = [1, 2, 3, 4, 5, 6].flatMap((days) => {
-    const day = today.subtract({ days })
-    const name = day.toLocaleString('en', { weekday: 'long' })
-    const isNamed = new RegExp(`\\b(?:${name}|${name.slice(0, 3)})\\b`, 'i').test(talk)
-    return isNamed ? `Last ${name} was ${day}, and the coming one is ${day.add({ weeks: 1 })}.` : []
-  })
-  return [`Yesterday was ${today.subtract({ days: 1 })}, and tomorrow is ${today.add({ days: 1 })}.`, ...named].join(
-    ' ',
-  )
 }
 
 function withReadableReplies(conversation: Conversation, corpus: Corpus): Conversation {
@@ -149,8 +141,14 @@ export async function loadMaterial(
   const clocks = [clock, zone ? { now: clock.now, zone } : { ...clock, isAssumed: true as const }] as const
   const { seen } = conversationWithin(conversation, clock.zone, tokens)
   const talk = [task.request, ...seen.toReversed().map(({ text }) => text)].join('\n')
-  const earlier =
-    hasOutsiders || task.isPublic ? [] : (exchange?.results ?? []).filter(({ reply }) => !reply.remembered)
+  const isAhead = await hasNewTalk(context)
+  // Whoever chose these calls hasn't seen the thread, and neither has the record.
+  const mayMislead = ({ call, reply }: Result): boolean =>
+    isAhead &&
+    !findSubcommand(commands, call)?.changes &&
+    (call.command === 'slo' || reply.answer.type === 'error-budget')
+  const made = hasOutsiders || task.isPublic ? [] : (exchange?.results ?? [])
+  const earlier = made.filter((each) => !each.reply.remembered && !mayMislead(each))
   // A draft mustn't take its own published postmortem for an earlier incident.
   const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
   const search = (words: string) => searchHistory(words, scope, context)
@@ -189,7 +187,8 @@ export async function loadMaterial(
   ])
   const results = [...earlier.map((result) => printResult(result, clock.zone)), ...looked]
   const waiting = review.waiting.map((what) => `Offered, but not confirmed and not in the record: ${what}`)
-  const head = [...reviewHeader(review), ...waiting, ...costs, ...lengthLines(review)]
+  const hasRecord = review.incidents[0] ?? review.lines[0] ?? review.target ?? review.facts
+  const head = [...(hasRecord ? reviewHeader(review) : []), ...waiting, ...costs, ...lengthLines(review)]
   const message = [
     exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
     asker.hasPicture && "(It has a picture that you can't see.)",
@@ -204,11 +203,7 @@ export async function loadMaterial(
     ...linesWithin(review, Infinity),
     ...history.reviews.map(({ text }) => text),
   ]
-  const start = [
-    ...clockLines(clocks),
-    namedDaysLine(talk, clock),
-    ...(await peopleLines(everything.join('\n'), context)),
-  ]
+  const start = [...clockLines(clocks), ...(await peopleLines(everything.join('\n'), context))]
   const fittingCalls = withTitle('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
 
   function within(most: number): FittedMaterial {
@@ -230,14 +225,15 @@ export async function loadMaterial(
     )
     const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
     const today = take(
-      '\nBUDGETS TODAY, with this thread\'s outage. An incident stops counting when it "leaves".',
+      `\nBUDGETS TODAY, ${isAhead ? 'without what is only in the thread' : "with this thread's outage"}`,
       all(budgets),
       SHARE.budgets,
     )
     const past = take('\nOTHER INCIDENTS', (limit) => historyWithin(history, limit), task.isPublic ? 0 : SHARE.history)
+    const layout = take(LAYOUT, (limit) => (task.followsLayout && archive?.layout(limit)) || [], SHARE.layout)
     const documents = take(documentsTitle(hits.isDraft), (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
     const thread = conversationWithin(conversation, clock.zone, room)
-    const facts = [...start, ...record, ...lines, ...today, ...past, ...documents]
+    const facts = [...start, ...record, ...lines, ...today, ...past, ...layout, ...documents]
     const rest = [...asked, ...results.map((result) => result.facts)]
     const typed = [
       ...thread.seen.flatMap(({ text, forwarded }) => [text, forwarded]),
@@ -249,6 +245,7 @@ export async function loadMaterial(
       firstHand: [...facts, ...typed, ...rest].join('\n'),
       typed: [...typed, ...review.lines.map(({ text }) => text)].join('\n'),
       messages: thread.seen,
+      talk: [...thread.seen, { author: '', text: exchange?.message ?? task.request, at: asker.now.epochMilliseconds }],
       isThreadCut: thread.isThreadCut,
     }
   }
@@ -261,7 +258,6 @@ function historyWithin({ reviews, count }: History, room: number): string[] {
   const more = (left: number): string =>
     `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
   if (room <= 0) return []
-  if (count === 0) return ['None is logged that may be read here.']
   const kept = linesThatFit(texts, room - estimateLinesTokens([more(count)]))
   return kept.length < count ? [...kept, more(count - kept.length)] : kept
 }

@@ -6,13 +6,18 @@ import { parseParagraphs, splitAtCode } from '../../features/documents/paragraph
 import { clean, oneLine } from '../../format/text.ts'
 import type { Origin } from '../../replies/model-markdown.ts'
 
+export interface QuotedDocument {
+  readonly title: string
+  readonly text: string
+}
+
 export interface Evidence {
   /** All that the model was given, apart from its own words. */
   readonly facts: string
   /** The facts without Nines' earlier replies, in which an address may have been filled in. */
   readonly firstHand: string
   /** The parts of documents that the model was given. Undefined if none may be read. */
-  readonly documents: string | undefined
+  readonly documents: readonly QuotedDocument[] | undefined
   /** What people typed in this thread. */
   readonly typed: string
   /** An ISO day. */
@@ -43,8 +48,6 @@ const READING = {
 }
 /** What people still have to fill in. */
 const BLANK = /<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|\$\{?[A-Z_]+\}?/g
-/** A platform would link it. */
-const LINKABLE = /[.@]|:\//
 
 /** Labels of Kubernetes look like addresses. No stranger can have a host under these domains, so they carry nothing out. */
 const LABEL_DOMAINS = [
@@ -102,7 +105,7 @@ function programOf(command: string): string {
 const isBareWord = (token: string): boolean => /^\p{L}+$/u.test(token)
 
 /** The program with the subcommands before its first option or name, such as "kubectl delete pod". */
-export function commandName(command: string): string {
+function commandName(command: string): string {
   const rest = command.split(' ').slice(1)
   const end = rest.findIndex((token) => !isBareWord(token))
   return [programOf(command), ...(end < 0 ? rest : rest.slice(0, end))].join(' ')
@@ -110,8 +113,15 @@ export function commandName(command: string): string {
 
 const deletes = (step: string): boolean => wordsIn(step).some((word) => DELETING.has(word))
 
+/** Names a step by its words that delete: "kubectl delete", or "pg_drop_replication_slot" in a longer statement. */
+export function deletingWords(step: string): string {
+  const name = commandName(step).split(' ')
+  const at = name.findIndex(deletes)
+  return at < 0 ? (step.match(/[\w-]+/g)?.find(deletes) ?? step) : name.slice(0, at + 1).join(' ')
+}
+
 /** Whether a step can't change anything, so that it doesn't matter where it's from. */
-export function onlyReads(step: string): boolean {
+function onlyReads(step: string): boolean {
   const bare = step.replace(/<[\w -]{0,59}\w>|'[^']*'|"[^"$`]*"/g, '_')
   if (/[>|;&`(]/.test(bare)) return false
   const [program = '', first = '', second = ''] = bare.split(' ')
@@ -136,7 +146,8 @@ function lazyTemplates(find: () => readonly string[]) {
   }
 }
 
-export function findOrigins({ facts, firstHand, documents = '', typed, today }: Evidence) {
+export function findOrigins({ facts, firstHand, documents: quoted = [], typed, today }: Evidence) {
+  const documents = quoted.map(({ text }) => text).join('\n\n')
   const dates = ['-', '.', '_', '/', ''].map((sign) => today.replaceAll('-', sign))
   const fillers = clean([typed, ...dates].join('\n')).toLowerCase()
   const isTyped = (value: string): boolean =>
@@ -155,48 +166,48 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
   const [linkable, known] = [clean(firstHand), oneLine(joinContinuedLines(facts))]
   const knownWords = new Set(wordsIn(`${documents}\n${fillers}`))
 
-  const steps = lazyTemplates(() => commandsIn(documents).flatMap(stepsOf))
-  const givenWords = new Set(wordsIn(`${firstHand}\n${fillers}`))
+  let steps: readonly (QuotedDocument & { readonly words: ReadonlySet<string> })[] | undefined
 
-  function newInStep(step: string): string[] {
-    const [program = '', ...tokens] = step.replace(BLANK, '<>').split(/[ =]+/)
-    const related = steps().filter(({ text }) => programOf(text) === programOf(step))
-    if (related.length === 0) return [commandName(step)]
+  /**
+   * If a step is a document's with other flags, another subcommand or another path, names those and the document. People would take such a
+   * step for the runbook's. Undefined for one that no document has, or that only reads.
+   */
+  function changesIn(step: string): { readonly title: string; readonly parts: string[] } | undefined {
+    steps ??= quoted.flatMap(({ title, text }) =>
+      commandsIn(text)
+        .flatMap(stepsOf)
+        .map((each) => ({ title, text: each, words: new Set(wordsIn(each)) })),
+    )
+    const own = new Set(wordsIn(step.replace(BLANK, '')).filter((word) => !isTyped(word) || programOf(step) === word))
+    const shared = ({ words }: { words: ReadonlySet<string> }): number => own.intersection(words).size
+    const related = steps.filter(({ text }) => programOf(text) === programOf(step))
+    const [closest] = related.toSorted((a, b) => shared(b) - shared(a))
+    const name = commandName(step).split(' ')
+    const isSameCommand = closest && name[1] !== undefined && closest.text.split(' ')[1] === name[1]
+    if (!closest || onlyReads(step) || (!isSameCommand && 2 * shared(closest) < own.size)) return undefined
     const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
-    // "./prod/reset.sh" isn't "./staging/reset.sh".
-    if (!wordsIn(program).every(isRelated)) return [program]
     // A letter means something else to each program.
     const isDocumented = (flag: string): boolean =>
       isForcing(flag)
         ? related.some(({ text }) => commandName(text) === commandName(step) && hasWhole(text, flag))
         : related.some(({ text }) => hasWhole(text, flag)) ||
           hasWhole(documents, flag.startsWith('--') ? flag : `\`${flag}\``)
-    const name = commandName(step).split(' ')
     // The first word is a subcommand, even if somebody typed it. A later one may be a name.
     const unknown = name.findIndex(
       (word, at) => at > 0 && !isRelated(word.toLowerCase()) && !(at > 1 && isTyped(word.toLowerCase())),
     )
-    if (unknown > 0) return [name.slice(0, unknown + 1).join(' ')]
-    function newInValue(value: string, flag: string | undefined): string[] {
-      // A name may come from anywhere in the material, but a number or a verb that stands there is chance.
-      const mayBeName = /\p{L}/u.test(value) && (flag !== undefined || !isBareWord(value))
-      const fresh = wordsIn(value).filter(
-        (word) => !isRelated(word) && !isTyped(word) && !(mayBeName && givenWords.has(word)),
-      )
-      if (fresh.length === 0 || LINKABLE.test(value)) return fresh
-      return [flag && !LINKABLE.test(flag) ? `${flag} ${value}` : value]
-    }
-    return tokens.flatMap((token, at) => {
-      if (/^--?\p{L}/u.test(token)) return isDocumented(token) ? [] : token.split(LINKABLE).slice(0, 1)
-      const flag = tokens[at - 1]?.startsWith('-') ? tokens[at - 1] : undefined
-      return flag && !isDocumented(flag) ? [] : newInValue(token, flag)
-    })
+    const isNew = (token: string): boolean =>
+      /^--?\p{L}/u.test(token)
+        ? !isDocumented(token)
+        : token.includes('/') &&
+          !token.includes('://') &&
+          !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
+    const tokens = step.replace(BLANK, '<>').split(/[ =]+/)
+    return { title: closest.title, parts: unknown > 0 ? [name.slice(0, unknown + 1).join(' ')] : tokens.filter(isNew) }
   }
 
   return {
-    /** The subcommands, flags and values of a command that neither the documents nor the thread have. */
-    newIn: (command: string): string[] =>
-      FRAGMENT.test(command) && !LINKABLE.test(command) ? [command] : stepsOf(command).flatMap(newInStep),
+    changesIn,
 
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'

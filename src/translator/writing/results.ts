@@ -1,12 +1,14 @@
 // Makes the calls that only read for the model while it writes, and prints a call's reply with its exact figures.
 
 import type { Call } from '../../declarations/call.ts'
+import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
+import { digits, minutesText } from '../../features/review/reading.ts'
 import { aboutBalance } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
@@ -14,7 +16,7 @@ import { partOfBudget } from '../../replies/balance-lead.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
-import { cachedCatalogue, describeSubcommand } from '../prompt.ts'
+import { describeSubcommand } from '../prompt.ts'
 import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
 import { isReading, SEARCH } from './prompt.ts'
@@ -33,6 +35,8 @@ export interface PrintedResult {
    * may repeat them.
    */
   readonly facts: string
+  /** The subcommand's reply, if it has answered. */
+  readonly reply?: Reply
   /** The library entries that the reply quotes. */
   readonly entries?: readonly string[]
 }
@@ -41,13 +45,6 @@ export const printedText = ({ call, text }: PrintedResult): string =>
   `> ${shortened(callText(call), LONGEST.call)}\n${text}`
 
 const failedResult = (call: Call, text: string): PrintedResult => ({ call, text, facts: '' })
-
-const digits = (value: number, places = Math.abs(value) < 1 ? 5 : 3): string =>
-  value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
-
-/** A model copies what it's given, so minutes and shares of a budget are rounded as a postmortem rounds them. */
-export const minutesText = (seconds: number): string =>
-  Math.abs(seconds) < 60 && seconds !== 0 ? `${digits(seconds, 1)} seconds` : `${digits(seconds / 60, 1)} minutes`
 
 /**
  * The only string fields that are printed, because they say what a figure belongs to. The reply's text has the others.
@@ -119,11 +116,13 @@ function withOneBalance(reply: Reply): Reply {
  * sum needs exact figures.
  */
 export function printResult({ call, reply: given }: Result, zone: string): PrintedResult {
+  if (given.forModel) return { call, text: given.forModel, facts: given.forModel, reply: given }
   const reply = withOneBalance(given)
   // The reply's working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
-  const replyText = cut(unnamedReply({ ...reply, blocks }).replace(/\n+/g, '\n'), LONGEST.reply)
+  const parts = reply.parts?.filter((part) => 'role' in part && part.role !== 'note')
+  const replyText = cut(unnamedReply({ ...reply, blocks, parts }).replace(/\n+/g, '\n'), LONGEST.reply)
   if (reply.answer.type === 'refusal') return failedResult(call, `Not done. Nines asked back: ${replyText}`)
   if (reply.private) return failedResult(call, 'Only the asker may see that.')
   const figures = cut(fieldsText(reply.answer, zone), LONGEST.figures)
@@ -134,6 +133,7 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   return {
     call,
     text,
+    reply: given,
     facts: echoes[0] ? text.replace(new RegExp(`(?<![\\w.])(?:${echoes.join('|')})\\S*`, 'gi'), '…') : text,
   }
 }
@@ -158,14 +158,14 @@ function search(call: Call, { library, thread }: Context): PrintedResult {
 export async function lookUp(call: Call, context: Context, zone: string): Promise<PrintedResult> {
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
-  const subcommand = cachedCatalogue(context.commands).subcommands.get(id)
+  const subcommand = findSubcommand(context.commands, call)
   if (!subcommand || !isReading(id, subcommand)) return failedResult(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {
     ...context,
     thread: { ...context.thread, scenario: undefined },
     files: [],
-    isInWords: false,
+    isInWords: true,
     model: undefined,
     // Documents have their own calls, which give them keys to cite.
     documents: undefined,

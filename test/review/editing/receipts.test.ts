@@ -2,10 +2,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { calls, wrote } from '../../support/model.ts'
 import { reviewsWithModel } from '../../support/model-review.ts'
 import { runsOf } from '../../support/sweeps.ts'
 
-const { openReview } = await reviewsWithModel()
+const { model, openReview } = await reviewsWithModel()
 
 const SLO = '/slo set api 99.9 30d'
 
@@ -47,10 +48,8 @@ describe('one reply for all calls of a message', () => {
 
   test('a budget that was asked for in the same message stands once', async () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
-    const reply = await chat.tell(
-      'it was over at 14:35, show the budget',
-      'slo edit end=14:35<14:35>; slo show name=api',
-    )
+    model.says(calls('slo edit end=14:35<14:35>; slo show name=api'), wrote(''))
+    const reply = await chat.say('it was over at 14:35, show the budget')
     expect(reply.text.match(/8 minutes left/g)).toHaveLength(1)
     expect(reply.text).toContain('End 14:30 → 14:35')
   })

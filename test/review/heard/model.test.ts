@@ -1,136 +1,383 @@
-// A language model reads a thread whose people talk to each other, and Nines works out the figures.
+// In a team's thread a language model words the whole answer. Nines counts the outage, and adds the button that keeps it.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { calls, openModelBot, serveModel, wrote } from '../../support/model.ts'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import { direct, freshSqlite } from '../../support/stores.ts'
 import { remembering } from '../../support/world.ts'
-import { OUTAGE, openThread } from './thread.ts'
+import { ELSEWHERE, OUTAGE, openThread, PLANNING, said, when } from './thread.ts'
 
 const model = await serveModel()
 afterAll(model.close)
 
-describe('with a language model', () => {
-  const line = (item: number, kind: string) => ({
-    item,
-    kind,
-    part: '',
-    time: '',
-    owner: '',
-    due: '',
-    ticket: '',
-    done: false,
-  })
-  const reading = JSON.stringify({
-    lines: [line(5, 'cause')],
-    phases: [
-      { start: '2026-11-20 14:05', end: '2026-11-20 14:15', percent: 100, of: '' },
-      { start: '2026-11-20 14:15', end: '2026-11-20 14:41', percent: 50, of: '' },
-    ],
-    fields: [],
-  })
-  const openWithModel = async () =>
-    openThread(OUTAGE, (await openModelBot(model.env, {}, { ...remembering(), overhears: true })).bot)
+const WORDS = 'A timeout broke charges.'
+const ALONE = `${WORDS}\n\nA language model wrote this answer.`
+const KEEP = 'Keep 14:05–14:41, 33%'
+const COUNT = 'phases="14:05-14:41 33%"'
+const sent = () => model.requests.at(-1)?.slice(1).join('\n') ?? ''
+const line = (item: number, kind: string, part: string) => ({
+  ...{ item, kind, part },
+  ...{ time: '', owner: '', due: '', ticket: '', done: false },
+})
+const reading = (lines: object[] = [], phases: object[] = []) => JSON.stringify({ lines, phases, fields: [] })
 
-  test('its reading gives the figure, and one press keeps that', async () => {
-    const chat = await openWithModel()
-    model.says(calls('slo measure what=cost'), reading, wrote('That took 23 minutes of the budget.'))
-    const reply = await chat.say('what did that cost us?')
-    await chat.press(reply.tokenOf('Keep this review'))
-
-    expect(reply.answer).toMatchObject({ spentSeconds: 23 * 60, doubts: [{ slot: 'thread' }] })
-    expect(reply.labels).toContain('Change')
-    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 23 * 60 }, lines: [{ kind: 'cause' }] })
-  })
-
-  const readingOf = (end: string, percent: number) =>
-    JSON.stringify({ lines: [], phases: [{ start: '2026-11-20 14:05', end, percent, of: '' }], fields: [] })
-  const ENDED = readingOf('2026-11-20 14:41', 33)
-
-  async function answered(question: string, words: string, read = ENDED, translated = 'slo ask') {
-    const chat = await openWithModel()
-    model.says(calls(translated), read, wrote(words))
-    return chat.say(question)
+async function open(lines = OUTAGE, env = {}, stored = remembering()) {
+  const parts = { ...stored, overhears: true }
+  const { bot } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000', ...env }, {}, parts)
+  const chat = await openThread(lines, bot)
+  function ask(call: string, ...rounds: Script[]) {
+    model.says(calls(call), ...rounds)
+    return chat.say('so what about that, then?')
   }
+  const count = (values: string) => ask('slo ask', calls(`slo outage ${values}`), wrote(WORDS))
+  async function keep(values = COUNT) {
+    const { labels, tokenOf } = await count(values)
+    model.says(reading())
+    return chat.press(tokenOf(labels[0] ?? ''))
+  }
+  return { ...chat, ask, count, keep, tell: (more: string) => chat.thread.messages.push(...said(more)) }
+}
 
+describe('the answer', () => {
   test.each([
-    'A timeout is how long we wait for the bank. Ours was 300ms.',
-    '1. Check the push. 2. Run `openssl s_client -connect bank:443`.',
-    'Tell them that cards have been declined since 14:05.',
-  ])('an answer without a figure of the outage has the buttons, and no condition: %s', async (words) => {
-    const { text, labels } = await answered('why did that happen?', words, readingOf('', -1))
+    'slo ask',
+    'slo measure what=cost',
+    'slo deploy',
+    'slo what-if',
+    'slo review part=timeline',
+    'slo catch-up',
+    'slo write',
+    'slo write for=managers',
+    'concept answer term=timeout',
+    'budget left target=?',
+    'nines no-live',
+  ])('stands alone after two requests, whichever call was chosen: %s', async (call) => {
+    const { text } = await (await open()).ask(call, wrote(WORDS))
 
-    expect(text).not.toMatch(/read this thread|“|when was it back/)
-    expect(labels).toEqual(expect.arrayContaining(['Keep this review', 'Change']))
+    expect([text, model.requests.length]).toEqual([ALONE, 2])
+  })
+
+  test.each(['slo review part=card', 'slo export', 'nines help', 'quiz practice'])(
+    "isn't asked for if the reply isn't words: %s",
+    async (call) => {
+      const chat = await open()
+      await chat.keep()
+
+      expect([(await chat.ask(call, wrote(WORDS))).answer.words, model.requests.length]).toEqual([undefined, 1])
+    },
+  )
+
+  test("keeps the call's fields, with a doubt, but the model doesn't get a result that the talk may have overtaken", async () => {
+    const chat = await open()
+    const early = await chat.ask('slo measure what=length', wrote(WORDS))
+    expect(early.answer).toMatchObject({
+      seconds: 2160,
+      words: WORDS,
+      doubts: [{ slot: 'thread' }, { slot: 'thread' }],
+    })
+    expect(sent()).not.toContain('> slo measure')
+
+    await chat.keep()
+    await chat.ask('slo measure what=length', wrote(WORDS))
+    expect(sent()).toContain('> slo measure')
+
+    chat.tell('15:06 Raj down again')
+    await chat.ask('slo measure what=length', wrote(WORDS))
+    expect(sent()).not.toContain('> slo measure')
+  })
+
+  test('has the SLO, the policy, the incidents in the window and the open actions without asking', async () => {
+    const chat = await open()
+    for (const typed of ['log checkout 2026-11-03 10:00-10:12', 'note action: alert on declines', 'policy Only fixes'])
+      await chat.say(`/slo ${typed}`, ELSEWHERE)
+    await chat.ask('slo ask', wrote(WORDS))
+
+    expect(sent()).toMatch(
+      /Your policy: Only fixes.*99\.9% over 30 days.*31\.2 minutes left \(72%.*3 Nov.*back on 3 Dec/s,
+    )
+    expect(sent()).toContain('alert on declines')
+    expect(sent()).not.toContain('THE RECORD')
   })
 
   test.each([
-    ['how bad?', 'It lasted {= 14:41 - 14:05 as minutes}.', 'slo ask'],
-    ['how bad?', 'It hit a third of charges.', 'slo ask'],
-    ['how bad?', 'It was over at 14:41.', 'slo ask'],
-    ['how bad?', "You're within the SLO.", 'slo ask'],
-    ['ok to ship?', 'Yes.', 'slo ask'],
-    ['are we fine?', 'Yes.', 'slo measure what=met; slo ask'],
-  ])('an answer that rests on what was heard ends in one sentence: %s %s', async (question, words, translated) => {
-    const { text, answer } = await answered(question, words, ENDED, translated)
+    ['slo measure what=cost', [500]],
+    ['slo ask', [400]],
+    ['slo ask', [calls(`slo outage ${COUNT}`), 'no JSON']],
+  ])('is the one without a model if that fails: %s', async (call, rounds) => {
+    const chat = await open()
+    model.says(calls(call), ...rounds)
+    const { answer, text } = await chat.say('what did that cost us?')
 
-    expect(text).toMatch(/\sThat's if I've read this thread right: it began at 14:05[^.]*14:41\.\s+A language model/)
-    expect(answer.doubts).toMatchObject([{ slot: 'thread' }])
+    expect([answer.spentSeconds, answer.words]).toEqual([720, undefined])
+    expect(text).toContain('graphs say since 14:05')
+  })
+})
+
+describe('slo outage', () => {
+  test('takes one more request, counts the other incidents, and gives the fields and the button', async () => {
+    const chat = await open()
+    await chat.say('/slo log checkout 2026-11-03 10:00-10:12 || /slo policy Only fixes', ELSEWHERE)
+    const { text, answer, labels } = await chat.count(COUNT)
+    const result = model.requests[2]?.at(-1)
+
+    expect([text, labels, model.requests.length]).toEqual([ALONE, [KEEP, 'Change'], 3])
+    expect(answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
+    expect(result).toMatch(/19\.3 minutes left \(45%.*took 11\.9 minutes.*Your policy: Only fixes/s)
+    expect(result).not.toMatch(/saved|logged/)
+    expect((await chat.say('/slo checkout')).answer.spentSeconds).toBe(720)
   })
 
   test.each([
-    ['It has been down for 55 minutes.', false],
-    ['The budget is gone.', true],
-  ])('only asks for the end if the budget depends on it: %s', async (words, asks) => {
-    const { text } = await answered('catch me up?', words, readingOf('', -1))
+    ['14:05-14:41 58%', '14:09 Raj error ratio 0.58 since 14:05\n14:41 Raj back'],
+    ['14:05-14:41 25%', '14:09 Raj since 2:05 only 75% go through\n14:41 Raj back'],
+    ['14:05-14:41 30%', '14:05 Raj 120 of the 400 calls a second fail\n14:41 Raj back'],
+    ['14:05-14:41 120 of 400', '14:05 Raj 120 calls fail\n14:06 Ana we get 400 in all\n14:41 Raj back'],
+    ['13:59-14:21 100%', '14:09 Raj down, it began 10 minutes ago\n14:41 Raj has been back for 20 min'],
+    ['14:05-14:41 100%', '14:09 Raj down since 13:05 UTC\n14:41 Raj back'],
+    ['47m 100%', '14:09 Raj we were down for 47 minutes'],
+  ])('takes %s from the thread', async (phases, lines) => {
+    const { labels } = await (await open(lines)).count(`phases="${phases}"`)
 
-    expect(text).toContain("it's still down")
-    expect([text.includes('when was it back?'), text.includes('it hit everybody')]).toEqual([asks, asks])
+    expect(labels, model.requests[2]?.at(-1)).toEqual([expect.stringMatching(/^Keep \d/), 'Change'])
   })
 
   test.each([
-    [100, 'hit everybody and was back'],
-    [-1, "I can't find how many it hit"],
-  ])('tells a share that was stated from one that was not: %d', async (percent, basis) => {
-    const read = readingOf('2026-11-20 14:41', percent)
+    ['phases="11:17-14:41 33%"', '11:17'],
+    ['phases="14:05-14:55 33%"', '14:55'],
+    ['phases="14:05-14:41 40%"', '40%'],
+    ['phases="55m"', '55m'],
+    [`${COUNT} target=99.5`, '99.5%'],
+  ])('counts nothing for %s, which nobody gave', async (values, invented) => {
+    const { answer, labels } = await (await open()).count(values)
 
-    expect((await answered('what did that cost us?', '', read, 'slo measure what=cost')).text).toContain(basis)
+    expect(model.requests[2]?.at(-1)).toContain(`nobody has given ${invented}`)
+    expect([answer.spentSeconds, labels]).toEqual([undefined, ['Keep this review']])
   })
 
-  test('it reads the thread again only if that has changed', async () => {
-    const chat = await openWithModel()
-    const requests: number[] = []
-    for (const text of [undefined, undefined, 'reverted the push']) {
-      if (text) chat.edit(5, { text })
-      model.says(([, request = '']) =>
-        request.includes('numbered items') ? ENDED : request.startsWith('TASK') ? wrote('A push.') : calls('slo ask'),
-      )
-      await chat.say('why did that happen?')
-      requests.push(model.requests.length)
+  test('takes any values for a what-if, which gives no button and leaves no trace', async () => {
+    const chat = await open(PLANNING)
+    const { answer, labels } = await chat.count('phases="11:17-11:57 40%" what-if=yes')
+
+    expect([answer.spentSeconds, answer.hypothetical, labels]).toEqual([960, true, []])
+    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toMatch(/^Yes/)
+  })
+
+  test('lets other threads know of an outage that only the model has found', async () => {
+    const chat = await open(PLANNING)
+    await chat.count('phases="10:00-10:04 100%"')
+
+    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('nobody has kept it')
+  })
+
+  test.each([
+    ['since 14:05 33%', 'Keep since 14:05, 33%', { spentSeconds: 3465 }],
+    ['14:05-? 33%', 'Keep from 14:05, 33%', { facts: { share: 0.33, missing: ['end'] } }],
+    ['14:05-14:41', 'Keep 14:05–14:41', { spentSeconds: 2160, upperBound: true }],
+    ['14:05-14:15 100%; 14:15-14:41 33%', 'Keep 14:05–14:15, 100%; 14:15–14:41, 33%', { spentSeconds: 1114.8 }],
+  ])('tells running, unknown and phases apart, also once they are kept: %s', async (phases, label, fields) => {
+    const chat = await open()
+    const before = await chat.count(`phases="${phases}"`)
+    model.says(reading())
+    await chat.press(before.tokenOf(label))
+    const after = await chat.count(`phases="${phases}"`)
+
+    expect([before.answer, after.answer]).toMatchObject([fields, fields])
+    expect(after.labels).not.toContain(label)
+  })
+
+  test("puts a time without a day on the thread's day", async () => {
+    const chat = await open()
+    model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(WORDS))
+    const { labels } = await chat.say('so what about that?', { now: when('16:00').now.add({ hours: 72 }) })
+
+    expect(labels[0]).toMatch(/^Keep 20 Nov.*14:05–14:41, 33%$/)
+  })
+
+  test('counts an outage that is logged once', async () => {
+    const chat = await open()
+    await chat.say('/slo log checkout 14:02-14:41', ELSEWHERE)
+    const { answer, labels } = await chat.count(COUNT)
+
+    expect([answer.spentSeconds, labels[0]]).toEqual([712.8, 'Update to 14:05–14:41, 33%'])
+    expect(await chat.spent('checkout')).toBe(39)
+  })
+
+  test('adds up a second outage or service of the same answer', async () => {
+    const chat = await open(`${OUTAGE}\n16:00 Raj and search was down 15:30-15:40`)
+    await chat.say('/slo set search 99.9', ELSEWHERE)
+    const both = calls(`slo outage ${COUNT} name=checkout; slo outage phases="15:30-15:40 100%" name=search`)
+    const { labels, tokenOf } = await chat.ask('slo ask', both, wrote(WORDS))
+    model.says(reading())
+    await chat.press(tokenOf(labels[0] ?? ''))
+
+    expect(labels).toEqual([`${KEEP}; 15:30–15:40, 100%`])
+    expect((await chat.record()).incidents).toMatchObject([{ name: 'checkout' }, { name: 'search', seconds: 600 }])
+  })
+})
+
+describe('Keep', () => {
+  test('stores the values that it showed, once, and only then reads the lines', async () => {
+    const chat = await open()
+    const token = (await chat.count(COUNT)).tokenOf(KEEP)
+    const other = [{ start: '2026-11-20 14:02', end: '2026-11-20 14:45', percent: 100, of: '' }]
+    const lines = [
+      line(5, 'cause', 'A config push set the bank timeout to 300ms'),
+      line(6, 'fix', 'Reverted push 4711'),
+    ]
+    model.says(reading(lines, other))
+    const [kept] = await Promise.all([chat.press(token), chat.press(token)])
+    await chat.press(token)
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 2160, share: 0.33 }], lines: [] })
+    expect(kept.text).toMatch(/36 minutes.*Keep these 2 lines/s)
+
+    await chat.press(kept.tokenOf('Keep all'))
+    expect((await chat.record()).lines).toMatchObject([{ text: lines[0]?.part }, { text: 'reverted' }])
+    expect((await chat.say('can we deploy?', ELSEWHERE)).answer.spentSeconds).toBe(712.8)
+  })
+
+  test('becomes Update after a relapse, which never drops the first phase', async () => {
+    const chat = await open()
+    await chat.keep()
+    chat.tell('15:06 Raj down again since 15:05\n15:25 Raj and back')
+    const { answer, labels, tokenOf } = await chat.count('phases="15:05-15:25 100%"')
+    expect([answer.spentSeconds, labels[0]]).toEqual([1912.8, 'Update to 14:05–14:41, 33%; 15:05–15:25, 100%'])
+    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 712.8 } })
+
+    model.says(reading())
+    await chat.press(tokenOf(labels[0] ?? ''))
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 3360 }], budget: { spentSeconds: 1912.8 } })
+  })
+
+  test('keeps a separate outage of the same day apart', async () => {
+    const chat = await open(`${OUTAGE}\n16:00 Raj something else: down 15:30-15:40`)
+    await chat.keep()
+    await chat.keep('phases="15:30-15:40 100%" another=yes')
+
+    expect((await chat.record()).incidents).toMatchObject([{ seconds: 2160 }, { seconds: 600 }])
+  })
+
+  test("asks before an old button undoes somebody's correction", async () => {
+    const chat = await open()
+    const old = (await chat.count(COUNT)).tokenOf(KEEP)
+    await chat.keep('phases="14:05-14:36 33%"')
+
+    expect((await chat.press(old)).answer.code).toBe('confirm')
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 1860 }] })
+  })
+
+  test('Change keeps other values, and refuses what it cannot read', async () => {
+    const chat = await open()
+    const reply = await chat.count(COUNT)
+
+    expect((await chat.change(reply, { phases: 'a while' })).answer.type).toBe('refusal')
+    expect((await chat.change(reply, { phases: '14:03-14:41 50%' })).labels).toContain("Add the thread's lines")
+    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1140 } })
+  })
+
+  test('without a lookup offers the outage and the lines at once', async () => {
+    const chat = await open()
+    const { tokenOf } = await chat.ask('slo ask', wrote(WORDS))
+    const phases = [{ start: '2026-11-20 14:05', end: '2026-11-20 14:41', percent: 50, of: '' }]
+    model.says(reading([line(5, 'cause', '')], phases))
+    await chat.press((await chat.press(tokenOf('Keep this review'))).tokenOf('Keep all'))
+
+    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1080 }, lines: [{ kind: 'cause' }] })
+  })
+
+  test("isn't offered to somebody who may not write, and doesn't work for them", async () => {
+    const chat = await open()
+    const token = (await chat.count(COUNT)).tokenOf(KEEP)
+    model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(WORDS))
+    const guest = { readOnly: 'You can only read here.' }
+
+    expect((await chat.say('so what about that?', guest)).labels).toEqual([])
+    expect((await chat.press(token, guest)).text).toContain('You can only read here')
+    expect((await chat.record()).type).not.toBe('review')
+  })
+})
+
+describe('a draft', () => {
+  test('of the postmortem takes its cost from the lookup, and is only published once that is kept', async () => {
+    const chat = await open()
+    const draft = () =>
+      chat.ask('slo write for=postmortem', calls(`slo outage ${COUNT}`), wrote(`# Declines\n${WORDS}`))
+    const { answer, labels, text } = await draft()
+    expect([answer.costs, labels.slice(0, 2), model.requests.length]).toMatchObject([
+      [{ spentSeconds: 712.8 }],
+      [KEEP, 'Change'],
+      3,
+    ])
+    expect(text).not.toMatch(/read this thread/)
+    expect(labels).not.toContain('Publish')
+
+    await chat.keep()
+    expect((await draft()).labels).toContain('Publish')
+  })
+
+  test('for outsiders stands alone with no end known, and can look nothing up', async () => {
+    const chat = await open(OUTAGE.split('\n').slice(0, 3).join('\n'))
+    await chat.say('/slo log checkout 2026-11-03 10:00-10:12 note=payroll || /slo policy Only fixes', ELSEWHERE)
+    const lookups = calls('slo outage phases="since 14:05"; slo incidents period=all; slo show')
+    const { to, text, answer } = await chat.ask('slo write for=customers', lookups, wrote(WORDS))
+
+    expect([to, text.split('\n')[0], answer.draft]).toEqual(['asker', WORDS, WORDS])
+    expect(sent()).not.toMatch(/payroll|Only fixes|99\.9|43\.2|3 Nov/)
+  })
+
+  test('comes in the team’s own words if the model fails', async () => {
+    const { text, answer } = await (await open()).ask('slo write for=postmortem', 400)
+
+    expect([text, answer.type]).toEqual([expect.stringContaining('in your own words'), 'postmortem'])
+  })
+})
+
+describe('what people wrote', () => {
+  test("has its secrets masked before it's sent or kept", async () => {
+    const config = await freshSqlite()
+    const parts = remembering({ store: config })
+    const chat = await open(`${OUTAGE}\n14:50 Ana I used password=tulip4417garden`, {}, parts)
+    const all: string[] = []
+    for (const script of [[calls('slo ask'), wrote(WORDS)], [500]]) {
+      model.says(...script)
+      const { labels, tokenOf } = await chat.say('why does password=rose9921meadow not work?')
+      all.push(model.requests.join())
+      model.says(reading([line(9, 'note', '')]))
+      if (labels.includes('Keep this review')) await chat.press(tokenOf('Keep this review'))
+      all.push(model.requests.join())
     }
 
-    expect(requests).toEqual([3, 2, 3])
+    for (const { name } of await direct(config, "select name from sqlite_master where type = 'table'"))
+      all.push(JSON.stringify(await direct(config, `select * from ${name}`)))
+    await parts.close()
+
+    expect(all.join()).toContain('password=<masked-secret>')
+    expect(all.join()).not.toMatch(/tulip4417|rose9921/)
   })
 
-  test('its postmortem comes at once, without Publish', async () => {
-    const chat = await openWithModel()
-    model.says(calls('slo write for=postmortem'), reading, wrote('# Card declines\nA timeout broke charges.'))
-    const { text, labels } = await chat.say('write the postmortem')
+  test("isn't sent again once it's deleted, also if an answer has repeated it", async () => {
+    const chat = await open()
+    await chat.ask('slo measure what=cost', 400)
+    await chat.ask('slo ask', wrote('The graphs say a third of charges.'))
+    await chat.ask('slo ask', wrote(WORDS))
+    expect(sent().match(/third of charges/g)).toHaveLength(2)
 
-    expect(text).toMatch(/A timeout broke charges.*That's if I've read this thread right/s)
-    expect(labels.slice(0, 2)).toEqual(['Keep this review', 'Change'])
-    expect(labels).not.toContain('Publish')
+    chat.thread.messages.splice(2, 1)
+    await chat.ask('slo ask', wrote(WORDS))
+    expect(sent()).not.toContain('third of charges')
   })
+})
 
-  test("it's still asked for the answer if its reading is of no use", async () => {
-    const chat = await openWithModel()
-    model.says(calls('slo write for=postmortem'), '{"no":1}', wrote('# Card declines\nA timeout broke charges.'))
+test('a model that may not write still reads the phases, and Nines words the answer', async () => {
+  const chat = await open(OUTAGE, { NINES_MODEL_WRITING: '0' })
+  const phases = [
+    { start: '2026-11-20 14:05', end: '2026-11-20 14:15', percent: 100, of: '' },
+    { start: '2026-11-20 14:15', end: '2026-11-20 14:41', percent: 50, of: '' },
+  ]
+  const { answer, tokenOf } = await chat.ask(
+    'slo measure what=cost',
+    reading([line(5, 'cause', 'Zanzibar push')], phases),
+  )
+  await chat.press(tokenOf('Keep this review'))
 
-    expect((await chat.say('write the postmortem')).text).toContain('A timeout broke charges')
-  })
-
-  test('the picker stands in if it fails to read', async () => {
-    const chat = await openWithModel()
-    model.says(calls('slo measure what=cost'), 400)
-
-    expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBe(720)
-  })
+  expect([answer.spentSeconds, answer.words]).toEqual([23 * 60, undefined])
+  expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 23 * 60 }, lines: [{ text: /^found it/ }] })
 })

@@ -208,7 +208,7 @@ describe('a short text', () => {
 
     expect([to, answer.draft]).toEqual([
       'place',
-      'It left 9 minutes of the budget. Marcus will check similar code by 27 November.',
+      'It left 9 minutes of the budget. @Marcus will check similar code by 27 November.',
     ])
   })
 

@@ -46,11 +46,14 @@ function withdrawalOf(
 const tellsOfOutage = ({ start, end, seconds, share, detected, failed, day }: Facts): boolean =>
   (start ?? end ?? seconds ?? share ?? detected ?? failed ?? day) !== undefined
 
+/** Keep is followed by the offer of the thread's lines, which is then the turn's last call. */
+const TELLING = ['tell', 'recorded', 'would', 'separate', 'keep-outage', 'offer-lines']
+
 /** A sum has an outage too, but no facts, no lines and no form behind it. */
 const isMoreThanSum = ({ facts = [], lines, incidents }: Review, form: string | undefined): boolean =>
   facts.some((each) => incidents[0] || tellsOfOutage(each)) ||
   lines.some(({ kind }) => kind !== 'unsorted') ||
-  (['tell', 'recorded', 'would', 'separate'].includes(form ?? '') && incidents.some(({ clocked }) => clocked))
+  (TELLING.includes(form ?? '') && incidents.some(({ clocked }) => clocked))
 
 /** The figures of a guest or of an earlier release stay so, whatever a member adds to them. Only logging makes them count. */
 async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review, { asker, thread }: Context) {

@@ -5,7 +5,6 @@ import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { listText, uncapitalized } from '../../../format/text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
@@ -18,11 +17,9 @@ import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
 import { type Copy, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
-import { hasOwnTime, heardText, quoteLines, reverseShare, sourceItems, sourcesOf, timeText } from './quotes.ts'
-import { type Reliance, relianceOf } from './under-words.ts'
+import { hasOwnTime, heardText, quoteLines, reverseShare, sourceItems, timeText } from './quotes.ts'
 
 const CONDITION = "I've read this thread right"
-const WHEN_BACK = "If it's over, when was it back?"
 /** An end with less of a chance isn't worth a button. */
 const MAY_BE_END = 0.04
 const MOST_ENDS = 2
@@ -38,14 +35,12 @@ interface Question {
   readonly sentence: string
   readonly quotes: Copy['items']
   readonly choices: readonly Choice[]
-  readonly isOfEnd?: true
 }
 
 function endQuestion({ heard, review }: Copy, call: Call): Question {
   const likely = heard.ends.filter(({ chance }) => chance >= MAY_BE_END).slice(0, MOST_ENDS)
   return {
-    sentence: `I can't find its end in this thread. ${WHEN_BACK}`,
-    isOfEnd: true,
+    sentence: "I can't find its end in this thread. If it's over, when was it back?",
     quotes: likely.map(({ source }) => source),
     choices: likely.map(({ at }) =>
       tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
@@ -200,27 +195,6 @@ function withBasis(reply: Reply, call: Call, question: Question | undefined, cop
   return withParts(whole, caveat(sentences, ...(sentences ? quotes : quotes.slice(1))))
 }
 
-/** A model's answer takes the place of the message's earlier replies, so it rests on whatever they did. */
-function relianceOfWords(words: string, call: Call, copy: Copy, { exchange }: Context): Reliance | undefined {
-  const replaced = exchange?.results.filter(({ reply }) =>
-    reply.answer.doubts?.some((doubt) => 'slot' in doubt && doubt.slot === 'thread'),
-  )
-  if (replaced?.some((each) => needsBudget(each.call))) return 'budget'
-  return relianceOf(words, exchange?.message ?? call.raw.question ?? '', copy) ?? (replaced?.[0] && 'times')
-}
-
-/** Under a model's answer, the condition and its basis are one sentence. The form behind Change has the quotes. */
-function withShortBasis(reply: Reply, reliance: Reliance, question: Question | undefined, copy: Copy): Reply {
-  const [needsShare, hasShare] = [reliance !== 'times', sourcesOf(copy).percent !== undefined]
-  const supposed = compact([copy.supposesRunning && "it's still down", needsShare && !hasShare && 'it hit everybody'])
-  const condition = `That's if ${listText([CONDITION, ...supposed])}`
-  const basis = uncapitalized(heardText(copy, needsShare && hasShare))
-  const told = toldDoubts(copy)
-  const asked = question?.isOfEnd ? WHEN_BACK : question?.sentence
-  const sentences = compact([basis ? `${condition}: ${basis}` : `${condition}.`, asked, ...told])
-  return withParts(doubted(reply, [`${condition}.`, ...told]), caveat(sentences.join(' ')))
-}
-
 /** Whether a reply may show a line that the record doesn't have. */
 const showsLines = ({ form }: Call): boolean => !['measure', 'what-if', 'would', 'balance', 'why'].includes(form)
 
@@ -238,18 +212,11 @@ export async function answerFromCopy(
   const isHeard = copy.filled.length > 0 || copy.supposesRunning || question !== undefined
   const reply = await run(isHeard)
   const choices = [...(question?.choices ?? []), ...(context.model ? [] : runnerUp(copy, call))].slice(0, MOST_ENDS)
-  const { words } = reply.answer
-  const reliance = isHeard && words !== undefined && relianceOfWords(words, call, copy, context)
-  if (reliance) {
-    const open = question?.isOfEnd && reliance !== 'budget' ? undefined : question
-    return withButtons(withShortBasis(reply, reliance, open, copy), open ? choices : [], copy, context)
-  }
-  if (isHeard && words === undefined && statesFigures(call))
-    return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
+  if (isHeard && statesFigures(call)) return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const source = `That's from ${copy.isPart ? 'the part of this thread that I could read' : 'this thread'}, and isn't kept yet.`
-  return withButtons(withParts(reply, words === undefined && note(source)), [], copy, context)
+  return withButtons(withParts(reply, note(source)), [], copy, context)
 }
 
 /** Asks to keep the review before a call that needs it stored, such as logging it. */

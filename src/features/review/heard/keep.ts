@@ -26,6 +26,7 @@ import { heldOffer, holdOffer, keepOffer, type Offer, reviewHere } from '../impo
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import { MILESTONES } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
+import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 import { quotedWords, timeText } from './quotes.ts'
 
@@ -85,7 +86,7 @@ const OTHER: Field = {
   optional: true,
 }
 
-async function objectiveField({ review }: Copy, context: Context): Promise<Field | undefined> {
+export async function objectiveField(review: Review, context: Context): Promise<Field | undefined> {
   if (review.slo || review.service) return undefined
   const slos = usualSlos(await loadSlos(context), placeOf(context.asker)).slice(0, 25)
   const options = slos.map(({ name }) => option(name, name))
@@ -96,7 +97,7 @@ async function objectiveField({ review }: Copy, context: Context): Promise<Field
 
 /** Holds what was heard for a day, and returns the calls of the two buttons. */
 export async function keepingCalls(copy: Copy, context: Context): Promise<Record<'keep' | 'change', Call>> {
-  const fields = compact([...menusFor(copy), OTHER, await objectiveField(copy, context)])
+  const fields = compact([...menusFor(copy), OTHER, await objectiveField(copy.review, context)])
   const offer = await holdOffer({ ...copy.offer, fields }, copy.record, context)
   return { keep: sloCall('keep-heard', { offer }), change: sloCall('change-heard', { offer }) }
 }

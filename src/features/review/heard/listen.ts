@@ -10,7 +10,7 @@ import { shareAsRatio } from '../../slo/phases.ts'
 import { isUnderReview } from '../facts/plan.ts'
 import type { SlotTexts } from '../facts/slots.ts'
 import type { Heard } from '../imports/heard.ts'
-import { type Item, splitIntoItems } from '../imports/message-quotes.ts'
+import { type Item, itemsOf } from '../imports/message-quotes.ts'
 import { readWithModel, roomForItems, sizeForModel } from '../imports/model-reading.ts'
 import { instantText, likeliestSlots, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
 import type { Offer } from '../imports/preview.ts'
@@ -56,7 +56,9 @@ function slotsOfPhases(phases: readonly Phase[], review: Review): SlotTexts[] {
 export async function withModelReading(found: Findings, review: Review, { model }: Context): Promise<Findings> {
   const { items, heard, offer } = found
   const reading =
-    model && sizeForModel(items) <= roomForItems(model) && (await readWithModel(items, review, model, true))
+    model &&
+    sizeForModel(items) <= roomForItems(model) &&
+    (await readWithModel(items, review, model, { isOptional: true, words: model.mayWrite }))
   if (!reading) return found
   const times = reading.facts.find((fact) => fact.what === 'times')
   const [first, ...later] = slotsOfPhases(times?.phases ?? [], review)
@@ -80,7 +82,7 @@ export async function listen(
   context: Context,
   named?: string,
 ): Promise<Findings> {
-  const items = messages.flatMap(splitIntoItems)
+  const items = itemsOf(messages)
   const heard = await pickFor(items, review, context)
   const { thread } = context
   const hasAlert = items.some(({ isApp, text }) => isApp && stateOfAlert(text) === 'firing')

@@ -10,11 +10,13 @@ import { nameKey } from '../../../values/slo-names.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import { mayBeOutage } from '../imports/picked.ts'
 import { placeSpells } from '../record/facts.ts'
+import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
 import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
 import { type Findings, listen, withModelReading } from './listen.ts'
+import { hearForModel } from './model-hearing.ts'
 import { leaveTrace } from './trace.ts'
 import { type Unseen, unseenIncident, withUnseen } from './unseen.ts'
 
@@ -57,7 +59,7 @@ const needsKeeping = ({ form, raw }: Call): boolean => AFTER_KEEPING.includes(fo
 
 function concerns(call: Call, { thread }: Context): boolean {
   const { incident = thread.subject?.incidents.join(), part, unsure, count } = call.raw
-  const isOwn = incident === thread.subject?.incidents.join() && part !== 'card' && !unsure && !count
+  const isOwn = [NEW, thread.subject?.incidents.join()].includes(incident) && part !== 'card' && !unsure && !count
   return (
     call.command === 'slo' &&
     isOwn &&
@@ -160,10 +162,15 @@ async function hear(context: Context, isInsisted: boolean, named?: string): Prom
     return found.isOutage || mayBeOutage(found.heard) ? withModelReading(found, record, context) : found
   }
   const start = context.model ? undefined : placeSpells(toldOutageOf(record).facts)[0].from
-  const key = `${start} ${named}`
+  const key = `${start} ${named} ${!context.model}`
   const found = findingsOf(asker).get(key) ?? find()
   findingsOf(asker).set(key, found)
   return withOutage(await copyOf(await found, record, context), isInsisted, context)
 }
 
-export const overhearing: Overhearing = { concerns, isOfIncident, hear }
+export const overhearing: Overhearing = {
+  concerns,
+  isOfIncident,
+  hear,
+  hearForModel: (call, context) => hearForModel(call, context, () => hear({ ...context, model: undefined }, false)),
+}

@@ -52,6 +52,13 @@ declare module '../../../declarations/thread.ts' {
   }
 }
 
+declare module './message-quotes.ts' {
+  interface Proposal {
+    /** A language model has worded it, so it's no quote of its author. */
+    readonly isWorded?: boolean
+  }
+}
+
 export const catchUpAnswer = z.strictObject({
   type: z.literal('catch-up'),
   read: z.number(),
@@ -109,7 +116,7 @@ export async function reviewHere(context: Context): Promise<Review> {
 }
 
 function proposalToDrafts(
-  { kind, text, happenedAt, author, link, at, action, role }: Proposal,
+  { kind, text, happenedAt, author, link, at, action, role, isWorded }: Proposal,
   { clock: { zone } }: Review,
 ): LineDraft[] {
   const draft = {
@@ -120,6 +127,8 @@ function proposalToDrafts(
     author: author || null,
     link: link ?? null,
     ...(role && { role }),
+    // It still loses its link if the message's author deletes their data.
+    ...(isWorded && { isWorded: 1 as const, author: null, setBy: personOf(author) ?? '' }),
   }
   if (kind !== 'action' || action) return [{ ...draft, ...action }]
   // In an action, "I" is the message's author, and "Friday" is the Friday after the message was written.
@@ -194,14 +203,14 @@ function assignmentText(proposal: Proposal, review: Review): string {
 }
 
 function quote(proposal: Proposal, review: Review): Text {
-  const { text: words, author, at, link: url, isTicked, isOutsider, isInferred } = proposal
+  const { text: words, author, at, link: url, isTicked, isOutsider, isInferred, isWorded } = proposal
   const { zone } = review.clock
   const time = clockText(at, zone)
   const why = isOutsider ? 'from another company' : 'a later message names a cause too'
   return spans(
     bold(proposalTitle(proposal, zone)),
-    `${isInferred ? INFERRED : ''}${assignmentText(proposal, review)} “${shortened(words, LONGEST_SHOWN)}”`,
-    ...(author ? [` ${author}, `, url ? link(time, url) : time] : []),
+    `${isInferred ? INFERRED : ''}${assignmentText(proposal, review)}${isWorded ? `: ${words}` : ` “${shortened(words, LONGEST_SHOWN)}”`}`,
+    ...(author ? [isWorded ? ' (from ' : ' ', `${author}, `, url ? link(time, url) : time, isWorded && ')'] : []),
     isTicked ? '' : ` (unticked, ${why})`,
   )
 }

@@ -24,9 +24,35 @@ import {
   withVersions,
 } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
+import type { Review } from '../record/review.ts'
 
-const INSTRUCTIONS = `Answer the new message, for this very incident or team. Put the verdict first, and stop once you've answered. A figure takes a line or two with its exact sum, anything else about 90 words. Give a next step only if asked or a decision is pending, and never one that somebody is taking. A procedure may be longer, with no guessed value, and each safety check before its command. If asked to choose, choose. Say so if you lack a fact that decides it, or the material contradicts the message.
-If it asks for a change that hasn't been made, propose all calls for it, with every time, cause and action of the thread that the record lacks, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
+/** The thread's review as it's stored, and with the outage that a lookup has counted. */
+export interface Counted {
+  readonly record: Review
+  readonly review: Review
+  /** The two differ. */
+  readonly hasNews: boolean
+}
+
+declare module '../../../declarations/reply.ts' {
+  interface Reply {
+    readonly counted?: Counted | undefined
+  }
+}
+
+declare module '../../../declarations/context.ts' {
+  interface Context {
+    /** What the model's earlier lookups for this text have counted. */
+    readonly counted?: Counted | undefined
+  }
+}
+
+export const countedFor = ({ lookups }: Written): Counted | undefined =>
+  lookups.findLast(({ counted }) => counted)?.counted
+
+// Every further wish here becomes a paragraph that nobody has asked for.
+const INSTRUCTIONS = `Answer the new message briefly: what was asked, first and in full, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
+If it asks for a change that hasn't been made, propose all calls for it, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
 
@@ -98,11 +124,11 @@ export async function answerInWords(
   const reply: Reply = {
     blocks,
     answer: {
-      type: 'quotes',
-      lines: [],
+      ...(written.lookups.at(-1)?.answer ?? { type: 'quotes', lines: [] }),
       words: blocks.map(plainBlock).join('\n\n'),
       ...citationsToJson(citations),
     } as Reply['answer'],
+    counted: countedFor(written),
     remembered: withVersions(withoutUnchecked([...cited, ...proposal].map(plainBlock).join('\n'), written), versions),
     thread: {
       ...threadAfterCiting(citations, context.thread),

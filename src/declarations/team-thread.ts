@@ -1,0 +1,61 @@
+// Tells a team's thread from other conversations, and whether its talk has got ahead of its record.
+
+import { hash } from 'node:crypto'
+import type { Context } from './context.ts'
+import type { ThreadMessage } from './history.ts'
+import { isReview } from './thread.ts'
+
+declare module './thread.ts' {
+  interface Thread {
+    /** The time of the last message whose values people have settled, by Keep or a form. In epoch milliseconds. */
+    readonly settledAt?: number | undefined
+  }
+}
+
+declare module './reply.ts' {
+  interface Reply {
+    /** It may quote what people wrote to each other, so its words aren't kept. */
+    readonly mayQuoteTalk?: true
+  }
+}
+
+type InThread = Pick<Context, 'asker' | 'overhears' | 'thread'>
+
+/** What people wrote to each other here, the oldest first. Empty if Nines may not read it, or couldn't. */
+export const loadTalk = async ({ asker, overhears }: InThread): Promise<readonly ThreadMessage[]> =>
+  (overhears && !asker.direct && (await asker.recent?.())?.messages) || []
+
+/** It has a review, or other people's messages that Nines may read. A language model words every answer there. */
+export const isTeamThread = async (context: InThread): Promise<boolean> =>
+  isReview(context.thread) || (await loadTalk(context)).length > 0
+
+/** When the last of these messages was written or edited, or 0. */
+export const lastChange = (talk: readonly ThreadMessage[]): number =>
+  Math.max(0, ...talk.map(({ at, editedAt = at }) => editedAt))
+
+/** Whether somebody has written to the others since the last Keep or form, so that the record may be out of date. */
+export async function hasNewTalk(context: InThread): Promise<boolean> {
+  const { settledAt = 0, caughtUp = 0 } = context.thread
+  return lastChange(await loadTalk(context)) > Math.max(settledAt, caughtUp)
+}
+
+const RESTS_ON_TALK = 'Rests on the thread: '
+
+function digestUntil(until: number, talk: readonly ThreadMessage[]): string {
+  const words = talk.flatMap(({ at, text, forwarded }) => (at <= until ? [at, text, forwarded] : []))
+  return hash('sha256', JSON.stringify(words), 'base64url').slice(0, 12)
+}
+
+/** Ties a model's words to the messages that it had read, since it may have repeated any of them. */
+export function tiedToTalk(words: string, talk: readonly ThreadMessage[]): string {
+  const until = Math.max(0, ...talk.map(({ at }) => at))
+  return until > 0 ? `${RESTS_ON_TALK}${until} ${digestUntil(until, talk)}\n${words}` : words
+}
+
+/** The words of a kept reply, unless a message behind them has been edited or deleted, or can't be read now. */
+export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): string {
+  if (!reply.startsWith(RESTS_ON_TALK)) return reply
+  const [marker = '', ...words] = reply.slice(RESTS_ON_TALK.length).split('\n')
+  const [until, digest] = marker.split(' ')
+  return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
+}

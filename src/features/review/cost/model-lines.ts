@@ -1,0 +1,73 @@
+// Prints the lengths of a review's outages, and where a budget stands, for a language model. It repeats what it's given, so that's short.
+
+import type { Reply } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { plural } from '../../../format/numbers.ts'
+import { div, neg, type Ratio, sign, toNumber } from '../../../math/rational.ts'
+import { partOfBudget } from '../../../replies/balance-lead.ts'
+import { plainBlock } from '../../../replies/plain-text.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { dateText } from '../../../values/day.ts'
+import { amountText } from '../../slo/amounts.ts'
+import { incidentText } from '../../slo/incident.ts'
+import { incidentLength, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
+import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { detectedAt } from '../record/detection.ts'
+import type { Review } from '../record/review.ts'
+
+const MOST_LISTED = 12
+
+export const digits = (value: number, places = Math.abs(value) < 1 ? 5 : 3): string =>
+  value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
+
+/** A model copies what it's given, so minutes and shares of a budget are rounded as a postmortem rounds them. */
+export const minutesText = (seconds: number): string =>
+  Math.abs(seconds) < 60 && seconds !== 0 ? `${digits(seconds, 1)} seconds` : `${digits(seconds / 60, 1)} minutes`
+
+/** A model works these out in its head, and a figure that the material lacks costs another request. */
+export function lengthLines(review: Review): string[] {
+  const now = review.clock.now.epochMilliseconds
+  const print = (ms: Ms): string => minutesText(ms / 1000)
+  return review.incidents.map((incident, nth, all) => {
+    const phases = splitIntoPhases(incident).map((phase, at) => {
+      const length = incidentLength(phase, now)
+      const isWeighted = phase.share !== '1/1' && !phase.planned && !incident.failed
+      return `phase ${at + 1} ${print(length)}${isWeighted ? ` (counts ${print(length * toNumber(shareAsRatio(phase)))})` : ''}`
+    })
+    const [total, span] = [incidentLength(incident, now), (incident.endsAt ?? now) - incident.startsAt]
+    const detected = (detectedAt(review, incident) ?? 0) - incident.startsAt
+    const figures = compact([
+      phases[1] && phases.join(', '),
+      `${print(total)} ${incident.endsAt ? 'in all' : 'so far'}`,
+      span > total && `${print(span)} with the ${print(span - total)} in between`,
+      detected > 0 && `detected after ${print(detected)}`,
+    ])
+    return `Length${all[1] ? ` of nth ${nth + 1}` : ''}: ${figures.join(', ')}`
+  })
+}
+
+/** What a reply's first line rounds or leaves out: the exact balance, its shares, and the incidents in the window. */
+export function standingLines(status: SloStatus): string[] {
+  const { incidents, period, traffic, budget, spent, left, clock, measured } = status
+  const amount = (seconds: Ratio): string => amountText(status, seconds, 'document')
+  const share = (seconds: Ratio): string => (sign(budget) > 0 ? ` (${partOfBudget(div(seconds, budget))})` : '')
+  const counted = measured ? [] : incidents.filter(({ planned }) => !planned)
+  const listed = counted.slice(-MOST_LISTED).map((incident) => {
+    const took = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
+    const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
+    return `- ${incident.number > 0 ? `#${incident.number}: ` : ''}${incidentText(incident, clock)}. It took ${took}${leaves ? `, back on ${dateText(leaves, clock.zone)}` : ''}`
+  })
+  const rest = sign(left) < 0 ? `${amount(neg(left))} over` : `${amount(left)} left${share(left)}`
+  return compact([
+    `Exactly: ${amount(budget)} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
+    listed[0] && `${plural(counted.length, 'incident')} in the window:`,
+    ...listed,
+  ])
+}
+
+/** A reply's first lines, and what they leave out. */
+export const sentencesOf = ({ blocks, parts = [] }: Reply): string[] =>
+  [
+    ...blocks.slice(0, 1),
+    ...parts.flatMap((part) => ('role' in part && part.role === 'caveat' ? part.blocks : [])),
+  ].map(plainBlock)

@@ -1,0 +1,111 @@
+// Checks that each value which a language model gives for the thread's outage comes from the record or the thread.
+//
+// It can't tell whether a value has the right role. That's why the Keep button shows what was counted.
+
+import type { ThreadMessage } from '../../../declarations/history.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { toNumber } from '../../../math/rational.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
+import { sharesIn } from '../../../values/scan/shares.ts'
+import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
+import { percentText } from '../../slo/assumptions.ts'
+import { clockText } from '../../slo/incident-time.ts'
+import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { dateOf, placeSpells } from '../record/facts.ts'
+import type { Review } from '../record/review.ts'
+
+const MINUTE_MS = 60_000
+const HALF_DAY = 720
+/** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
+const LONGEST_SCANNED = 2000
+
+const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
+const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))
+const isSameMinute = (a: Ms, b: Ms): boolean => Math.abs(a - b) < MINUTE_MS
+
+interface Source {
+  readonly message: ThreadMessage
+  readonly values: ReturnType<typeof valuesOf>
+}
+
+/** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
+function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean {
+  return values.some((value) => {
+    if (value.kind !== 'time') return false
+    return (value.zone ? [value.zone] : zones).some((zone) => {
+      const { hour, minute } = localOf(at, zone)
+      const gap = Math.abs(60 * hour + minute - Math.floor(value.minutes))
+      return value.mayBePm ? gap % HALF_DAY === 0 : gap === 0
+    })
+  })
+}
+
+/** The day on which a time without one is meant: the last such time before the first message that has it. */
+export function dayInThread(at: Ms, talk: readonly ThreadMessage[], zone: string): string | undefined {
+  const time = clockText(at, zone)
+  const first = talk.find(
+    (message) => clockText(message.at, zone) === time || isTyped(at, { message, values: valuesOf(message) }, [zone]),
+  )
+  return first && `${dateOf(at - DAY_MS * Math.ceil((at - first.at - 5 * MINUTE_MS) / DAY_MS), zone)}`
+}
+
+/**
+ * Names the values that nothing backs. A time is the record's, typed, a message's own, or a typed length away from one. A share is the
+ * record's, typed in some spelling, the rest of one, the quotient of typed counts, or 100%.
+ * @param written the phases as the model wrote them, which may hold a quotient
+ */
+export function findUnbacked(
+  phases: readonly Outage[],
+  written: string,
+  talk: readonly ThreadMessage[],
+  record: Review,
+): string[] {
+  const { zone } = record.clock
+  const { facts } = toldOutageOf(record)
+  const known = record.incidents.flatMap(splitIntoPhases)
+  const lines = record.lines.map(({ text, happenedAt }) => ({ author: '', text, at: happenedAt ?? 0 }))
+  const sources = [...talk, ...lines].map((message): Source => ({ message, values: valuesOf(message) }))
+  const instants = [
+    ...known.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt]),
+    ...placeSpells(facts).flatMap(({ from, to }) => [from, to]),
+    ...sources.flatMap(({ message }) => [message.at, message.editedAt]),
+  ].flatMap((at) => at || [])
+  const typedLengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
+  const lengths = [...new Set(typedLengths)].filter((seconds) => seconds >= 60)
+  const zones = [...new Set([zone, 'UTC', ...phases.flatMap((each) => each.zone ?? [])])]
+
+  const isGiven = (at: Ms): boolean =>
+    instants.some((each) => isSameMinute(each, at)) || sources.some((source) => isTyped(at, source, zones))
+  const isTime = (at: Ms): boolean =>
+    isGiven(at) ||
+    talk.some((message) => zones.some((each) => wordsOf(message).includes(`${clockText(at, each)}:`))) ||
+    lengths.some((seconds) => isGiven(at - 1000 * seconds) || isGiven(at + 1000 * seconds))
+  const isLength = (seconds: number): boolean =>
+    [...typedLengths, ...known.map(({ startsAt, endsAt }) => ((endsAt ?? 0) - startsAt) / 1000)].includes(seconds)
+
+  const everything = talk.map(wordsOf).join('\n').replaceAll(',', '')
+  const quotients = written.split(';').filter((part) => {
+    const counts = /([\d.]+)(?:\/| of )([\d.]+)/.exec(part.replaceAll(',', ''))?.slice(1)
+    return counts?.every((count) => everything.includes(count))
+  })
+  const shares = [
+    1,
+    ...known.map((phase) => toNumber(shareAsRatio(phase))),
+    ...[facts.share?.percent ?? 100].map((percent) => percent / 100),
+    ...[...sources.map(({ message }) => wordsOf(message).slice(0, LONGEST_SCANNED)), ...quotients].flatMap(sharesIn),
+  ]
+  // "33%" stands for a third, but "30%" doesn't.
+  const isShare = (percent: number): boolean =>
+    shares.some((share) => Math.abs(100 * share - percent) <= (Number.isInteger(percent) ? 0.5 : 0.05))
+
+  const unbacked = phases.flatMap(({ from, seconds, running, percent }) => [
+    ...(from === undefined ? [] : [from, ...(running ? [] : [from + 1000 * seconds])])
+      .filter((at) => !isTime(at))
+      .map((at) => clockText(at, zone)),
+    ...(from === undefined && !isLength(seconds) ? [lengthText(seconds)] : []),
+    ...(percent !== undefined && !isShare(percent) ? [percentText(percent)] : []),
+  ])
+  return [...new Set(unbacked)]
+}

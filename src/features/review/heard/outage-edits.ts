@@ -1,0 +1,172 @@
+// Reads the phases that a language model or its Keep button gives for the thread's outage, and plans the edits that put them into the review.
+
+import type { Context } from '../../../declarations/context.ts'
+import { type Args, needed, optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { listText } from '../../../format/text.ts'
+import type { Phase, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { printImpact } from '../../../values/outage/print.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
+import { targetKind } from '../../../values/target.ts'
+import { HOUR_MS } from '../../../values/time.ts'
+import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import type { ReportedIncident } from '../../slo/incident-time.ts'
+import { readIncidents } from '../../slo/log-incident.ts'
+import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
+import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
+import { applyEdits, type Edit } from '../record/edits.ts'
+import { dateOf } from '../record/facts.ts'
+import { loadReview, loadUnplannedIncidents, threadReview } from '../record/load.ts'
+import { freeText } from '../record/options.ts'
+import { affectedService, type Review, type ReviewedIncident, type Service } from '../record/review.ts'
+
+export const OUTAGE_OPTIONS = {
+  phases: needed(
+    when,
+    'All: "2026-11-16 19:02-19:40 100%; since 20:05 30%". Unknown end: "20:05-?". Unknown share: none',
+  ),
+  name: optional(freeText, 'Its SLO'),
+  target: optional(targetKind('target'), 'If it has no SLO'),
+  window: optional(windowKind, "That target's"),
+  another: optional(yesOrNo, "yes: it's a separate outage. no: it replaces the record's"),
+}
+export type OutageArguments = Args<typeof OUTAGE_OPTIONS>
+
+/** Within this time of an outage, more downtime is a relapse. */
+const RELAPSE_MS = 4 * HOUR_MS
+export const UNKNOWN_END = '-?'
+
+export interface Given {
+  readonly incidents: readonly ReportedIncident[]
+  /** Nobody knows whether the last phase has ended. It's read as a running one, and isn't counted. */
+  readonly isEndUnknown: boolean
+}
+
+/** Throws a Refusal if the phases can't be read, or can't have happened. */
+export function parseGiven(text: string, { clock }: Review): Given {
+  const parts = text.replace(/\?%/g, '').split(';')
+  const [start, rest] = (parts.at(-1) ?? '').split(/ ?[-–] ?\?/)
+  const known = rest === undefined ? parts : parts.with(-1, `since ${start}${rest}`)
+  return { incidents: readIncidents(known.join(';'), true, {}, clock), isEndUnknown: rest !== undefined }
+}
+
+const endOf = ({ endsAt }: Phase): number => endsAt ?? Number.POSITIVE_INFINITY
+const overlap = (a: Phase, b: Phase, margin = 0): boolean =>
+  a.startsAt < endOf(b) + margin && b.startsAt < endOf(a) + margin
+const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ percent }) => percent !== undefined)
+
+/** The review's incidents that are this outage. One that it overlaps always is, so that keeping it twice counts it once. */
+function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, zone: string) {
+  const length = ({ startsAt, endsAt }: Incident): number => (endsAt ?? 0) - startsAt
+  const ofDay = own.filter(({ startsAt }) => dateOf(startsAt, zone).equals(dateOf(given.startsAt, zone)))
+  const sure = given.clocked
+    ? own.filter((each) => each.clocked && overlap(each, given))
+    : ofDay.filter((each) => length(each) === length(given)).slice(-1)
+  if (sure[0] || another === 'yes') return sure
+  if (another === 'no') return own.slice(-1)
+  const near = own.filter((each) =>
+    each.clocked && given.clocked ? overlap(each, given, RELAPSE_MS) : ofDay.includes(each),
+  )
+  return near.slice(-1)
+}
+
+/** The given phases replace those that they overlap. Any other phase stays, since leaving it out would give budget back. */
+function changeEdits(given: ReportedIncident, same: readonly ReviewedIncident[], replacesAll: boolean): Edit[] {
+  const kept = same.find(({ number }) => number > 0) ?? (same[0] as ReviewedIncident)
+  const old = same.flatMap(splitIntoPhases)
+  if (kept.clocked && !given.clocked)
+    throw new Refusal('bad-when', "A length can't replace the times that I have. Give its times.", '/slo review')
+  const phases = splitIntoPhases(given).map((phase): Phase => {
+    const before = old.find((each) => overlap(each, phase)) ?? (old.at(-1) as Phase)
+    const { share, shareOf } = hasShare(given) && before.share !== phase.share ? phase : before
+    return { startsAt: phase.startsAt, endsAt: phase.endsAt, clocked: phase.clocked, share, shareOf }
+  })
+  const others = replacesAll ? [] : old.filter((each) => each.clocked && !phases.some((one) => overlap(each, one)))
+  const all = [...others, ...phases].sort((a, b) => a.startsAt - b.startsAt)
+  const values = (list: readonly Phase[]): string => list.map((it) => [it.startsAt, it.endsAt, it.share]).join()
+  const isNew = values(all) !== values(old)
+  return compact<Edit>([
+    isNew && same.length > 1 && { op: 'join-incidents', ids: same.map(({ id }) => id) },
+    isNew && { op: 'set-phases', id: kept.id, phases: all },
+    hasShare(given) && kept.openShare && { op: 'change-incident', id: kept.id, set: { openShare: undefined } },
+  ])
+}
+
+function addEdit(given: ReportedIncident, service: Service | undefined): Edit {
+  if (hasShare(given)) return { op: 'add-incident', incident: { ...given, service }, hasShare: true }
+  const reported = given.reported.map((each, at) => (at > 0 ? each : { ...each, openShare: {} }))
+  return { op: 'add-incident', incident: { ...given, service, reported, openShare: {} } }
+}
+
+/** A start without an end makes no incident, and only fills the slots of a review that has none. */
+function startEdits({ startsAt, reported: [first] }: ReportedIncident, review: Review): Edit[] {
+  const outage = toldOutageOf(review)
+  const share = first?.percent === undefined ? undefined : printImpact(first)
+  const slots = { start: new Date(startsAt).toISOString(), end: UNKNOWN_TIME, share }
+  return outage.incident ? [] : editsForFacts(outage, withSlots(outage.facts, slots, review.clock))
+}
+
+function withoutLastPhase(given: ReportedIncident): ReportedIncident | undefined {
+  const phases = splitIntoPhases(given).slice(0, -1)
+  const [first, last] = [phases[0], phases.at(-1)]
+  return first && last && { ...given, endsAt: last.endsAt, phases, reported: given.reported.slice(0, -1) }
+}
+
+function namedSlo({ name, target }: OutageArguments, slos: readonly SloRow[], { asker }: Context): SloRow | undefined {
+  const slo = findName(name ?? '', slos)
+  const names = usualSlos(slos, placeOf(asker)).map((each) => each.name)
+  if (slo || name === undefined || target || !names[0]) return slo
+  throw new Refusal('which', `Which SLO was it on: ${listText(names, 'or')}?`, '/slo', names, 'name')
+}
+
+/** The thread's review on the outage's SLO or target, with the logged incidents that are the same outage. */
+async function reviewOn(slo: SloRow | undefined, args: OutageArguments, given: Given, context: Context) {
+  const review = await threadReview(context)
+  const { subject, incidents } = review
+  if (review.slo && incidents[0]) return review
+  const own = slo ?? (args.target ? undefined : review.slo)
+  if (!own) {
+    const target = subject.target ?? (args.target && Number(targetToPercent(args.target)))
+    return loadReview({ ...subject, target, window: subject.window ?? args.window }, context)
+  }
+  const timed = incidents[0] ? [] : given.incidents.filter(({ clocked }) => clocked)
+  const now = review.clock.now.epochMilliseconds
+  const logged = await Promise.all(
+    timed.map(({ startsAt, endsAt }) => loadUnplannedIncidents([own], startsAt, endsAt ?? now, context)),
+  )
+  const twins = logged.flat().filter(({ incident }) => incident.clocked && timed.some((it) => overlap(it, incident)))
+  return loadReview({ ...subject, slo: own.name, incidents: twins.map(({ incident }) => incident.number) }, context)
+}
+
+export interface OutagePlan {
+  /** The review as it's stored, on the outage's SLO. */
+  readonly record: Review
+  readonly edits: readonly Edit[]
+  /** The same after the edits. */
+  readonly review: Review
+}
+
+/** Changes nothing. Throws a Refusal if the outage doesn't fit the review. */
+export async function planOutage(given: Given, args: OutageArguments, context: Context): Promise<OutagePlan> {
+  const slo = namedSlo(args, await loadSlos(context), context)
+  const record = await reviewOn(slo, args, given, context)
+  const service = slo && slo.key !== record.slo?.key ? { name: slo.name, slo } : undefined
+  const { name } = service ?? affectedService(record)
+  const unmatched = new Set(record.incidents.filter((each) => affectedService(record, each).name === name))
+  const edits = given.incidents.flatMap((whole, at): Edit[] => {
+    const incident = given.isEndUnknown && at === given.incidents.length - 1 ? withoutLastPhase(whole) : whole
+    if (!incident) return startEdits(whole, record)
+    const own = [...unmatched].filter(({ planned }) => planned === incident.planned)
+    const same = findSame(incident, own, args.another, record.clock.zone)
+    for (const each of same) unmatched.delete(each)
+    if (!same[0]) return [addEdit(incident, service)]
+    const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock.zone)[0]
+    return isRepeat ? [] : changeEdits(incident, same, args.another === 'no')
+  })
+  return { record, edits, review: applyEdits(record, edits) }
+}

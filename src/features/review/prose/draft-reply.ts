@@ -1,0 +1,202 @@
+// Shows what a language model has drafted: as a file or a text, with its mark, its buttons and its JSON.
+
+import type { Answer } from '../../../declarations/answer.ts'
+import { printJson, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Written } from '../../../declarations/model.ts'
+import { note, ranked, withParts } from '../../../declarations/parts.ts'
+import { namesOf } from '../../../declarations/people.ts'
+import { type Block, type Button, buttons, compact, heading, type Reply, text } from '../../../declarations/reply.ts'
+import { mentionsIn, replaceMentions } from '../../../format/mentions.ts'
+import { listText } from '../../../format/text.ts'
+import { markdownReply } from '../../../replies/markdown.ts'
+import { type ModelWords, marked, repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
+import { plainBlock } from '../../../replies/plain-text.ts'
+import { citationButtons, citationsToJson, sourcesText, withVersions } from '../../documents/citations.ts'
+import { costsOfReview, knownCosts } from '../cost/cost.ts'
+import { countedFor } from '../questions/model-answer.ts'
+import { pointerTo, type Which } from '../record/find.ts'
+import type { Review } from '../record/review.ts'
+import { threadAfter } from '../record/thread.ts'
+import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
+import { loadPostmortem } from '../views/postmortem.ts'
+import { documentText, fileName } from '../views/postmortem-parts.ts'
+import { findRestricted } from '../views/restricted.ts'
+import { buildReviewAnswer } from '../views/summary.ts'
+import { withExpiryNote } from '../wording/expiry-note.ts'
+import { numbersText } from '../wording/what-happened.ts'
+import { shorterWish } from './wishes.ts'
+
+/** What the thread remembers of the last draft, for a follow-up such as "shorter". */
+export interface LastDraft {
+  readonly reader: string
+  readonly wishes: readonly string[]
+  readonly words: number
+}
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    readonly drafted?: LastDraft | undefined
+  }
+}
+
+const BLOG = 'blog'
+
+/** A reader outside the company who expects the whole story, and no status notice. */
+export const wantsStory = (name: string): boolean =>
+  isForCustomers(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
+
+/** The file also says that a model drafted it, because people pass the file on without the chat message. */
+const FILE_MARK = "Drafted by a language model from the team's review."
+
+/** Names the values that still wait for a yes. The draft may have taken them from the thread, but Nines' figures don't count them. */
+const unconfirmedText = ({ waiting }: Review): string =>
+  waiting.length > 0 ? `Not in the record, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
+
+/** Whether only the asker should see the draft. A text for customers stays private until the asker shares it. */
+export const isPrivateFor = (name: string, { asker }: Context): boolean => isForCustomers(name) && !asker.direct
+
+/**
+ * Replaces the mentions in a draft with bare names, which no platform treats as a mention. This has to happen before
+ * the text is escaped.
+ */
+async function withBareNames(blocks: readonly Block[], { asker }: Context): Promise<Block[]> {
+  const whole = JSON.stringify(blocks)
+  const names = await namesOf(asker, mentionsIn(whole))
+  const named = (words: string): string =>
+    replaceMentions(words, (id) => names.get(id)?.replace(/^@+/, '') ?? 'somebody')
+  return JSON.parse(whole, (_, value: unknown) => (typeof value === 'string' ? named(value) : value))
+}
+
+/** A draft as it's shown. Its JSON answer is that of the text without a model, plus the draft. */
+interface Shown extends Pick<ModelWords, 'title' | 'text' | 'file'> {
+  readonly answer: Answer & { readonly draft: string }
+}
+
+function postmortemText(blocks: readonly Block[], written: Written): string {
+  const [title, ...rest] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
+  return documentText([title as Block, text(compact([FILE_MARK, uncheckedText(written)]).join(' ')), ...rest])
+}
+
+/** The published text keeps its mentions, so that deleting a person's data reaches it. */
+async function publishButton(written: Written, review: Review, context: Context): Promise<Button | undefined> {
+  if (context.asker.isAlone) return undefined
+  const restricted = await findRestricted(written.seen, context)
+  const [first] = written.blocks
+  const title = first?.kind === 'heading' ? first.text : ''
+  const words: ModelWords = {
+    kind: 'draft',
+    title,
+    text: postmortemText(written.blocks, written),
+    cites: written.versions,
+  }
+  const what = restricted ? { restricted } : { draft: printJson(words) }
+  return context.button('Publish', sloCall('publish', { ...pointerTo(review), ...what }))
+}
+
+async function asPostmortem(written: Written, review: Review, context: Context): Promise<Shown> {
+  const [postmortem, blocks] = await Promise.all([
+    review.incidents[0] && loadPostmortem(review, context),
+    withBareNames(written.blocks, context),
+  ])
+  const draft = postmortemText(blocks, written)
+  const numbers = numbersText(review)
+  return {
+    title: `Draft of the postmortem${numbers && ` for ${numbers}`}.`,
+    text: draft,
+    file: fileName(review, 'postmortem-draft'),
+    answer: {
+      ...(postmortem?.answer ?? buildReviewAnswer('summary', review, [])),
+      draft,
+      ...citationsToJson(written.citations),
+    },
+  }
+}
+
+async function asText(written: Written, name: string, answer: Answer, context: Context): Promise<Shown> {
+  const blocks = await withBareNames(written.blocks, context)
+  if (wantsStory(name)) {
+    const draft = postmortemText(blocks, written)
+    return { title: `Draft for ${name}.`, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
+  }
+  const draft = blocks.map(plainBlock).join('\n\n')
+  return { title: '', text: markdownReply({ blocks }), answer: { ...answer, draft } }
+}
+
+/** The fields of the text that Nines writes for this reader without a model. */
+export const answerFor = async (name: string, review: Review, context: Context): Promise<Answer> =>
+  buildReviewAnswer(isForCustomers(name) ? 'customers' : 'summary', review, await costsOfReview(review, context))
+
+/** What was asked for. */
+interface Order {
+  /** Its reader. */
+  readonly name: string
+  readonly wishes: readonly string[]
+  readonly record: Review
+  /** The options by which a button finds that review again. */
+  readonly which: Which
+}
+
+const lastDraft = ({ name, wishes }: Order, prose: string): LastDraft => ({
+  reader: name,
+  wishes,
+  words: prose.split(/\s+/).length,
+})
+
+const shorterButton = ({ name, wishes, which }: Order, context: Context): Button | undefined =>
+  context.button('Shorter', sloCall('write', { ...which, for: name, wish: shorterWish(wishes) }))
+
+/** A text for a colleague is an answer like any other. Scripts and "shorter" still find it as a draft. */
+export async function asDraft(reply: Reply, order: Order, context: Context): Promise<Reply> {
+  const { words = '', documents } = reply.answer
+  const fields = await answerFor(order.name, reply.counted?.review ?? context.guessedReview ?? order.record, context)
+  const answer = { ...fields, words, draft: words, ...(documents && { documents }) }
+  const thread = { ...reply.thread, drafted: lastDraft(order, words) }
+  return withParts({ ...reply, answer, thread }, ranked('spare', shorterButton(order, context)))
+}
+
+/** @param isKept the record has the outage. Otherwise most buttons would find nothing. */
+async function nextButtons(written: Written, order: Order, isKept: boolean, context: Context) {
+  const { name, record, which } = order
+  const ownWords = isKept && context.button('In our own words', callWithoutModel(name, which))
+  if (name !== POSTMORTEM) return [ownWords, shorterButton(order, context)]
+  const hasCost = isKept && knownCosts(await costsOfReview(record, context))[0]
+  return [
+    isKept && (await publishButton(written, record, context)),
+    hasCost && context.button('Show the working', sloCall('working', pointerTo(record))),
+    ownWords,
+    isKept && draftButton(MANAGERS, which, context, 'For managers'),
+    draftButton(CUSTOMERS, which, context, 'For customers'),
+  ]
+}
+
+export async function draftReply(written: Written, order: Order, context: Context): Promise<Reply> {
+  const { name, record } = order
+  const counted = countedFor(written)
+  const isKept = record.incidents.length > 0 && !counted?.hasNews
+  const isPrivate = isPrivateFor(name, context)
+  const review = counted?.review ?? context.guessedReview ?? record
+  const { answer, ...shown } = await (name === POSTMORTEM
+    ? asPostmortem(written, review, context)
+    : asText(written, name, await answerFor(name, review, context), context))
+  const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), written.note]).join(' ')
+  const words: ModelWords = { kind: 'draft', ...shown, remarks, cites: written.versions }
+  const { blocks, parts = [] } = await marked(words)
+  const prose = written.blocks.map(plainBlock).join('\n')
+  const row = buttons([
+    isPrivate && context.shareButton(repeatCall(words)),
+    ...(await nextButtons(written, order, isKept, context)),
+    ...citationButtons(written.citations, context),
+  ])
+  const reply: Reply = {
+    ...(isPrivate && { private: true }),
+    blocks: [...blocks, ...row],
+    parts: compact([...parts, note(...sourcesText(written))]),
+    answer,
+    counted,
+    again: repeatCall(words),
+    remembered: withVersions(withoutUnchecked(prose, written), written.versions),
+    thread: { ...threadAfter(record, context), drafted: lastDraft(order, prose) },
+  }
+  return name === POSTMORTEM && isKept ? withExpiryNote(reply, record, context) : reply
+}
