@@ -54,6 +54,7 @@ export async function startBot(
   const { PATH = '', HOME = '' } = process.env
   const args = ['--max-semi-space-size=16', '--expose-gc', '--import', join(import.meta.dirname, 'soak-probe.ts')]
   const child = spawn(process.execPath, [...args, join(import.meta.dirname, '../src/main.ts')], {
+    cwd: folder,
     env: {
       PATH,
       HOME,

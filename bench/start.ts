@@ -21,6 +21,8 @@ interface Usage {
 
 function run(args: readonly string[], shows = ''): Usage {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', TELL_USAGE, ...args], {
+    // Away from the checkout's nines.env.
+    cwd: import.meta.dirname,
     encoding: 'utf8',
   })
   if (status !== 0 || !stdout.includes(shows)) throw new Error(`${args.join(' ')} failed:\n${stdout}${stderr}`)

@@ -33,6 +33,8 @@ function fillCaches(hash: string): void {
     process.execPath,
     [join(DIST, 'main.js'), 'console', '--jsonl', '--store', ':memory:'],
     {
+      // Away from the checkout's nines.env.
+      cwd: DIST,
       env: { PATH: process.env.PATH },
       input: '/quiz practice',
       encoding: 'utf8',

@@ -15,7 +15,9 @@ else {
   // A failure mustn't fail the installation. The first start tries again and says what's wrong.
   spawnSync(process.execPath, ['scripts/bundle.ts'])
   // The flag is that of `npm start`, because Node keeps a compile cache for each set of flags.
-  spawnSync(process.execPath, ['--max-semi-space-size=16', 'src/main.ts', 'console', '--jsonl'], {
+  spawnSync(process.execPath, ['--max-semi-space-size=16', 'main.ts', 'console', '--jsonl'], {
+    // Away from the checkout's nines.env.
+    cwd: 'src',
     input: '/quiz practice',
   })
 }

@@ -12,7 +12,7 @@ const MAIN = join(import.meta.dirname, '../../src/main.ts')
 function ask(question: string, dir: string, heapMb: number) {
   const env = { NINES_DOCS_DIR: dir, DATA_DIR: folderWith({}) }
   const flags = [`--max-old-space-size=${heapMb}`, '--max-semi-space-size=16']
-  return promisify(execFile)(process.execPath, [...flags, MAIN, 'ask', question], { env, timeout: 400_000 })
+  return promisify(execFile)(process.execPath, [...flags, MAIN, 'ask', question], { cwd: dir, env, timeout: 400_000 })
 }
 
 test('10,000 files with 50 MB of text fit a heap of 1 GB, and a smaller one answers from a part of them', async () => {

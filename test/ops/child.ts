@@ -34,7 +34,14 @@ export const environment = (more: Readonly<Record<string, string>>): Record<stri
 
 /** Resolves once it is ready, or at once. Rejects with what it wrote where it ends before it is ready. */
 export async function startProgram(env: Readonly<Record<string, string>>, wait = true): Promise<Program> {
-  const child = tied(spawn(process.execPath, [MAIN], { env: environment(env), stdio: ['ignore', 'pipe', 'pipe'] }))
+  // Away from the checkout's nines.env.
+  const child = tied(
+    spawn(process.execPath, [MAIN], {
+      cwd: import.meta.dirname,
+      env: environment(env),
+      stdio: ['ignore', 'pipe', 'pipe'],
+    }),
+  )
   const lines: Line[] = []
   let errors = ''
   let wake: (() => void)[] = []

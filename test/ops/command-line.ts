@@ -53,7 +53,8 @@ export async function runProcess(
   input = '',
 ): Promise<Written> {
   const written = { stdout: '', stderr: '' }
-  const child = tied(spawn(process.execPath, [MAIN, ...args], { env: environment(env) }))
+  // Away from the checkout's nines.env.
+  const child = tied(spawn(process.execPath, [MAIN, ...args], { cwd: import.meta.dirname, env: environment(env) }))
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (chunk: string) => {
       written[name] += chunk

@@ -83,7 +83,13 @@ test('a store that a newer version has written: who asks is told kindly, and the
 function converse(at: string, lines: readonly object[], kilobytes: number): Promise<{ type: string; zone?: string }[]> {
   const line = `ulimit -f ${kilobytes * 2}; exec "${process.execPath}" "${MAIN}" console --jsonl --store "${at}"`
   const { PATH = '', HOME = '' } = process.env
-  const child = tied(spawn('/bin/sh', ['-c', line], { env: { PATH, HOME }, stdio: ['pipe', 'pipe', 'ignore'] }))
+  const child = tied(
+    spawn('/bin/sh', ['-c', line], {
+      cwd: import.meta.dirname,
+      env: { PATH, HOME },
+      stdio: ['pipe', 'pipe', 'ignore'],
+    }),
+  )
   let text = ''
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     text += chunk

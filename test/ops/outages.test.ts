@@ -107,7 +107,9 @@ test('the start script replaces its shell, so that a signal from npm reaches the
 })
 
 test('a closed pipe ends the program quietly', { tags: 'slow' }, async () => {
-  const child = tied(spawn(process.execPath, [`${ROOT}/src/main.ts`, 'help'], { env: environment({}) }))
+  const child = tied(
+    spawn(process.execPath, [`${ROOT}/src/main.ts`, 'help'], { cwd: import.meta.dirname, env: environment({}) }),
+  )
   child.stdout.destroy()
   expect(await Promise.all([text(child.stderr), once(child, 'close')])).toEqual(['', [0, null]])
 })

@@ -26,7 +26,10 @@ describe('register', () => {
   test('prints the link that installs the bot', { tags: 'slow' }, async () => {
     const { token, applicationId, apiUrl } = configFor(discord)
     const env = { DISCORD_TOKEN: token, DISCORD_APPLICATION_ID: applicationId, DISCORD_API_URL: apiUrl }
-    const { stdout } = await promisify(execFile)(process.execPath, ['src/main.ts', 'register'], { env })
+    const { stdout } = await promisify(execFile)(process.execPath, ['../../../src/main.ts', 'register'], {
+      cwd: import.meta.dirname,
+      env,
+    })
 
     expect(stdout).toContain(
       `https://discord.com/oauth2/authorize?client_id=${applicationId}&scope=bot+applications.commands&permissions=274878024704`,
