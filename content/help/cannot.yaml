@@ -40,8 +40,8 @@ no-forecast:
 
 no-act:
   title: Paging and restarting
-  answer: I can't page anyone or restart anything, because I don't act outside this chat.
-  buttons: ["What can I ask?"]
+  answer: I can't page anyone or restart anything, because I don't act outside this chat. For a ticket, I can give you a link that opens it filled in.
+  buttons: [Create tickets: /slo actions tickets, "What can I ask?"]
   keywords: [page]
   asked: [page the on call engineer, can you page a team, can you restart the service, can you roll back the deploy, silence the alert,
     acknowledge the page, can you run commands in production, can you escalate or wake someone up]

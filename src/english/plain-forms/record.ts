@@ -217,6 +217,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     does: "Gives links that create the actions' tickets",
     templates: [
       '[can you|could you] (create|open|file|make) [jira|linear|github|gitlab] (tickets|issues) (for|from) [all|each of] [the|these|those|our] [open] (actions|action items|follow-ups)',
+      '(create|open|file|make) (a ticket|tickets) for (action {number}|these|them)',
     ],
     examples: ['create tickets for the actions', 'create Jira tickets for the action items'],
     after: `${LOGGED} || action: add fencing`,

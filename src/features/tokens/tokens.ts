@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { type Call, homeCall } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
-import { needed, optional } from '../../declarations/option.ts'
+import { needed, optional, type ValueKind } from '../../declarations/option.ts'
 import { checkOwner } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, buttons, code, list, menu, type Reply, spans, text } from '../../declarations/reply.ts'
@@ -14,9 +14,10 @@ import { ifAnswered } from '../../runtime/timeout.ts'
 import type { TokenRow } from '../../store/schema.ts'
 import { hashToken, TOKEN_LIFETIME_MS } from '../../store/tokens.ts'
 import { namedChoice } from '../../values/choice.ts'
-import { dateText } from '../../values/day.ts'
 import { plainText } from '../../values/literals.ts'
+import { spotOfMatch } from '../../values/spots.ts'
 import { placeKey, withStore } from '../slo/command-context.ts'
+import { isoText } from '../slo/incident-time.ts'
 
 export const tokensAnswer = z.strictObject({
   type: z.literal('tokens'),
@@ -37,7 +38,7 @@ const idOf = (hash: string): string => hash.slice(0, 8)
 const toJson = ({ hash, person, at }: Pick<TokenRow, 'hash' | 'person' | 'at'>) => ({
   id: idOf(hash),
   owner: mention(person),
-  ends: dateText(at + TOKEN_LIFETIME_MS, 'UTC'),
+  ends: isoText(at + TOKEN_LIFETIME_MS).slice(0, 10),
 })
 
 const loadTokens = (context: Context): Promise<TokenRow[]> =>
@@ -105,30 +106,41 @@ async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
   }
 }
 
+async function revoke(id: string, context: Context): Promise<TokensReply> {
+  const found = (await loadTokens(context)).find(({ hash }) => idOf(hash) === id)
+  if (!found) return listTokens(context, 'No token here has that id. It may have ended already. ')
+  await checkOwner(context.asker, found.person, 'made that token', EXAMPLE)
+  await withStore(context, ({ tokens }) => tokens.remove({ ...placeKey(context.asker), hash: found.hash }))
+  return listTokens(context, `I've revoked ${id}. `)
+}
+
 const ACTS = ['new', 'list', 'revoke'].map((name) => ({ name, written: name }))
+
+const tokenId: ValueKind<string> = {
+  ...plainText('id', 8, EXAMPLE),
+  spot: ({ text: line }) => spotOfMatch(/\b[\da-f]{8}\b/.exec(line)),
+}
 
 export const token = subcommand({
   about: "A token with which your assistant or pipeline reads this channel's record",
-  options: { what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, or list to see and revoke them') },
+  options: {
+    what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, list or revoke'),
+    id: optional(tokenId, 'Which one to revoke'),
+  },
   example: EXAMPLE,
-  // A sentence may be misread, so it only gets the button.
+  // A sentence may be misread, so it only gets the buttons.
   inWords: (): Call => LIST,
-  run({ what }, context): Promise<TokensReply> {
+  run({ what, id }, context): Promise<TokensReply> {
+    if (what?.name === 'revoke' && id) return revoke(id, context)
     // Where a reply can't be for the asker alone, that of a button still is.
     const isOverheard = context.asker.canWhisper === false
-    return (what && what.name !== 'new') || isOverheard ? listTokens(context) : create(context)
+    return (what && what.name !== 'new') || id || isOverheard ? listTokens(context) : create(context)
   },
 })
 
 export const revokeToken = subcommand({
   about: 'Revokes a token',
   hidden: 'plumbing',
-  options: { id: needed(plainText('id', 8, EXAMPLE), 'Which token') },
-  async run({ id }, context): Promise<TokensReply> {
-    const found = (await loadTokens(context)).find(({ hash }) => idOf(hash) === id)
-    if (!found) return listTokens(context, 'That token has already ended. ')
-    await checkOwner(context.asker, found.person, 'made that token', EXAMPLE)
-    await withStore(context, ({ tokens }) => tokens.remove({ ...placeKey(context.asker), hash: found.hash }))
-    return listTokens(context, `I've revoked ${id}. `)
-  },
+  options: { id: needed(tokenId, 'Which token') },
+  run: ({ id }, context): Promise<TokensReply> => revoke(id, context),
 })

@@ -1,6 +1,6 @@
 // Who gets a token, what it reads, and when it ends.
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { RATES } from '../../../adapters/mcp/access.ts'
 import { LIMITS } from '../../../adapters/mcp/http.ts'
 import type { Member } from '../../../src/declarations/adapter.ts'
@@ -8,7 +8,8 @@ import type { Asker } from '../../../src/declarations/context.ts'
 import { maskSecrets } from '../../../src/format/secrets.ts'
 import { createLog } from '../../../src/ops/log.ts'
 import { openArchive } from '../../documents/archive.ts'
-import { FRIDAY } from '../../support/chat.ts'
+import { FRIDAY, openChat } from '../../support/chat.ts'
+import { calls, openModelBot, serveModel } from '../../support/model.ts'
 import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
 import { callTool, openApi } from './run-api.ts'
 
@@ -33,6 +34,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const stored = JSON.stringify(await Promise.all(tables.map((table) => direct(store, `select * from ${table}`))))
 
     expect(made).toMatchObject({ to: 'asker', text: expect.stringContaining(token), labels: ['All tokens'] })
+    expect(made.text).toContain('It ends on 2027-11-20')
     expect(await statusOf(token)).toBe(200)
     expect(stored + JSON.stringify(await list())).not.toContain(token.slice(-20))
   })
@@ -60,7 +62,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ])
     expect((await chat.press(revoke(theirs))).answer.code).toBe('not-yours')
     await chat.press(revoke(theirs), { workspace: 'W2', manager: true })
-    await chat.press(revoke(mine))
+    await chat.say(`/nines token ${mine.labels[1]}`)
     expect([await statusOf(first), await statusOf(second)]).toEqual([401, 200])
     await chat.press(revoke(theirs), { person: 'U3', manages: async () => true })
     expect(await statusOf(second)).toBe(401)
@@ -245,4 +247,17 @@ test("a subscription isn't kept open", async () => {
   const client = await connect(await token())
 
   await expect(client.listen({ toolsListChanged: true })).rejects.toThrow(/limit/i)
+})
+
+test('a language model neither sees a token nor makes one', async () => {
+  const model = await serveModel()
+  onTestFinished(model.close)
+  const chat = openChat({}, (await openModelBot(model.env)).bot)
+  const { token } = (await chat.say('/nines token')).answer
+  model.says(calls('nines token'))
+  const { answer } = await chat.say('please give me another one of those for my pipeline')
+
+  expect(answer).toEqual({ type: 'tokens', tokens: [expect.anything()] })
+  expect(model.requests).not.toEqual([])
+  expect(JSON.stringify(model.requests)).not.toContain(String(token).slice(-20))
 })
