@@ -17,7 +17,8 @@ if (refusal === undefined) {
   for (const stream of [process.stdout, process.stderr]) stream.on('error', end)
   // Not in `main`, which tests call with an environment of their own.
   if (process.argv[2] !== 'demo')
-    for (const warning of (await import('./runtime/env-file.ts')).loadEnvFile()) process.stderr.write(`${warning}\n`)
+    for (const warning of (await import('./runtime/env-file.ts')).loadEnvFile(process.env))
+      process.stderr.write(`${warning}\n`)
   const { CACHE } = await import('./runtime/paths.ts')
   // Node keeps what it has read and compiled of the sources, which halves the next start; so this has to run before they are loaded.
   // Where the folder can't be written, as in a read-only container, everything is compiled anew.

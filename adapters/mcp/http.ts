@@ -7,7 +7,7 @@ import { createInFlight } from '../../src/bot/platform/in-flight.ts'
 import type { LogProblem } from '../../src/declarations/adapter.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import type { Asker } from '../../src/declarations/context.ts'
-import { createHttp, type HttpOptions } from '../../src/ops/http.ts'
+import { createHttp, HEALTHZ, type HttpOptions } from '../../src/ops/http.ts'
 import { type AccessOptions, createAccess, HttpError } from './access.ts'
 import { createServers } from './app.ts'
 
@@ -104,7 +104,7 @@ export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
     }
   }
 
-  const http = createHttp({ host, port, setting: 'NINES_API_PORT' }, (request, response) => {
+  const http = createHttp({ host, port, pages: [HEALTHZ], setting: 'NINES_API_PORT' }, (request, response) => {
     void inFlight.run(() => respond(request, response))
   })
   return { ...http, stop: () => http.stop(() => inFlight.idle()) }

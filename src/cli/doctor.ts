@@ -75,8 +75,22 @@ async function* check(): AsyncGenerator<Finding> {
     const { checkDiscord } = await import('../../adapters/discord/doctor.ts')
     yield* await withClock('Discord', () => checkDiscord(discord, commands, core.prefix, core.readsThreads))
   }
+  yield* serviceFindings(config)
+}
+
+async function* serviceFindings({ core, slack, discord, api }: Config): AsyncGenerator<Finding> {
+  const alone = api ? 'only serves the API' : 'opens the console'
   if (slack || discord) yield* [threadsFinding(core), await checkPort(core)]
-  else yield fine('Platforms', `no credentials are set, so \`${shellLine()}\` opens the console`)
+  else yield fine('Platforms', `no credentials are set, so \`${shellLine()}\` ${alone}`)
+  if (api) yield await apiFinding(core, api.port)
+}
+
+async function apiFinding({ host, port: other }: Config['core'], port: number): Promise<Finding> {
+  if (port !== 0 && port === other)
+    return wrong('API', `NINES_API_PORT and PORT are both ${port}`, 'Give the API a port of its own')
+  const found = { ...(await checkPort({ host, port, setting: 'NINES_API_PORT' })), about: 'API' }
+  if (!found.ok || ['127.0.0.1', '::1', 'localhost'].includes(host)) return found
+  return { ...found, fix: 'If other machines reach it, put a proxy in front, because it has no TLS' }
 }
 
 /** A team may well choose not to have its threads read, so that's advice and no fault. */
@@ -179,7 +193,7 @@ const PORT_FIXES: Readonly<Record<string, string>> = {
 }
 
 /** A port that a running Nines has is fine: it is the one that is checked, or another that this one would take over from. Never throws. */
-export async function checkPort({ host, port }: HttpOptions): Promise<Finding> {
+export async function checkPort({ host, port, setting = 'PORT' }: HttpOptions): Promise<Finding> {
   const place = `${isIPv6(host) ? `[${host}]` : host}:${port}`
   const server = createServer()
   try {
@@ -190,7 +204,7 @@ export async function checkPort({ host, port }: HttpOptions): Promise<Finding> {
     if (code === 'EADDRINUSE' && (await probe(`http://${place}/healthz`)).body.alive === true)
       return fine('Port', `Nines is already running on ${place}`)
     const fix = PORT_FIXES[code] ?? 'Check HOST and PORT'
-    return wrong('Port', `can't listen on ${place} (${code})`, fix)
+    return wrong('Port', `can't listen on ${place} (${code})`, fix.replace('PORT', setting))
   } finally {
     server.close()
   }

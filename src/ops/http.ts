@@ -75,13 +75,18 @@ export function createHttp(
 
 const JSON_TYPE = 'application/json'
 
+export const HEALTHZ: Page = {
+  path: '/healthz',
+  read: async () => ({ status: 200, type: JSON_TYPE, body: '{"alive":true}\n' }),
+}
+
 /**
  * `/healthz`: the process answers. `/readyz`: the store answers and at least one platform is connected, else 503; the body says
  * which is missing. `/metrics`: for Prometheus.
  */
 export function pages({ connected, store }: HealthChecks, metrics: Pick<Metrics, 'text' | 'type'>): readonly Page[] {
   return [
-    { path: '/healthz', read: async () => ({ status: 200, type: JSON_TYPE, body: '{"alive":true}\n' }) },
+    HEALTHZ,
     {
       path: '/readyz',
       async read() {

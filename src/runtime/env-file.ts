@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 const FILE = 'nines.env'
 
 /** Sets the variables that the environment doesn't have. Returns a warning for what it can't read, which never quotes the file. */
-export function loadEnvFile(): string[] {
+export function loadEnvFile(env: NodeJS.ProcessEnv): string[] {
   let lines: string[]
   try {
     lines = readFileSync(FILE, 'utf8').split('\n')
@@ -26,6 +26,6 @@ export function loadEnvFile(): string[] {
       warnings.push(`I skipped line ${at + 1} of ${FILE}, because it isn't NAME=value.`)
   }
   // Node has read its own by now, so they would only reach child processes.
-  for (const [name, value] of settings) if (!name.startsWith('NODE_')) process.env[name] ??= value
+  for (const [name, value] of settings) if (!name.startsWith('NODE_')) env[name] ??= value
   return warnings
 }

@@ -56,9 +56,10 @@ const READERS: Readers = {
     return sloCall('review', { ...whichIncident({ ...words, text: other.join(' ') }), part: part[0] })
   },
   actions(all) {
-    const [, words] = takeWord(takeWord(all, ['open'])[1], ['for', 'of'])
+    const [tickets, others] = takeWord(all, ['tickets'])
+    const [, words] = takeWord(takeWord(others, ['open'])[1], ['for', 'of'])
     if (/^(?:mine|me)$/i.test(words.text)) return sloCall('my-actions')
-    const [format = '', as] = /(?:\bas )?\b(csv|checklist|tickets)\b/i.exec(words.text) ?? []
+    const [format = '', as = tickets] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
     const [late = ''] = /\boverdue\b/i.exec(words.text) ?? []
     const text = words.text.replace(format, '').replace(late, '').trim()
     if (['done', ...ENDED_WORDS].includes(text) && !findName(text, words.slos))

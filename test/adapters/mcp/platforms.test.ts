@@ -123,3 +123,19 @@ test('the bot only loads the SDK if its port is set', async () => {
 
   expect([await loadsSdk({}), await loadsSdk({ NINES_API_PORT: '0' })]).toEqual([false, true])
 })
+
+test('without a platform the bot only serves the API, and doctor knows its port', async () => {
+  const env = environment({ NINES_API_PORT: '0' })
+  await using program = await startProgram(env)
+  const NINES_API_PORT = String((await program.logged('ready')).api)
+  const doctor = async (more: Record<string, string>) => (await runCommand(['doctor'], { ...env, ...more })).stdout
+
+  expect(await doctor({ NINES_API_PORT })).toContain(
+    `ok     API: Nines is already running on 127.0.0.1:${NINES_API_PORT}\n\n`,
+  )
+  expect(await doctor({ NINES_API_PORT, PORT: NINES_API_PORT })).toContain(
+    'WRONG  API: NINES_API_PORT and PORT are both',
+  )
+  expect(await doctor({ HOST: '127.0.0.2' })).toMatch(/API: any free one on 127.0.0.2\n.* it has no TLS/)
+  await expect(startProgram({ NINES_API_PORT })).rejects.toThrow("NINES_API_PORT: can't listen")
+})
