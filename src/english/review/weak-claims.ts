@@ -1,16 +1,19 @@
 // What a message only suggests of an outage: "it's down" means everybody and now, and the time of a fix is a guess at the end.
 
+import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
-import { type Facts, RUNNING } from '../../features/review/reading.ts'
+import { type Facts, parseMoment, placeMoment, RUNNING } from '../../features/review/reading.ts'
 import { todayOf } from '../../values/day.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
+import { HOUR_MS } from '../../values/time.ts'
+import { cuesOf, END } from '../../values/timeline/cues.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import type { ValueRole } from '../tagger/roles.ts'
 import { isLive, tellsOfOutage } from './begin.ts'
 import { type Claim, onlyNamesOutage } from './claims.ts'
-import { instantOption } from './slot-options.ts'
+import { instantOption, slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 
 const REPORTS: readonly PartKind[] = ['open', 'start', 'outage', 'second']
@@ -63,7 +66,19 @@ function edgesByNow(claims: readonly Claim[], { parts, message, review: { clock 
   ])
 }
 
-/** These only fill an empty slot. */
+/** If the fix came after the known end, or requests failed before the known start, one of the two times is wrong. */
+function edgesContradicted(claims: readonly Claim[], { message, parts, review }: Tagged, facts: Facts): Claim[] {
+  const [step, other] = claims
+  const [start, end] = [slotTime('start', facts), slotTime('end', facts)]
+  const moment = step?.role === 'step' && !other && unlessRefused(() => parseMoment(step.text, undefined, review.clock))
+  const at = moment && placeMoment(moment, facts)
+  if (!step || !at || !start || !end) return []
+  const isLater = cuesOf(message.text).end >= END.service && at > end && at - end <= HOUR_MS
+  const isEarlier = parts.some(({ kind }) => kind === 'start') && at < start && start - at <= HOUR_MS
+  return isLater || isEarlier ? [{ ...step, part: undefined, role: isLater ? 'end' : 'start', standing: 'unsure' }] : []
+}
+
+/** These only fill an empty slot, or become a doubt. */
 export function weakClaims(claims: readonly Claim[], tagged: Tagged, facts: Facts): Claim[] {
   const bySteps = edgesBySteps(claims, tagged.parts, facts)
   const ends = [...claims, ...bySteps.filter(({ standing }) => standing === 'derived')]
@@ -71,6 +86,7 @@ export function weakClaims(claims: readonly Claim[], tagged: Tagged, facts: Fact
   return compact([
     wholeShare(claims, tagged.parts, facts),
     ...bySteps,
+    ...edgesContradicted(claims, tagged, facts),
     ...(hasEnd ? [] : edgesByNow(claims, tagged, facts)),
   ])
 }

@@ -34,6 +34,19 @@ test.each([
 ])('%s', async (messages, expected) => expect(await timesAfter(messages)).toBe(expected))
 
 test.each([
+  ['fix was a rollback, service was restored at 09:05', 'Over at 09:05'],
+  ['we rolled back at 09:05 and that fixed it', 'Over at 09:05'],
+  ['the cert expired at 07:55 and requests failed from then on', 'Started at 07:55'],
+  ['we rolled back at 08:45 and that fixed it', undefined],
+  ['the deploy went out at 08:02', undefined],
+  ['I fixed the dashboard at 09:05', undefined],
+])("a step's time is only a doubt if it contradicts the outage: %s", async (words, label) => {
+  const { labels } = await openChat().say(`${SLO} || ${BY_END} || ${words}`)
+
+  expect(labels.find((each) => / at \d/.test(each))).toBe(label)
+})
+
+test.each([
   "I'll change puppet to apply the config in batches",
   'Mia will change puppet to apply the config in batches by Friday',
   "I'm going to change puppet to apply the config in batches",
