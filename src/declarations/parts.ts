@@ -3,6 +3,7 @@
 import { type Block, type Button, compact, type Maybe, type Reply, type Span, text } from './reply.ts'
 
 /**
+ * - `premise`: what the answer supposes, as a question. It opens the first line.
  * - `answer`: what was asked for.
  * - `caveat`: something that changes the answer, such as a number that wasn't used. No shortening drops it.
  * - `change`: what was stored.
@@ -10,7 +11,7 @@ import { type Block, type Button, compact, type Maybe, type Reply, type Span, te
  * - `note`: small print, such as a source.
  * - `aside`: another matter, which keeps its own buttons.
  */
-export type Role = 'answer' | 'caveat' | 'change' | 'question' | 'note' | 'aside'
+export type Role = 'premise' | 'answer' | 'caveat' | 'change' | 'question' | 'note' | 'aside'
 
 /**
  * Where a button stands in the row, from left to right.
@@ -52,6 +53,7 @@ const sentencePart =
     compact(words).length > 0 ? { role, blocks: [text(...words)] } : undefined
 
 /** Each of these is undefined without words. */
+export const premise = sentencePart('premise')
 export const caveat = sentencePart('caveat')
 export const question = sentencePart('question')
 export const note = sentencePart('note')

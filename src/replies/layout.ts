@@ -4,7 +4,16 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { ButtonPart, Part, Rank, Role, TextPart } from '../declarations/parts.ts'
-import { type Block, type BlockOf, type Button, buttons, menu, type Reply, spans } from '../declarations/reply.ts'
+import {
+  type Block,
+  type BlockOf,
+  type Button,
+  buttons,
+  compact,
+  menu,
+  type Reply,
+  spans,
+} from '../declarations/reply.ts'
 
 export const MOST_BUTTONS = 3
 
@@ -60,7 +69,12 @@ export function withRankedButtons(reply: Reply, rank: Rank): Reply {
 /** The parts in their order. Two calls of one message may come with the same caveat, which is said once. */
 function orderedWords(parts: readonly TextPart[]): Block[] {
   const order = parts.some(({ role, blocks }) => role === 'answer' && blocks[0]) ? WITH_ANSWER : WITHOUT_ANSWER
-  return order.flatMap((role) => blocksWith(role, parts))
+  const [first, ...rest] = order.flatMap((role) => blocksWith(role, parts))
+  const [premise] = blocksWith('premise', parts)
+  if (premise?.kind !== 'text' || first?.kind !== 'text') return compact([premise, first, ...rest])
+  const [opening] = first.text
+  const gap = opening && 'text' in opening && opening.text.startsWith('\n') ? '' : ' '
+  return [{ ...first, text: spans(...premise.text, gap, ...first.text) }, ...rest]
 }
 
 function blocksWith(role: Role, parts: readonly TextPart[]): Block[] {

@@ -41,7 +41,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     const [answer, ...more] = await team.say(QUESTION.text)
 
     expect([answer?.to, more]).toEqual(['place', []])
-    expect(answer?.text).toMatch(/^If I've read this thread right, .*28% of the budget/)
+    expect(answer?.text).toMatch(/^Was it down from .*\? Then .*28% of the budget/)
     expect(answer?.text).toContain(`@${team.colleague.name}, 14:11: “${START}”`)
     expect(answer?.text).toContain(`@${team.colleague.name}, 14:41: “${END}”`)
     expect(labelsOf(answer).slice(0, 2)).toEqual(['Keep this review', 'Change'])
@@ -129,7 +129,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
 
     team.rewrite(edited)
     const answer = textOf(await team.say(QUESTION.text))
-    expect(answer).toContain("If I've read this thread right")
+    expect(answer).toContain('Was it down from')
     expect(answer).not.toMatch(/14:05|graphs say|50%|33\.3%/)
   })
 

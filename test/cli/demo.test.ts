@@ -28,7 +28,7 @@ test.each([
   await parts.store()
   const { bot, greeting } = await beginDemo(empty.bot, asker)
 
-  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(/If I've read this thread right, .*28%/)
+  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(/Was it down from 14:05 .*\? Then .*28%/)
   for (const [at, say] of THREAD_SUGGESTIONS.entries())
     expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(THREAD_ANSWERS[at] as RegExp)
   const keep = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[0]?.token ?? ''

@@ -11,7 +11,7 @@ export const DEMO_ANSWERS = [
 
 /** The same for the thread that it opens with. */
 export const THREAD_ANSWERS = [
-  /If I've read this thread right, yes.*31 minutes left/s,
-  /Cause: “found it, the push set the bank timeout to 300ms”/,
+  /Was it down .*Then\s+yes.*31 minutes left/s,
+  /This may be the cause: “found it, the push set the bank timeout to 300ms”/,
   /# Postmortem: payments was partly down \(33\.3%\) for 36 minutes/,
 ]

@@ -1,4 +1,4 @@
-// Gives each message of a thread its heading in the review, and finds the owners and due days of its actions.
+// Sorts a thread's messages into causes, fixes, actions and quotes for the timeline, and finds the actions' owners and due days.
 
 import type { HeardLine, Item } from '../../features/review/transcripts.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
@@ -51,13 +51,15 @@ export function headingFeatures({ all, around }: ReadThread, { start, end }: Spa
   })
 }
 
-/** The chance from which a message is quoted under a heading that the team will take for a finding. */
-const SURE: Partial<Record<LineKind, number>> = { cause: 0.7, fix: 0.6, 'ruled-out': 0.6, tried: 0.4, action: 0.45 }
+/**
+ * The headings that a message may get, and the chance that each takes. The model knows more, but on real chat those were mostly wrong:
+ * jokes became lessons and impacts.
+ */
+const SURE: Partial<Record<LineKind, number>> = { cause: 0.7, fix: 0.6, action: 0.45 }
 /** The same for any heading, if the message is a single word such as "nope". */
 const SURE_OF_A_WORD = 0.7
 /** A message with less of any heading is talk. */
 const WORTH_KEEPING = 0.5
-const MAY_BE_CAUSE = 0.15
 
 /** Only a part that is this surely an action is cut out of its message. */
 const APART = 0.75
@@ -93,8 +95,7 @@ function headingOf(chances: readonly number[], { tokens }: JudgedItem, { end }: 
   const isWord = tokens.filter(({ isMark }) => !isMark).length < 2
   if (!kind || 1 - (chances.at(-1) ?? 0) < WORTH_KEEPING || (isWord && best < SURE_OF_A_WORD)) return undefined
   // The timeline claims nothing of a message but its time.
-  if (best < (SURE[kind] ?? 0.3)) return 'timeline'
-  return kind === 'fix' && end === undefined ? 'tried' : kind
+  return best > (SURE[kind] ?? 1) && (kind !== 'fix' || end !== undefined) ? kind : 'timeline'
 }
 
 /** "Yep, next week" answers the action above it, and is none of its own. */
@@ -126,7 +127,7 @@ function timeOf(
 const isOutvoted = ({ signs, values }: JudgedItem, at: Ms | null, { start, end }: Span): boolean =>
   signs.start + signs.end >= 0.3 && values.some(({ value }) => value.kind === 'time') && at !== start && at !== end
 
-/** @param edges the messages that the start, the detection and the end come from, which are never left out */
+/** @param edges the messages that the start, the first report and the end come from, which are never left out */
 export function linesOf(
   model: LinearModel,
   thread: ReadThread,
@@ -136,7 +137,6 @@ export function linesOf(
 ): HeardLine[] {
   const { all } = thread
   const chances = headingFeatures(thread, span).map((features) => chancesOf(model, features))
-  const ofCause = chances.map((each) => each[HEADINGS.findIndex(([kind]) => kind === 'cause')] ?? 0)
   const kinds = all
     .map((message, nth) => headingOf(chances[nth] ?? [], message, span))
     .map((kind, nth, each) =>
@@ -144,20 +144,16 @@ export function linesOf(
         ? undefined
         : kind,
     )
-  const likeliest = kinds.includes('cause') ? -1 : ofCause.indexOf(Math.max(MAY_BE_CAUSE, ...ofCause))
   return all.flatMap((message, nth): HeardLine | HeardLine[] => {
     const source = message.item
-    const mayBeCause = nth === likeliest && kinds[nth] !== 'action'
-    const isEdge = edges.includes(source)
-    const kind =
-      isEdge && kinds[nth] === 'impact' ? 'timeline' : (kinds[nth] ?? (mayBeCause || isEdge ? 'timeline' : undefined))
+    const kind = kinds[nth] ?? (edges.includes(source) ? 'timeline' : undefined)
     if (kind === 'action') {
       const next = kinds.indexOf('action', nth + 1)
       const replies = all.slice(nth + 1, Math.min(nth + 1 + ANSWERED_WITHIN, next < 0 ? all.length : next))
       return { source, kind, happenedAt: null, actions: actionsIn(message, replies, zone) }
     }
-    const happenedAt = kind === 'lesson' || kind === 'factor' ? null : timeOf(nth, kind === 'timeline', thread, span)
-    if (!kind || (kind === 'timeline' && !mayBeCause && isOutvoted(message, happenedAt, span))) return []
-    return { source, kind: kind === 'timeline' && happenedAt === null ? 'note' : kind, happenedAt, mayBeCause }
+    const happenedAt = timeOf(nth, kind === 'timeline', thread, span)
+    if (!kind || (kind === 'timeline' && isOutvoted(message, happenedAt, span))) return []
+    return { source, kind: kind === 'timeline' && happenedAt === null ? 'note' : kind, happenedAt }
   })
 }

@@ -1,6 +1,6 @@
 // The picker: reads what people wrote to each other, and picks an outage's start, end and share, and a heading for each message.
 //
-// Its weights are learned from `training/reviews/chat`. After a change to any feature in this folder, run `npm run learn -- chat`.
+// Its weights are learned from `training/reviews/chat`, and are frozen. What is exact has rules, in `alerts.ts` and `asides.ts`.
 
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
@@ -12,19 +12,23 @@ import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Ms } from '../../store/schema.ts'
+import { MOST_PHASES } from '../../values/outage/report.ts'
 import { periodIn } from '../../values/period.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { LIKELY } from '../tagger/parts.ts'
+import { type Ends, isAlert, relapsesIn, type Spell, spellsOf, withAlertEnd, withAlertStart } from './alerts.ts'
 import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
 import { linesOf } from './lines.ts'
-import { type JudgedItem, signFeatures, signsOf, strongest, surroundings, type TaggedItem, tagItem } from './signs.ts'
+import { sift } from './sift.ts'
+import { type JudgedItem, reportsTrouble, strongest, surroundings } from './signs.ts'
 import {
   endCandidates,
   noEndFeatures,
   type ReadThread,
   startCandidates,
   type TimeCandidate,
+  toMinute,
   typedValues,
 } from './times.ts'
 
@@ -46,7 +50,6 @@ export const readThread = (all: readonly JudgedItem[], zone: string): ReadThread
 const MOST_OFFERED = 5
 /** A wrong figure costs more than a question, so a lesser chance of phases is enough. */
 const HAS_PHASES = 0.35
-const REPORTS_TROUBLE = 0.5
 const HINTS_AT_TROUBLE = 0.25
 
 /** Candidates with the same value add up their chances, and the best of them stands for all. The likeliest comes first. */
@@ -69,7 +72,7 @@ function bestTimes(candidates: readonly TimeCandidate[], chances: readonly numbe
   return best.map(({ at, nth, isTyped, chance }) => ({ at, isTyped, chance, source: (all[nth] as JudgedItem).item }))
 }
 
-function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Pick<Heard, 'ends' | 'hasEnd'> {
+function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Ends {
   const candidates = endCandidates(thread, start)
   const [none = 1, ...chances] = rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
@@ -89,17 +92,6 @@ function pickShares(model: LinearModel, thread: ReadThread): Pick<Heard, 'shares
   return { shares, mayBeReversed: rest?.mayBeReversed === true }
 }
 
-/** When the team first learned of it: the time that the message on that names, or else its own. */
-function detectedIn({ all, typed }: ReadThread, start: Ms, end = Number.POSITIVE_INFINITY): Ms | undefined {
-  const told = typed
-    .filter(({ roled }) => roled.role === 'detected' && roled.chance >= LIKELY)
-    .flatMap(({ readings }) => readings.map(({ at }) => at))
-  const reports = all.filter(({ signs }) => signs.trouble >= REPORTS_TROUBLE).slice(0, 1)
-  const times = [...told, ...reports.map(({ item }) => item.at - (item.at % 60_000))]
-  const during = times.filter((at) => start <= at && at < end)
-  return during.length > 0 ? Math.min(...during) : undefined
-}
-
 /** The target that somebody mentions, unless there are several. */
 function objectiveIn(all: readonly JudgedItem[]): Heard['objective'] {
   const mentions = all.flatMap(({ parts }) => parts.filter(({ kind, chance }) => kind === 'slo' && chance >= LIKELY))
@@ -114,8 +106,8 @@ function objectiveIn(all: readonly JudgedItem[]): Heard['objective'] {
 
 /** The last such message, because the record may have dealt with the earlier ones. */
 function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
-  const last = phaseFeatures(thread).findLastIndex((features) => (chancesOf(model, features)[1] ?? 0) >= HAS_PHASES)
-  return thread.all[last]?.item
+  const chances = phaseFeatures(thread).map((features) => chancesOf(model, features)[1] ?? 0)
+  return thread.all.findLast(({ item }, nth) => (chances[nth] ?? 0) >= HAS_PHASES && !isAlert(item))?.item
 }
 
 /** Whether a message gives one time in place of another that was told as the end, as in "9:45, not 10:45". Neither is the start. */
@@ -126,65 +118,55 @@ function correctsEnd(nth: number, { all }: ReadThread): boolean {
   return old !== undefined && ends.some(({ value }) => value.text === old.value.text)
 }
 
-/** How many characters are tagged before other people's commands get a turn. */
-const AT_ONCE = 500
+/** The rankers pick the times, and the thread's alerts may overrule them. */
+async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: Models, toldStart?: Ms) {
+  const people = thread.all.filter(({ item }) => !isAlert(item))
+  const [first, last] = [spells[0], spells.at(-1)]
+  const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
+  const ranked = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
+  const starts = first ? withAlertStart(ranked, first, people) : ranked
+  const start = toldStart ?? starts[0]?.at ?? 0
+  await turn()
+  const picked = pickEnds(models.end, thread, start)
+  const { ends, hasEnd } = last ? withAlertEnd(picked, last, people) : picked
+  const end = hasEnd ? ends[0]?.at : undefined
+  return { starts, ends, hasEnd, span: { start, end } }
+}
 
-/** Picks from messages that have their signs. Each step lets other work run first. */
-export async function pickFrom(
-  all: readonly JudgedItem[],
-  models: Models,
-  zone: string,
-  toldStart?: Ms,
-): Promise<Heard> {
+/** Each step lets other work run first. */
+export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: Ms): Promise<Heard> {
+  const models = namedModels(openModels(CHAT_WEIGHTS).models)
+  const { all, firings, otherTimes } = await sift(items, models.signs, zone)
   await turn()
   const thread = readThread(all, zone)
   await turn()
-  const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
-  const starts = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
-  const start = toldStart ?? starts[0]?.at ?? 0
+  const spells = spellsOf(firings)
+  const { starts, ends, hasEnd, span } = await pickTimes(thread, spells, models, toldStart)
   await turn()
-  const { ends, hasEnd } = pickEnds(models.end, thread, start)
-  const end = hasEnd ? ends[0]?.at : undefined
+  const edges = compact([starts[0]?.source, hasEnd && ends[0]?.source, all.find(reportsTrouble)?.item])
+  const lines = linesOf(models.heading, thread, span, edges, zone)
   await turn()
-  const edges = [
-    starts[0]?.source,
-    hasEnd && ends[0]?.source,
-    all.find(({ signs }) => signs.trouble >= REPORTS_TROUBLE)?.item,
-  ]
-  const lines = linesOf(models.heading, thread, { start, end }, compact(edges), zone)
-  await turn()
-  const phases = phasesIn(models.phases, thread)
+  const fired = firings.find(({ from }) => from)?.items[0]
+  const phases = spells.length > MOST_PHASES ? fired : spells[1] ? undefined : phasesIn(models.phases, thread)
   await turn()
   // A bare time only answers a question, and reports nothing.
   const worded = all.filter(({ tokens, values }) => tokens.length > values.length)
   const report = strongest(worded, ({ trouble }) => trouble)
+  // The model has seen few threads of one or two messages, and would take any for the beginning of an outage.
+  const isHinted = (report?.signs.trouble ?? 0) >= HINTS_AT_TROUBLE
+  const withOthers = (times: readonly HeardTime[]): HeardTime[] =>
+    times[0] ? [...times, ...otherTimes.filter(({ at }) => !times.some((each) => each.at === at))] : []
   return {
-    // The model has seen few threads of one or two messages, and would take any for the beginning of an outage.
-    chance:
-      (report?.signs.trouble ?? 0) < HINTS_AT_TROUBLE ? 0 : (chancesOf(models.outage, outageFeatures(thread))[1] ?? 0),
-    report: report && report.signs.trouble >= REPORTS_TROUBLE ? report.item : undefined,
-    starts,
-    ends,
+    chance: fired ? 1 : isHinted ? (chancesOf(models.outage, outageFeatures(thread))[1] ?? 0) : 0,
+    report: report && reportsTrouble(report) ? report.item : fired,
+    starts: withOthers(starts),
+    ends: withOthers(ends),
     hasEnd,
+    relapses: relapsesIn(spells),
     ...pickShares(models.share, thread),
-    detected: detectedIn(thread, start, end),
+    detected: fired && toMinute(fired.at),
     phases,
     objective: objectiveIn(all),
     lines,
   }
-}
-
-export async function pick(items: readonly Item[], { zone }: Clock, start?: Ms): Promise<Heard> {
-  const models = namedModels(openModels(CHAT_WEIGHTS).models)
-  const tagged: TaggedItem[] = []
-  const judged: JudgedItem[] = []
-  let read = AT_ONCE
-  for (const [nth, item] of items.entries()) {
-    if (read >= AT_ONCE) read = await turn(0)
-    const own = tagItem(item)
-    read += own.text.length
-    tagged.push(own)
-    judged.push({ ...own, signs: signsOf(models.signs, signFeatures(tagged, nth)) })
-  }
-  return pickFrom(judged, models, zone, start)
 }

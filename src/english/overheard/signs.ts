@@ -4,7 +4,9 @@ import type { Item } from '../../features/review/transcripts.ts'
 import { cut } from '../../format/text.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { stateOfAlert } from '../../values/review/alert.ts'
+import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
+import { isLive } from '../review/begin.ts'
 import { type Token, tokensOf } from '../tagger/features.ts'
 import { type Gist, gistFeatures, gistOf } from '../tagger/gist.ts'
 import { type MessagePart, partsOf } from '../tagger/parts.ts'
@@ -97,6 +99,15 @@ export function signsOf(model: LinearModel, features: readonly number[]): Signs 
   const signs = Object.fromEntries(SIGNS.map((sign, at) => [sign, chances[at] ?? 0])) as Record<Sign, number>
   return { ...signs, trouble: signs.start + signs.detected + signs.impact + signs.everybody + signs.relapse }
 }
+
+const REPORTS = 0.5
+
+export const reportsTrouble = ({ signs }: JudgedItem): boolean => signs.trouble >= REPORTS
+export const reportsRecovery = ({ signs, text }: JudgedItem): boolean =>
+  signs.end >= REPORTS || (signs.end >= REPORTS / 5 && cuesOf(text).end >= END.service)
+/** It says that something is broken right now. */
+export const isLiveReport = (message: JudgedItem): boolean =>
+  reportsTrouble(message) && isLive(message.parts, message.text)
 
 export const signLevels = (template: number, signs: Signs, variant = 0): number[] =>
   Object.entries(signs).flatMap(([sign, chance]) => (chance < 0.01 ? [] : levels(template, sign, chance, variant)))

@@ -52,7 +52,7 @@ interface NamedDay {
   readonly isOfOutage: boolean
 }
 
-const toMinute = (at: Ms): Ms => at - (at % MINUTE_MS)
+export const toMinute = (at: Ms): Ms => at - (at % MINUTE_MS)
 
 function daysNamed(all: readonly JudgedItem[], zone: string): NamedDay[] {
   return all.flatMap(({ item, values, signs }, nth) =>

@@ -89,7 +89,8 @@ const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => O
     // In "if the rollback at 17:40 had worked", the step stays where it was.
     const stays = steps.some(({ happenedAt }) => clockText(happenedAt ?? 0, review.clock.zone) === at?.padStart(5, '0'))
     // "If it takes until 1:00" is about the end, whatever words a step shares with it.
-    const step = stays || (isRunning(review) && words(rest).includes('until')) ? undefined : steps[0]?.text
+    const mayBeRunning = isRunning(review) || !review.incidents[0]
+    const step = stays || (mayBeRunning && words(rest).includes('until')) ? undefined : steps[0]?.text
     return at && (step ? { share, step, at } : { share, end: at })
   },
   detected({ at, length, share, rest }) {

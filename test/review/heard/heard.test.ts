@@ -4,11 +4,12 @@ import { describe, expect, test } from 'vitest'
 import { ELSEWHERE, FIRST, OUTAGE, openThread, PLANNING, unreading, when } from './thread.ts'
 
 describe('an answer from the thread', () => {
-  test('gives the cost as a condition, with its quotes and two buttons', async () => {
+  test('begins with its reading as a question, and has its quotes and two buttons', async () => {
     const { text, answer, row } = await (await openThread()).say('what did that cost us?')
 
-    expect(text).toMatch(/^If I've read this thread right, it took 28% of the budget/)
-    expect(text).toContain('It began at 14:05, hit 33.3% and was back by 14:41.')
+    expect(text).toMatch(
+      /^Was it down from 14:05 to about 14:41, for 33.3% of requests\? Then it took 28% of the budget/,
+    )
     expect(text).toContain('“graphs say since 14:05, about a third of charges”')
     expect(text).toContain('“charges are going through again”')
     expect(answer).toMatchObject({ spentSeconds: 720, without: { spentSeconds: 0 }, doubts: [{ slot: 'thread' }] })
@@ -16,16 +17,16 @@ describe('an answer from the thread', () => {
   })
 
   test.each([
-    ['can we deploy?', /^If I've read this thread right, yes.* 31 minutes left/],
-    ["how much of this month's error budget went in this?", /^If I've read this thread right, .*12 (of|spent)/],
+    ['can we deploy?', /^Was it down .*\? Then yes.* 31 minutes left/],
+    ["how much of this month's error budget went in this?", /^Was it down .*\? Then .*12 (of|spent)/],
     ['how much budget is left this month?', /12 spent.*November 2026/],
-    ['how long was it down?', /^If I've read this thread right, that's 36 minutes/],
-    ['catch me up', /14:05 to 14:41.*bank timeout.*alert on declines/s],
-    ['what was the cause?', /^Cause: “found it, the push set the bank timeout to 300ms” \(@?Mia/],
-    ['what has been tried?', /Tried, 14:15: “restarted the workers, no change”/],
+    ['how long was it down?', /^Was it down .*\? Then that's 36 minutes/],
+    ['catch me up', /^Is this what happened\? .*14:05 to 14:41.*bank timeout.*alert on declines/s],
+    ['what was the cause?', /^This may be the cause: “found it, the push set the bank timeout to 300ms” \(@?Mia/],
+    ['what has been tried?', /^I can't tell which steps were attempts.*\n14:15: “restarted the workers, no change”/s],
     ['what are the open actions?', /alert on declines by Monday \(@?Raj, due Mon 23 Nov\)/],
     ['what if we had fixed it 12 minutes sooner?', /saved 4 minutes/],
-    ['write the postmortem', /nobody has checked it.*## What was tried.*14:36: @?Ana: reverted/s],
+    ['write the postmortem', /nobody has checked it.*This may be the fix.*14:36: @?Ana: reverted/s],
   ])('%s', async (question, expected) => {
     const { text, labels } = await (await openThread()).say(question)
 
@@ -104,19 +105,74 @@ describe('an answer from the thread', () => {
     expect((await chat.say('what did that cost us?')).text).toContain('changed along the way')
   })
 
-  test('never claims that it is still down, and asks for the end', async () => {
-    const { text, answer } = await (await openThread()).askAt('14:20', 'what has that cost us so far?')
+  test('has its reading and its quotes once, for two questions', async () => {
+    const { text } = await (await openThread()).say('how long was it, and what did it cost?')
 
-    expect(text).toMatch(/^If I've read this thread right and it's still down, /)
-    expect(text).toContain('when was it back?')
+    expect(text).toMatch(/^Was it down .*36 minutes.*28% of the budget/s)
+    for (const words of ['Was it down', 'graphs say', 'going through again']) expect(text.split(words)).toHaveLength(2)
+  })
+
+  test.each([
+    'what has that cost us so far?',
+    'can we deploy?',
+    'summarize this',
+    'draft a message for customers',
+    'write the postmortem',
+  ])('has no figure without an end, also within the hour: %s', async (question) => {
+    const { text, answer, row } = await (await openThread()).askAt('14:20', question)
+
+    expect(text).toMatch(/^It seems to have begun at 14:05\. .*When was it back\?/)
+    expect(text).not.toMatch(/minutes|so far|working to restore/)
+    expect(answer.spentSeconds).toBeUndefined()
+    expect(row).toContain('Still down')
+  })
+
+  test('counts to now after one press, until the thread has an end', async () => {
+    const chat = await openThread()
+    const asked = await chat.askAt('14:20', 'what has that cost us so far?')
+    const running = await chat.pressAt('14:20', asked.tokenOf('Still down'))
+
+    expect(running.text).toMatch(/^Has it been down since 14:05, for 33.3% of requests\? Then it took/)
+    expect(running.answer.spentSeconds).toBe(300)
+    expect((await chat.askAt('14:50', 'what did that cost us?')).answer.spentSeconds).toBe(720)
+  })
+
+  test('counts to now if the asker says that it is running', async () => {
+    const { answer } = await (await openThread()).askAt('14:20', "it's still down, what has it cost?")
+
     expect(answer.spentSeconds).toBe(300)
+  })
+
+  test('guesses at no heading but a cause, a fix and an action, and takes a label as it is', async () => {
+    const chat = await openThread(`14:04 Raj api is down since 14:02, all requests failing
+      14:10 Mia bounced the pods, no luck
+      14:12 Ben we could also just move to the mountains and keep goats
+      14:14 Ben maybe it's dns?
+      14:16 Mia dns is fine, I checked
+      14:20 Mia root cause: the new config has the wrong db host
+      14:22 Raj tried: a failover
+      14:30 Raj api is back as of 14:29
+      14:35 Ben we should really stop deploying on fridays lol`)
+    const { text } = await chat.say('write the postmortem')
+
+    expect(text).not.toMatch(/What was suspected|## Lessons|Impact: |Detected at|was detected after|may be the cause/)
+    expect(/## What was tried\n\n(.*?)\n\n/s.exec(text)?.[1]).toMatch(/^- @?Raj: a failover.*$/)
+    expect(text).toMatch(/14:10: @?Mia: bounced the pods/)
+    expect((await chat.say('what was the cause?')).text).toMatch(/^Cause: “the new config/)
+  })
+
+  test('a cause is no guess any more once somebody has kept it', async () => {
+    const chat = await openThread()
+    await chat.press((await chat.say('what was the cause?')).tokenOf('Keep this review'))
+
+    expect((await chat.say('what was the cause?')).text).toMatch(/^Cause: “found it/)
   })
 
   test("has no figure for yesterday's outage without an end", async () => {
     const chat = await openThread('09:00 Ana checkout was down last night, errors started at 23:10\n09:02 Raj oh no')
     const { text, answer } = await chat.askAt('09:05', 'what did that cost us?')
 
-    expect(text).toMatch(/began at 23:10 on 19 Nov.*when was it back\?/)
+    expect(text).toMatch(/begun at 23:10 on 19 Nov.*When was it back\?/)
     expect(answer.spentSeconds).toBeUndefined()
   })
 
@@ -125,7 +181,9 @@ describe('an answer from the thread', () => {
       OUTAGE.replace('restarted the workers, no change', 'restarting the workers, takes a while'),
     )
 
-    expect((await chat.askAt('14:20', 'what if it takes until 15:05?')).answer.spentSeconds).toBe(20 * 60)
+    const asked = await chat.askAt('14:20', 'what if it takes until 15:05?')
+
+    expect((await chat.pressAt('14:20', asked.tokenOf('Still down'))).answer.spentSeconds).toBe(20 * 60)
   })
 
   test("moves no step to a time that's still to come", async () => {
@@ -138,9 +196,12 @@ describe('an answer from the thread', () => {
   })
 
   test('has no plain yes for a what-if', async () => {
-    const { text } = await (await openThread()).askAt('14:20', 'if it goes on until 15:00, do we still have budget?')
+    const chat = await openThread()
+    const asked = await chat.askAt('14:20', 'if it goes on until 15:00, do we still have budget?')
 
-    expect(text).toMatch(/^If I've read this thread right and it's still down, you'd have/)
+    expect((await chat.pressAt('14:20', asked.tokenOf('Still down'))).text).toMatch(
+      /^Has it been down .*\? Then you'd have/,
+    )
   })
 
   test('drops a time that somebody has taken back', async () => {
@@ -185,7 +246,7 @@ describe('an answer from the thread', () => {
   })
 
   test('names the times of the lines that it keeps in their order', async () => {
-    const chat = await openThread()
+    const chat = await openThread(OUTAGE.replace(/.*restarted.*\n/, ''))
     const { text } = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
     const times = /timeline lines \((.+?)\)/.exec(text)?.[1]?.split(', ') ?? []
 
@@ -350,7 +411,7 @@ describe("a thread that can't be read", () => {
     chat.thread.missing = 'part'
     const { text, labels, answer } = await chat.say('what did that cost us?')
 
-    expect(text).toContain('I could only read a part of this thread')
+    expect(text).toContain('I could only read some of the messages')
     expect(labels).toContain('Catch up')
     expect(answer.spentSeconds).toBeUndefined()
   })

@@ -12,7 +12,7 @@ describe('keeping it', () => {
     const chat = await openThread(`${OUTAGE}\n15:05 Raj declines are back, it's failing again`)
     await chat.press((await chat.askAt('14:50', 'what did that cost us?')).tokenOf('Keep this review'), when('14:50'))
 
-    expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^If I've read.*it came back.*failing again/s)
+    expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^Was it down .*it came back.*failing again/s)
   })
 
   test('without an end says what it has kept, and what it lacks', async () => {
@@ -114,7 +114,7 @@ describe('keeping it', () => {
     const chat = await openThread()
     await chat.change(await chat.say('what did that cost us?'), { end: 'unknown' })
 
-    expect((await chat.say('what did that cost us?')).text).toContain('when was it back?')
+    expect((await chat.say('what did that cost us?')).text).toContain('When was it back?')
   })
 
   test('Change opens the usual form once the review is kept', async () => {

@@ -12,7 +12,16 @@ export const when = (time: string) => ({ now: Temporal.Instant.fromEpochMillisec
 export const said = (lines: string): ThreadMessage[] =>
   lines.split('\n').map((line) => {
     const [time = '', author = '', ...words] = line.trim().split(' ')
-    return { at: at(time), author: mention(author), text: words.join(' '), link: `https://chat.example/${time}` }
+    // As in a transcript, an app has APP behind its name.
+    const isApp = words[0] === 'APP'
+    const text = words.slice(Number(isApp)).join(' ').replaceAll('⏎', '\n')
+    return {
+      at: at(time),
+      author: isApp ? author : mention(author),
+      text,
+      link: `https://chat.example/${time}`,
+      ...(isApp && { isApp }),
+    }
   })
 
 export const OUTAGE = `14:02 Ana config push for payments is out
@@ -67,6 +76,7 @@ export async function openThread(lines = OUTAGE, inBot = bot) {
       Object.assign(thread.messages[nth] ?? {}, change)
     },
     askAt: (time: string, words: string) => chat.say(words, { ...when(time), ...readers(at(time)) }),
+    pressAt: (time: string, token: string) => chat.press(token, { ...when(time), ...readers(at(time)) }),
     record: async () => (await chat.send({ command: '/slo review' })).answer,
     async change(reply: { tokenOf(label: string): string }, values: Record<string, string>) {
       const { fields = [], submit = '' } = (await chat.press(reply.tokenOf('Change'))).form ?? {}

@@ -77,22 +77,10 @@ test('a line keeps a time that is its subject', async () => {
 })
 
 describe('without a fix, a postmortem', () => {
-  test.each(['we rebuilt the index at 10:34', 'timeline: 10:40 Anneke swapped the disk'])(
-    'quotes the step before the recovery: %s',
-    async (step) => {
-      const document = await documentAfter(`timeline: 10:10 opened a ticket || ${step}`)
-
-      expect(document).toMatch(/Last step before the recovery: .*(?:rebuilt the index|swapped the disk)/)
-      expect(document).not.toMatch(/Not recorded yet: .*the fix/)
-    },
-  )
-
   test.each([
-    'timeline: 10:05 opened a ticket',
+    'timeline: 10:40 Anneke swapped the disk',
     'timeline: 10:25 opened a ticket || restarted the pods at 10:30, no change',
-    'timeline: 10:40 recovered',
-    'timeline: 10:50 sent the all-clear',
-  ])('quotes no other step: %s', async (said) => {
+  ])('takes no step for it: %s', async (said) => {
     const document = await documentAfter(said)
 
     expect(document).toMatch(/Not recorded yet: .*the fix/)

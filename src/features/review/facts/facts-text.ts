@@ -25,7 +25,7 @@ export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): stri
 function rangeText({ from, to }: PlacedSpell, isRunning: boolean, zone: string): string {
   if (from && to) return `${fromToText(from, to, zone)} (${minutesText(to - from)})`
   if (from) return `${isRunning ? 'ongoing since' : 'started at'} ${clockText(from, zone)}`
-  return to ? `over at ${clockText(to, zone)}` : ''
+  return to ? `over at ${clockText(to, zone)}` : isRunning ? 'still down' : ''
 }
 
 /** Each slot's value in words. An empty slot has none. */

@@ -1,9 +1,10 @@
-// Answers from the copy of a review, and says that the answer is only as good as the reading of the thread.
+// Answers from the copy of a review. The reading of the thread comes first, as a question, and without an end there's no figure.
 
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
-import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { talkText } from '../../../declarations/history.ts'
+import { caveat, note, type Part, premise, ranked, withParts } from '../../../declarations/parts.ts'
+import { compact, type Reply, text } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { percentText } from '../../slo/assumptions.ts'
@@ -11,15 +12,25 @@ import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { RUNNING } from '../facts/slots.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
 import { type Copy, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
-import { hasOwnTime, heardText, quoteLines, reverseShare, sourceItems, timeText } from './quotes.ts'
+import {
+  beginningText,
+  quoteLines,
+  readingText,
+  reverseShare,
+  shareDoubtText,
+  sourceItems,
+  timeText,
+} from './quotes.ts'
 
-const CONDITION = "I've read this thread right"
+/** What `answer.doubts` has for a figure that rests on the thread. */
+const CONDITION = "That's if I've read this thread right."
 /** An end with less of a chance isn't worth a button. */
 const MAY_BE_END = 0.04
 const MOST_ENDS = 2
@@ -37,14 +48,24 @@ interface Question {
   readonly choices: readonly Choice[]
 }
 
-function endQuestion({ heard, review }: Copy, call: Call): Question {
-  const likely = heard.ends.filter(({ chance }) => chance >= MAY_BE_END).slice(0, MOST_ENDS)
+/** That nobody has told of an end doesn't say that it's still down. Most threads just fall silent, and many alerts never resolve. */
+function lacksEnd({ review }: Copy): boolean {
+  const { facts } = toldOutageOf(review)
+  const { from, to } = placeSpells(facts).at(-1) ?? {}
+  return from !== undefined && to === undefined && !facts.isRunning
+}
+
+function endQuestion(copy: Copy, call: Call): Question {
+  const { heard, review } = copy
+  const { from = 0 } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
+  const likely = heard.ends.filter(({ at, chance }) => at > from && chance >= MAY_BE_END).slice(0, MOST_ENDS)
+  const ends = likely.map(({ at }) =>
+    tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
+  )
   return {
-    sentence: "I can't find its end in this thread. If it's over, when was it back?",
+    sentence: "I can't find its end. When was it back?",
     quotes: likely.map(({ source }) => source),
-    choices: likely.map(({ at }) =>
-      tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
-    ),
+    choices: [...ends, tellAndAsk('Still down', { end: RUNNING }, call), ...(ends[0] ? [] : runnerUp(copy, call))],
   }
 }
 
@@ -60,12 +81,12 @@ function isDealtWith({ at }: Item, { record, items }: Copy, { caughtUp = 0 }: Th
 /** What the thread leaves open of the outage's times. */
 function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | undefined {
   const { heard, review, record, isPart } = copy
-  const { from, to } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
+  const { to } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
   if (isPart)
     return record.incidents[0] && to !== undefined
       ? undefined
       : {
-          sentence: "I could only read a part of this thread, so I can't tell how long it was.",
+          sentence: "I could only read some of the messages, so I can't tell how long it was.",
           quotes: [],
           choices: [{ label: 'Catch up', call: sloCall('catch-up') }],
         }
@@ -76,16 +97,15 @@ function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | u
       quotes: [heard.phases],
       choices: [],
     }
-  const [later] = heard.starts.slice(0, 1).filter(({ at }) => at > (to ?? Number.NaN) && heard.report)
+  const onsets = [...heard.starts.slice(0, 1), ...heard.relapses]
+  const later = onsets.findLast(({ at }) => at > (to ?? Number.NaN) && heard.report)
   if (later && !isDealtWith(later.source, copy, thread))
     return {
       sentence: `This thread also tells of trouble at ${timeText(later.at, review)}, which I haven't counted.`,
       quotes: [later.source],
       choices: [],
     }
-  return from !== undefined && to === undefined && !toldOutageOf(record).facts.isRunning
-    ? endQuestion(copy, call)
-    : undefined
+  return lacksEnd(copy) ? endQuestion(copy, call) : undefined
 }
 
 /** A second best value with this chance gets a button. */
@@ -95,7 +115,7 @@ const CLOSE_SECOND = 0.12
 function runnerUp(copy: Copy, call: Call): Choice[] {
   const { heard, review, filled } = copy
   const reverse = reverseShare(copy)
-  if (reverse && !OF_TIMES.includes(call.raw.what ?? ''))
+  if (reverse && !lacksEnd(copy) && !OF_TIMES.includes(call.raw.what ?? ''))
     return [tellAndAsk(`It hit ${percentText(reverse)}`, { ...openEnd(copy), share: `${reverse}%` }, call)]
   const rivals = [
     { slot: 'start', label: 'Started at', time: heard.starts[1] },
@@ -143,7 +163,11 @@ async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy,
     context.button('Change', change),
   ]
   // Only one of the two may have room beside the answers, and the form keeps too.
-  const row = answers[1] ? [...answers, changing] : [keeping, changing, ...answers]
+  const row = answers[1]
+    ? [...answers, changing]
+    : lacksEnd(copy)
+      ? [...answers, keeping, changing]
+      : [keeping, changing, ...answers]
   return { ...reply, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
 }
 
@@ -155,44 +179,57 @@ const doubted = (reply: Reply, doubts: readonly string[]): Reply => ({
   },
 })
 
+/** Several answers to one message have the same quotes, and the layout then shows them once. */
+const quotesPart = (copy: Copy, question: Question | undefined): Part | undefined =>
+  caveat(...quoteLines([...sourceItems(copy), ...(question?.quotes ?? [])], copy.review).slice(1))
+
+/** The reading, or the beginning of an outage that has no figure yet. */
+const leadText = (copy: Copy): string =>
+  copy.isPart ? '' : (!lacksEnd(copy) && readingText(copy)) || beginningText(copy)
+
 /** The reply if there's no figure to give yet. */
-function askBack({ sentence, quotes, choices }: Question, copy: Copy, context: Context): Promise<Reply> {
-  const known = copy.isPart ? '' : heardText(copy, false)
-  const words = spans(
-    `${known ? `${known} ` : ''}${sentence}`,
-    ...quoteLines([...sourceItems(copy), ...quotes], copy.review),
-  )
-  const blocks = [text(...(known ? opened(CONDITION, words) : words))]
+function askBack(question: Question, copy: Copy, context: Context): Promise<Reply> {
+  const { sentence, choices, quotes } = question
+  const words = compact([leadText(copy), sentence]).join(' ')
+  const blocks = [text(words, ...quoteLines([...sourceItems(copy), ...quotes], copy.review))]
   return withButtons(doubted({ blocks, answer: { type: 'review-offer' } }, [sentence]), choices, copy, context)
 }
 
 const toldDoubts = ({ review, record }: Copy): string[] =>
   (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, toldOutageOf(review))?.text ?? [])
 
-/** Puts the condition before a reply's first line, and what it rests on after it. */
-function withBasis(reply: Reply, call: Call, question: Question | undefined, copy: Copy): Reply {
-  const { review, record, supposesRunning } = copy
-  const condition = `${CONDITION}${supposesRunning ? " and it's still down" : ''}`
-  const isStory = call.raw.part === 'summary' || call.raw.what === 'state' || call.raw.what === 'extent'
-  // A length comes with its times, so only a message's own time needs a word.
-  const isSaid = isStory || (call.raw.what === 'length' && !hasOwnTime(copy))
-  const basis = isSaid ? '' : heardText(copy, !OF_TIMES.includes(call.raw.what ?? '') && call.form !== 'recall')
+/** A reply's blocks as what follows from the reading: "Then it took 28% of the budget." */
+function asConsequence({ blocks, restsOn, answer }: Reply, { form, raw }: Call, { model }: Context): Reply['blocks'] {
+  const [first, ...rest] = blocks
+  const isDocument =
+    form === 'write' || (form === 'postmortem' && model) || ['timeline', 'customers'].includes(raw.part ?? '')
+  if (first?.kind !== 'text' || isDocument) return [text('Then here it is.'), ...blocks]
+  return [text(...opened('Then', first.text, restsOn?.status, answer.hypothetical)), ...rest]
+}
+
+/** Puts the reading before a reply's first line, and its quotes after the reply. */
+function withReading(reply: Reply, call: Call, question: Question | undefined, copy: Copy, context: Context): Reply {
+  const { what = '', part } = call.raw
   const told = toldDoubts(copy)
-  const [first, ...rest] = reply.blocks
-  const isOwnSentence =
-    first?.kind === 'text' &&
-    !['postmortem', 'write'].includes(call.form) &&
-    !['timeline', 'customers'].includes(call.raw.part ?? '')
-  const blocks = isOwnSentence
-    ? [text(...opened(condition, first.text, reply.restsOn?.status, reply.answer.hypothetical)), ...rest]
-    : reply.blocks
-  const sentences = compact([!isOwnSentence && `That's if ${condition}.`, basis, question?.sentence, ...told]).join(' ')
-  const quotes = quoteLines([...sourceItems(copy), ...(question?.quotes ?? [])], review)
-  const whole = doubted({ ...(record.slo ? withLedgerFigures(reply) : reply), blocks }, [
-    `That's if ${condition}.`,
-    ...told,
-  ])
-  return withParts(whole, caveat(sentences, ...(sentences ? quotes : quotes.slice(1))))
+  const whole = doubted(copy.record.slo ? withLedgerFigures(reply) : reply, [CONDITION, ...told])
+  const quotes = quotesPart(copy, question)
+  if (!copy.review.incidents[0] || lacksEnd(copy))
+    return withParts(
+      whole,
+      premise(compact([leadText(copy), question?.sentence]).join(' ')),
+      caveat(told.join(' ')),
+      quotes,
+    )
+  // A summary has the times and the share in its own first sentence.
+  const isStory = part === 'summary' || what === 'state' || what === 'extent'
+  const needsShare = !isStory && !OF_TIMES.includes(what) && call.form !== 'recall'
+  return withParts(
+    isStory ? whole : { ...whole, blocks: asConsequence(reply, call, context) },
+    premise(isStory ? 'Is this what happened?' : readingText(copy)),
+    caveat(needsShare && shareDoubtText(copy)),
+    caveat(compact([question?.sentence, ...told]).join(' ')),
+    quotes,
+  )
 }
 
 /** Whether a reply may show a line that the record doesn't have. */
@@ -206,16 +243,19 @@ export async function answerFromCopy(
   run: (bare: boolean) => Promise<Reply>,
 ): Promise<Reply> {
   const question = openQuestion(copy, call, context)
-  const blocking = needsOutage(call) && !copy.review.incidents[0] && (question ?? endQuestion(copy, call))
+  const blocking =
+    needsOutage(call) && (!copy.review.incidents[0] || lacksEnd(copy)) && (question ?? endQuestion(copy, call))
   const asked = blocking || (needsBudget(call) && (await serviceQuestion(copy, call, context)))
   if (asked) return askBack(asked, copy, context)
-  const isHeard = copy.filled.length > 0 || copy.supposesRunning || question !== undefined
+  const isHeard = copy.filled.length > 0 || question !== undefined
   const reply = await run(isHeard)
-  const choices = [...(question?.choices ?? []), ...(context.model ? [] : runnerUp(copy, call))].slice(0, MOST_ENDS)
-  if (isHeard && statesFigures(call)) return withButtons(withBasis(reply, call, question, copy), choices, copy, context)
+  const choices = [...(question?.choices ?? []), ...(context.model || question?.choices[0] ? [] : runnerUp(copy, call))]
+  if (isHeard && statesFigures(call))
+    return withButtons(withReading(reply, call, question, copy, context), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
-  const source = `That's from ${copy.isPart ? 'the part of this thread that I could read' : 'this thread'}, and isn't kept yet.`
+  const talk = talkText(context.asker)
+  const source = `That's from ${copy.isPart ? `the part of ${talk} that I could read` : talk}, and isn't kept yet.`
   return withButtons(withParts(reply, note(source)), [], copy, context)
 }
 

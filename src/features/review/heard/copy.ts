@@ -4,10 +4,9 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { HOUR_MS } from '../../../values/time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
-import { RUNNING, UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
+import { UNKNOWN_TIME } from '../facts/slots.ts'
 import type { Item, Proposal } from '../imports/message-quotes.ts'
 import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
 import { applyEdits, MOST_LINES } from '../record/edits.ts'
@@ -23,14 +22,9 @@ export interface Copy extends Findings {
   readonly review: Review
   /** The slots that only the thread's talk fills. */
   readonly filled: readonly HeardSlot[]
-  /** Nobody has said that it's over, so the copy supposes that it isn't. */
-  readonly supposesRunning: boolean
   /** Whether a press would keep anything. */
   readonly hasNews: boolean
 }
-
-/** After a longer silence, or in a thread that began this long after the start, nobody is waiting for a recovery. */
-const LIVE_MS = 3 * HOUR_MS
 
 const slotValues = (facts: Facts): Record<HeardSlot, unknown> => ({
   start: placeSpells(facts)[0].from,
@@ -71,7 +65,6 @@ function withinLimit(offer: Offer, record: Review): Offer {
 const isMinor = ({ kind, isPinned }: Proposal): boolean => !isPinned && (kind === 'timeline' || kind === 'note')
 
 export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
-  const { items, heard } = found
   const record = await inScope(real, found.offer, context)
   const offer = withinLimit(withoutDecided(found, record, context.thread), record)
   const edits = offerEdits(offer, record)
@@ -79,15 +72,13 @@ export async function copyOf(found: Findings, real: Review, context: Context): P
   const outage = toldOutageOf(kept)
   const [before, after] = [slotValues(toldOutageOf(record).facts), slotValues(outage.facts)]
   const filled = (['start', 'end', 'share'] as const).filter((slot) => !isDeepStrictEqual(before[slot], after[slot]))
-  const { from, to } = placeSpells(outage.facts).at(-1) ?? {}
-  const now = record.clock.now.epochMilliseconds
-  const isLive = now - (items.at(-1)?.at ?? 0) < LIVE_MS && (items[0]?.at ?? now) - (from ?? 0) < LIVE_MS
-  const supposesRunning = isLive && !to && !outage.facts.isRunning && !heard.phases && !found.isPart
-  const facts = supposesRunning ? withSlots(outage.facts, { end: RUNNING }, kept.clock) : outage.facts
+  const { facts } = outage
   // Whatever somebody tells Nines replaces what was only heard, without a question.
   const origins = { ...facts.origins, ...Object.fromEntries(filled.map((slot) => [slot, 'derived'])) }
-  const review = applyEdits(kept, editsForFacts(outage, { ...facts, origins }))
-  return { ...found, offer, record, review, filled, supposesRunning, hasNews: edits.length > 0 }
+  const guesses = new Set(offer.proposals.flatMap(({ isGuess, text }) => (isGuess ? text : [])))
+  const guessed = kept.lines.flatMap(({ id, text }) => (id < 0 && guesses.has(text) ? id : []))
+  const review = { ...applyEdits(kept, editsForFacts(outage, { ...facts, origins })), guessed }
+  return { ...found, offer, record, review, filled, hasNews: edits.length > 0 }
 }
 
 /** A recent start would otherwise be stored as an outage that is still running, though the thread may well have its end. */

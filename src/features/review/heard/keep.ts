@@ -187,8 +187,7 @@ export const keepHeard = subcommand({
     const slots: SlotTexts = { ...known, ...Object.fromEntries(changed.map(([slot]) => [slot, chosen[slot]])) }
     const told = [...(review.incidents[0] && changed[0] ? [chosen] : []), ...parseCorrections(other, review.clock)]
     const hasRanges = told.some(({ start, end }) => start && end)
-    const later = read?.what === 'heard' && !hasRanges ? read.later : undefined
-    const outage: IncidentFact = { what: 'heard', slots, later, told }
+    const outage: IncidentFact = { ...(read?.what === 'heard' && !hasRanges && read), what: 'heard', slots, told }
     const slo = findName(name ?? '', await loadSlos(context))?.name
     const scope = { ...offer.scope, ...(slo && { slo }), ...(target && { target: Number(targetToPercent(target)) }) }
     const whole = {

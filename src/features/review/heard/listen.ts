@@ -4,7 +4,6 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Recent } from '../../../declarations/history.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Phase } from '../../../store/schema.ts'
-import { stateOfAlert } from '../../../values/review/alert.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { isUnderReview } from '../facts/plan.ts'
@@ -12,7 +11,7 @@ import type { SlotTexts } from '../facts/slots.ts'
 import type { Heard } from '../imports/heard.ts'
 import { type Item, itemsOf } from '../imports/message-quotes.ts'
 import { readWithModel, roomForItems, sizeForModel } from '../imports/model-reading.ts'
-import { instantText, likeliestSlots, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
+import { instantText, likeliestOutage, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
 import type { Offer } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
@@ -85,15 +84,13 @@ export async function listen(
   const items = itemsOf(messages)
   const heard = await pickFor(items, review, context)
   const { thread } = context
-  const hasAlert = items.some(({ isApp, text }) => isApp && stateOfAlert(text) === 'firing')
   const isOutage =
     (heard.chance >= IS_OUTAGE && heard.report !== undefined) ||
-    hasAlert ||
     thread.wasHeard === true ||
     isUnderReview(review, thread)
   const isPart = missing !== undefined
   const offer: Offer = {
-    facts: isPart ? [] : [{ what: 'heard', slots: likeliestSlots(heard, review) }],
+    facts: isPart ? [] : [likeliestOutage(heard, review)],
     proposals: pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
     scope: await scopeOf(items, heard, review, context, named),
     // Catching up still has to read what was left out.

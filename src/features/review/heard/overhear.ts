@@ -123,7 +123,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     async answer(call, known, run) {
       if (!takes(call)) return isOutage ? run(known, false) : otherwise.answer(call, known, run)
       if (needsKeeping(call)) return askToKeepFirst(call, copy, context)
-      const isPlain = !copy.hasNews && !copy.supposesRunning
+      const isPlain = !copy.hasNews
       const inCopy = {
         ...known,
         ...withButtonsFor(there, isOffered),

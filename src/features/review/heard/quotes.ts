@@ -1,8 +1,8 @@
-// Words what an answer from the thread rests on: the times and the share, what kind of value each is, and who said so.
+// Words what an answer from the thread rests on: the times and the share as a question, and who said so.
 
 import { compact, link, spans, type Text } from '../../../declarations/reply.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
-import { listText, oneLine, shortened } from '../../../format/text.ts'
+import { oneLine, shortened } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { percentText } from '../../slo/assumptions.ts'
@@ -37,7 +37,7 @@ function sourceOf(at: Ms | undefined, picked: readonly HeardTime[], items: reado
   return picked.find((each) => isSameMinute(each.at, at)) ?? (written && { source: written, isTyped: false })
 }
 
-export function sourcesOf({ review, heard, items, filled }: Copy) {
+function sourcesOf({ review, heard, items, filled }: Copy) {
   const { facts } = toldOutageOf(review)
   const spells = placeSpells(facts)
   const [from, to] = [spells[0].from, spells.at(-1)?.to]
@@ -63,37 +63,47 @@ export function sourceItems(copy: Copy): Item[] {
   return compact([start?.source, end?.source, share?.source])
 }
 
-/** Whether the start or the end is only the time at which somebody wrote. */
-export function hasOwnTime(copy: Copy): boolean {
-  const { start, end } = sourcesOf(copy)
-  return [start, end].some((time) => time && !time.isTyped)
-}
-
 /** A time with its day, unless that's today. */
 export const timeText = (at: Ms, { clock }: Review): string => timeBeside(at, clock.now.epochMilliseconds, clock.zone)
 
-/** "at 14:05", or "at 23:38 on 2 Nov" if that isn't the day of `beside`. */
-function whenText(at: Ms, beside: Ms, { clock: { zone } }: Review, preposition = 'at'): string {
+/** "14:05", or "23:38 on 2 Nov" if that isn't the day of `beside`. */
+function whenText(at: Ms, beside: Ms, { clock: { zone } }: Review): string {
   const day = dateText(at, zone)
-  return `${preposition} ${clockText(at, zone)}${day === dateText(beside, zone) ? '' : ` on ${day}`}`
+  return `${clockText(at, zone)}${day === dateText(beside, zone) ? '' : ` on ${day}`}`
 }
 
-/**
- * Says when it was, as far as the thread tells. A message's own time is only a bound, and is worded so.
- * @param withShare false if the answer doesn't depend on the share
- */
-export function heardText(copy: Copy, withShare: boolean): string {
+/** A message's own time is only near the time of what it reports. */
+const about = (time: { readonly isTyped: boolean } | undefined): string => (time?.isTyped === false ? 'about ' : '')
+
+/** Says when an outage began whose end isn't known. Empty if that isn't known either. */
+export function beginningText(copy: Copy): string {
+  const { review } = copy
+  const { from, start } = sourcesOf(copy)
+  const verb = copy.filled.includes('start') ? 'seems to have begun' : 'began'
+  return from ? `It ${verb} at ${about(start)}${whenText(from, review.clock.now.epochMilliseconds, review)}.` : ''
+}
+
+/** The reading of the thread, such as "Was it down from 14:05 to 14:41, for 30% of requests?" Empty without an outage. */
+export function readingText(copy: Copy): string {
   const { review } = copy
   const { from, to, percent, start, end } = sourcesOf(copy)
   const [incident] = review.incidents
-  if (from === undefined) return ''
-  if (incident?.phases) return `That's ${basisText(incident, review.clock)}.`
-  const began = `It ${start && !start.isTyped ? 'was first reported' : 'began'} ${whenText(from, review.clock.now.epochMilliseconds, review)}`
-  const ended =
-    to && (end && !end.isTyped ? `was back ${whenText(to, from, review, 'by')}` : `ended ${whenText(to, from, review)}`)
-  const hit = withShare && percent !== undefined && `hit ${percent === 100 ? 'everybody' : percentText(percent)}`
-  const untold = withShare && !hit ? " I can't find how many it hit, so that's if it hit everybody." : ''
-  const reverse = hit && reverseShare(copy)
-  const unsure = reverse ? ` I may have that share the wrong way round, so it could be ${percentText(reverse)}.` : ''
-  return `${listText(compact([began, hit, ended || undefined]))}.${untold}${unsure}`
+  if (!incident) return ''
+  // A share that nobody has told gets a sentence of its own.
+  if (incident.phases || from === undefined)
+    return `Was it down on ${basisText(incident, review.clock).replaceAll(' at up to 100%', '')}?`
+  const began = `${about(start)}${whenText(from, review.clock.now.epochMilliseconds, review)}`
+  const [all, part] = [
+    percent === 100 ? ' for everybody' : '',
+    percent && percent < 100 ? `, for ${percentText(percent)} of requests` : '',
+  ]
+  if (to === undefined) return `Has it been down${all} since ${began}${part}?`
+  return `Was it down${all} from ${began} to ${about(end)}${whenText(to, from, review)}${part}?`
+}
+
+/** What else to know about the share, for an answer that depends on it. */
+export function shareDoubtText(copy: Copy): string {
+  const reverse = reverseShare(copy)
+  if (reverse) return `I may have that share the wrong way round, so it could be ${percentText(reverse)}.`
+  return sourcesOf(copy).percent === undefined ? "I can't find how many it hit, so that's if it hit everybody." : ''
 }

@@ -22,7 +22,7 @@ import type { Review } from '../record/review.ts'
 import type { Heard } from './heard.ts'
 import { itemsOf, splitIntoItems } from './message-quotes.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { likeliestSlots, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
+import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
 import {
   buildOfferAnswer,
   inScope,
@@ -88,7 +88,7 @@ async function read(
   model: Model | undefined,
   context: Context,
 ): Promise<ThreadFindings> {
-  const { messages, since, after, cutAt } = stretch
+  const { messages, since, after, cutAt, isPart } = stretch
   const size = (message: ThreadMessage): number => sizeForModel(splitIntoItems(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
@@ -100,10 +100,10 @@ async function read(
   const all = itemsOf(messages)
   const found = await pickFor(all, review, context)
   // A part of a thread has neither its start nor its end for sure.
-  const heard = after === 0 && cutAt === undefined && mayBeOutage(found) ? found : undefined
+  const heard = after === 0 && cutAt === undefined && !isPart && mayBeOutage(found) ? found : undefined
   const scope = heard ? await scopeOf(all, heard, review, context) : {}
   if (picked) return { ...picked, by: 'model', unread, heard, scope }
-  const facts = heard ? [{ what: 'heard' as const, slots: likeliestSlots(heard, review) }] : []
+  const facts = heard ? [likeliestOutage(heard, review)] : []
   return { facts, proposals: pickedProposals(all, found, review), by: 'rules', heard, scope }
 }
 
@@ -158,7 +158,7 @@ async function replyTo(stretch: Stretch, findings: ThreadFindings, here: Review,
   const answer = { ...buildOfferAnswer(offer, review, count, by), ...(heard && { heard: heardAnswer(heard) }) }
   const rest =
     stoppedAt && `, but not those after ${isoText(stoppedAt).slice(0, 10)} ${clockText(stoppedAt, 'UTC')} UTC`
-  const lead = `I read ${plural(count, since > 0 && after > 0 ? 'more message' : 'message')}${rest ?? ''}`
+  const lead = `I read ${plural(count, since > 0 && after > 0 ? 'more message' : 'message')}${rest ?? (stretch.isPart ? ", which isn't all of them" : '')}`
   const hasPhases = by === 'rules' && heard?.phases && !review.incidents[0]
   const how = hasPhases ? " It sounds like it came in phases, which I can't work out, so tell me those afterwards." : ''
   const readings =

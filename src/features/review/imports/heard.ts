@@ -24,8 +24,6 @@ export interface HeardLine {
   readonly kind: LineKind
   /** When it happened, if it tells of a moment of the outage. */
   readonly happenedAt: Ms | null
-  /** It isn't sure enough to be called the cause, but no other message is likelier. */
-  readonly mayBeCause?: boolean
   /** The follow-ups that an action's message holds. */
   readonly actions?: readonly Pick<ReviewLine, 'text' | 'owner' | 'due'>[]
 }
@@ -40,9 +38,12 @@ export interface Heard {
   readonly ends: readonly HeardTime[]
   /** False if it's likelier that none of `ends` is one. */
   readonly hasEnd: boolean
+  /** When an alert fired again, each with the time at which it had resolved. */
+  readonly relapses: readonly (HeardTime & { readonly resolvedAt: Ms })[]
   readonly shares: readonly HeardShare[]
   /** The first share may be the part that was fine. The second is then its rest. */
   readonly mayBeReversed: boolean
+  /** When the outage's first alert fired. */
   readonly detected: Ms | undefined
   /** A message that tells of a relapse or a changed share. The picker can't work those out. */
   readonly phases: Item | undefined

@@ -21,6 +21,8 @@ export interface Proposal extends ThreadMessage {
   /** True if the text doesn't name `happenedAt`, so the model worked it out. */
   readonly isInferred?: boolean | undefined
   readonly role?: ReviewLine['role']
+  /** The picker has taken it for a cause or a fix. */
+  readonly isGuess?: true
   /** An action's owner, day, ticket and state, if they were read already. Without this, they're read from the text. */
   readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
   readonly isTicked: boolean
@@ -31,6 +33,8 @@ export interface Item extends ThreadMessage {
   readonly label?: LineToKeep | undefined
   /** A program wrote it, or it has too many lines for a person's list. */
   readonly isLog?: true
+  /** All of an app's message, of which `text` has the gist. */
+  readonly body?: string
 }
 
 const LONGEST_QUOTE = 900
@@ -100,7 +104,8 @@ function splitMessage({ forwarded, ...message }: ThreadMessage, staysWhole: bool
     )
   if (text === '') return hasPicture ? [message] : []
   const lines = linesIn(text)
-  if (isApp) return [{ ...message, text: gistOfAlert(lines.slice(0, MOST_LINES).join('\n')) }]
+  const body = lines.slice(0, MOST_LINES).join('\n')
+  if (isApp) return [{ ...message, text: gistOfAlert(body), body: cut(body, LONGEST_LINE) }]
   const log = lines[1] && findLog(lines, staysWhole ? MOST_LINES / 10 : MOST_LINES)
   const split = (some: readonly string[]): Item[] =>
     staysWhole && some[1] ? [asOneItem(message, some)] : splitLines(message, some)
@@ -150,7 +155,7 @@ function splitLines(message: ThreadMessage, lines: readonly string[]): Item[] {
 }
 
 /** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
-export function itemToProposal({ label: _, isLog, ...item }: Item, kind: LineKind, zone: string): Proposal {
+export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: LineKind, zone: string): Proposal {
   const isTimeline = kind === 'timeline'
   const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
   const leads = stamp && !stamp.until && startsWithTime(item.text)

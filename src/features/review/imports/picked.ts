@@ -8,12 +8,12 @@ import { words } from '../../../values/scan/words.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import type { SlotTexts } from '../facts/slots.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard, HeardLine } from './heard.ts'
 import { exactProposals, type Item, itemToProposal, type Proposal } from './message-quotes.ts'
+import type { IncidentFact } from './stated-facts.ts'
 
 /** What an offer adds to the thread's subject. */
 export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'window'>>
@@ -21,10 +21,10 @@ export type Scope = Partial<Pick<Subject, 'slo' | 'incidents' | 'target' | 'wind
 /** Whoever asks about an outage has said that there was one, so little is needed to believe them. */
 export const mayBeOutage = ({ chance, report }: Heard): boolean => chance >= 0.1 || report !== undefined
 
-/** Logs and another company's words are never picked from, though a member may keep a line that they've labelled. */
+/** Another company's words are never picked from, though a member may keep a line that they've labelled. */
 export const pickFor = (items: readonly Item[], review: Review, { pick }: Context): Promise<Heard> =>
   pick(
-    items.filter(({ isOutsider, isLog, text }) => !isOutsider && !isLog && text !== ''),
+    items.filter(({ isOutsider, text }) => !isOutsider && text !== ''),
     review.clock,
     placeSpells(toldOutageOf(review).facts)[0].from,
   )
@@ -33,19 +33,23 @@ export const pickFor = (items: readonly Item[], review: Review, { pick }: Contex
 export const instantText = (at: Ms, { clock }: Review): string =>
   new Date(Math.min(at, clock.now.epochMilliseconds)).toISOString()
 
-/** The likeliest values. With signs of phases, only the start and the detection hold. */
-export function likeliestSlots({ starts, ends, hasEnd, shares, detected, phases }: Heard, review: Review): SlotTexts {
+/** The outage by its likeliest values. With signs of phases that no alert has timed, only the start and the detection hold. */
+export function likeliestOutage(heard: Heard, review: Review): IncidentFact {
+  const { starts, ends, hasEnd, relapses, shares, detected, phases } = heard
   const [[start], [end], [share]] = [starts, ends, shares]
-  return omitUndefined({
+  const slots = omitUndefined({
     start: start && instantText(start.at, review),
     end: hasEnd && end && !phases ? instantText(end.at, review) : undefined,
     share: share?.source && !phases ? `${share.percent}%` : undefined,
     detected: detected === undefined ? undefined : instantText(detected, review),
   })
+  const recoveries = phases ? [] : relapses.map(({ resolvedAt, at }) => ({ from: resolvedAt, to: at }))
+  return { what: 'heard', slots, recoveries }
 }
 
-function lineToProposals({ source, kind, happenedAt, mayBeCause, actions }: HeardLine, zone: string): Proposal[] {
-  const proposal = { ...itemToProposal(source, kind, zone), happenedAt, ...(mayBeCause && { role: 'cause' as const }) }
+function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone: string): Proposal[] {
+  const isGuess = kind === 'cause' || kind === 'fix'
+  const proposal = { ...itemToProposal(source, kind, zone), happenedAt, ...(isGuess && { isGuess }) }
   if (!actions) return [proposal]
   return actions.map(({ text, owner = null, due = null }) => ({
     ...proposal,

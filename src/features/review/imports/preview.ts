@@ -35,6 +35,7 @@ import { addedReply, editReply, linesReply } from '../editing/save-and-reply.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { addLine, applyEdits, type Edit, type LineDraft } from '../record/edits.ts'
+import { guessTitle } from '../record/findings.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -190,8 +191,11 @@ export const newProposals = (
   proposals: proposals.filter((each) => proposalEdits(each, review).length > 0),
 })
 
-const proposalTitle = ({ kind, happenedAt }: Proposal, zone: string): string =>
-  [kind !== 'timeline' && lineTitle(kind), happenedAt !== null && clockText(happenedAt, zone)]
+const proposalTitle = ({ kind, happenedAt, isGuess }: Proposal, zone: string): string =>
+  [
+    kind !== 'timeline' && (isGuess ? guessTitle(kind) : lineTitle(kind)),
+    happenedAt !== null && clockText(happenedAt, zone),
+  ]
     .filter(Boolean)
     .join(', ')
 

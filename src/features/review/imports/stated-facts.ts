@@ -19,13 +19,14 @@ import { loggedIncidents, nearestIncident, type Review } from '../record/review.
 export type IncidentFact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[]; readonly isShareUntold?: boolean }
   /**
-   * What people said to each other, which only fills gaps. `later` has the phases after the first, and `told` what somebody has
-   * typed to correct it.
+   * What people said to each other, which only fills gaps. `later` has the phases after the first, `recoveries` the times in
+   * which its alerts were resolved, and `told` what somebody has typed to correct it.
    */
   | {
       readonly what: 'heard'
       readonly slots: SlotTexts
       readonly later?: readonly SlotTexts[] | undefined
+      readonly recoveries?: readonly { readonly from: Ms; readonly to: Ms }[]
       readonly told?: readonly SlotTexts[]
     }
   | { readonly what: 'detected'; readonly at: Ms }
@@ -76,8 +77,22 @@ function gapsFilled({ start = '', end = '', share, detected }: SlotTexts, review
   })
 }
 
+/** Splits an outage at the recoveries that lie inside it, unless it has relapses already. */
+function withRecoveries(facts: Facts, recoveries: HeardFact['recoveries'] = []): Facts {
+  const [{ from: start = Number.NaN, to: end }, relapse] = placeSpells(facts)
+  const inside = recoveries.filter(({ from, to }) => start < from && to < (end ?? Number.POSITIVE_INFINITY))
+  const [first, ...ends] = [...inside.map(({ from }) => from), end].map((at) => (at ? { at } : undefined))
+  if (relapse || !inside[0]) return facts
+  return {
+    ...facts,
+    end: first,
+    seconds: undefined,
+    relapses: inside.map(({ to }, nth) => ({ start: { at: to }, end: ends[nth] })),
+  }
+}
+
 /** Throws a Refusal if what was typed can't have happened. */
-function heardEdits({ slots, later = [], told = [] }: HeardFact, review: Review): Edit[] {
+function heardEdits({ slots, later = [], recoveries, told = [] }: HeardFact, review: Review): Edit[] {
   const outage = toldOutageOf(review)
   const { clock } = review
   const gaps = gapsFilled(slots, review)
@@ -94,7 +109,7 @@ function heardEdits({ slots, later = [], told = [] }: HeardFact, review: Review)
   // That nobody has mentioned an end doesn't say that it's still down.
   const isRunning =
     facts.isRunning && (outage.facts.isRunning || steps.some((step) => 'end' in step && step.end === RUNNING))
-  return editsForFacts(outage, { ...facts, isRunning })
+  return editsForFacts(outage, { ...withRecoveries(facts, (gaps.start ?? gaps.end) ? recoveries : []), isRunning })
 }
 
 /** Returns the edits for one fact. A service only fills a gap, and a detail needs an incident to belong to. */

@@ -78,14 +78,14 @@ function usualBasis(
 const standingText = (status: SloStatus): string =>
   `${status.met ? 'you have' : "you're"} ${leftText(status).toLowerCase()}`
 
-/** A reply's first lines with a condition before them. */
-export function opened(condition: string, [first, ...rest]: Text, status?: SloStatus, isImagined = false): Text {
-  if (first?.kind !== 'bold' && first?.kind !== 'plain') return spans(`If ${condition}: `, ...compact([first]), ...rest)
+/** A reply's first lines as the second half of a sentence, after words such as "If it's still down," or "Then". */
+export function opened(lead: string, [first, ...rest]: Text, status?: SloStatus, isImagined = false): Text {
+  if (first?.kind !== 'bold' && first?.kind !== 'plain') return spans(`${lead} `, ...compact([first]), ...rest)
   const isBalance = status && first.text === leftText(status)
   const [have, are] = isImagined ? ["you'd have ", "you'd be "] : ['you have ', "you're "]
   const verb = isBalance ? (status.met ? have : are) : Number.parseInt(first.text, 10) >= 0 ? "that's " : ''
   const words = uncapitalized(first.text)
-  return spans(`If ${condition}, ${verb}`, { ...first, text: words }, ...rest)
+  return spans(`${lead} ${verb}`, { ...first, text: words }, ...rest)
 }
 
 /** What one kind of doubt adds to a reply. `condition` opens its first sentence. */
@@ -224,7 +224,7 @@ async function withAssumed(reply: Reply, candidate: Candidate, context: Context,
   const [first, ...rest] = reply.blocks
   const blocks =
     conditions[0] && first?.kind === 'text'
-      ? [text(...opened(conditions.join(' and '), first.text, status)), ...rest]
+      ? [text(...opened(`If ${conditions.join(' and ')},`, first.text, status)), ...rest]
       : reply.blocks
   const answer = { ...reply.answer, ...(confirmed && { without: { spentSeconds, remainingSeconds } }) }
   const settling = choices.map(({ label, call }) => context.answerButton(label, call))

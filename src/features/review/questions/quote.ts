@@ -12,12 +12,12 @@ import { actionText } from '../../../replies/action-text.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { readAlert } from '../../../values/review/alert-names.ts'
-import { lineTitle } from '../../../values/review/kinds.ts'
 import { documentsField } from '../../documents/document.ts'
 import { loadCorpus } from '../../documents/readable.ts'
 import { termsOfWord, wordsIn } from '../../documents/terms.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
+import { titleOfLine } from '../record/findings.ts'
 import { timeBeside } from '../record/instants.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { threadReview } from '../record/load.ts'
@@ -52,9 +52,10 @@ function linesNamed(ids: string, { lines }: Review): readonly ReviewLine[] | und
   return found.every((line) => line !== undefined) ? [...new Set(found)] : undefined
 }
 
-function lineLabel({ kind, happenedAt }: ReviewLine, { incidents, clock }: Review): string {
+function lineLabel(line: ReviewLine, review: Review): string {
+  const [{ kind, happenedAt }, { incidents, clock }] = [line, review]
   const time = happenedAt !== null && timeBeside(happenedAt, incidents[0]?.startsAt ?? happenedAt, clock.zone)
-  return [kind !== 'timeline' && lineTitle(kind), time].filter(Boolean).join(', ')
+  return [kind !== 'timeline' && titleOfLine(line, review), time].filter(Boolean).join(', ')
 }
 
 /** Has the model pick the lines that answer the question. Returns undefined if there's no model or the model fails. */

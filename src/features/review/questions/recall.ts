@@ -17,6 +17,7 @@ import { incidentLength } from '../../slo/ledger.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { placeSpells } from '../record/facts.ts'
 import { detailTexts } from '../record/fields.ts'
 import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
@@ -25,7 +26,7 @@ import type { Review } from '../record/review.ts'
 import { isRunning, isShareDoubted, linesOfKind, openActions } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
-import { lastStep, sharedWords, timelineEvents } from '../timeline/events.ts'
+import { sharedWords, timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { storyText } from '../wording/what-happened.ts'
 import { quoteLine, type quotesAnswer } from './quote.ts'
@@ -40,6 +41,7 @@ const OF_FACTS = {
 
 const MOST_QUOTES = 3
 const MOST_STEPS = 5
+const MOST_FROM_OUTAGE = 8
 
 /** The lines that have at least this share of a question's words, the best first. */
 export function matchingLines(question: string, { lines }: Pick<Review, 'lines'>, share = 0.5): readonly ReviewLine[] {
@@ -103,13 +105,8 @@ function recallFact(what: keyof typeof OF_FACTS, question: string, review: Revie
     : quotesOr(`${lack} ${OF_FACTS[what]}`, matchingLines(question, review), review)
 }
 
-function recallFix(question: string, review: Review): Recalled {
-  const fixes = narrowed(linesOfKind(review, 'fix'), question)
-  const step = lastStep(review)
-  return step && !fixes[0]
-    ? { lead: 'No fix is recorded. This was the last step before it ended.', lines: [step] }
-    : quotesOr('Nobody has told me what fixed it', fixes, review)
-}
+const recallFix = (question: string, review: Review): Recalled =>
+  quotesOr('Nobody has told me what fixed it', narrowed(linesOfKind(review, 'fix'), question), review)
 
 function recallOwner(question: string, review: Review): Recalled {
   const actions = linesOfKind(review, 'action')
@@ -123,9 +120,25 @@ function recallOwner(question: string, review: Review): Recalled {
     : { lead: 'These are all the actions that I have.', lines: actions }
 }
 
-const recallTried = (_: string, review: Review): Recalled => {
-  const lines = linesOfKind(review, ...REMEDIES).toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
-  return lines[0] ? { lines: lines.slice(-MOST_STEPS) } : quotesOr("I can't find anything that was tried", [], review)
+const inOrder = (lines: readonly ReviewLine[]): ReviewLine[] =>
+  lines.toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+
+/** What people wrote while it was down. Attempts and suspicions have no heading of their own unless somebody labels them. */
+function quotesFromOutage(what: string, review: Review): Recalled | undefined {
+  const spells = placeSpells(toldOutageOf(review).facts)
+  const [from = 0, to = Number.POSITIVE_INFINITY] = [spells[0].from, spells.at(-1)?.to]
+  const quotes = linesOfKind(review, 'timeline').filter(
+    ({ author, happenedAt: at }) => author && at !== null && from < at && at < to,
+  )
+  const lines = inOrder([...quotes, ...linesOfKind(review, ...REMEDIES)])
+  const lead = `I can't tell ${what}. This is ${lines.length > MOST_FROM_OUTAGE ? 'the latest of ' : ''}what people wrote during the outage.`
+  return quotes[0] && { lead, lines: lines.slice(-MOST_FROM_OUTAGE) }
+}
+
+function recallTried(_: string, review: Review): Recalled {
+  const quotes = linesOfKind(review, 'tried')[0] ? undefined : quotesFromOutage('which steps were attempts', review)
+  const lines = inOrder(linesOfKind(review, ...REMEDIES)).slice(-MOST_STEPS)
+  return quotes ?? (lines[0] ? { lines } : quotesOr("I can't find anything that was tried", [], review))
 }
 
 /** The open actions, and while people are still at it, each one's latest step. */
@@ -143,16 +156,16 @@ function recallRuledOut(question: string, review: Review): Recalled {
   const denied = linesOfKind(review, 'ruled-out')
   // A suspicion may hold its own verdict.
   const lines = named[0] ? named : denied[0] ? denied : linesOfKind(review, 'guess').filter(({ author }) => author)
-  return quotesOr('Nothing has been ruled out so far', lines[0] ? lines : matchingLines(question, review), review)
+  const found = lines[0] ? lines : matchingLines(question, review)
+  const quotes = found[0] ? undefined : quotesFromOutage('what has been ruled out', review)
+  return quotes ?? quotesOr("I can't find anything that was ruled out", found, review)
 }
 
 /** Where a running outage stands: since when, what's known or guessed of its cause, and the latest step. */
 function recallState(_: string, review: Review): Recalled {
   const cause = linesOfKind(review, 'cause').at(-1)
   const suspect = review.lines.findLast(({ kind }) => SUSPECTS.includes(kind))
-  const steps = linesOfKind(review, 'timeline', ...REMEDIES).toSorted(
-    (a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0),
-  )
+  const steps = inOrder(linesOfKind(review, 'timeline', ...REMEDIES))
   return {
     lead: `${storyText(review)}${cause ? '' : ` ${hiddenText(review) || "The cause isn't known yet."}`}`,
     lines: compact([cause ?? suspect, steps.at(-1)]),

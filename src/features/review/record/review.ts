@@ -66,6 +66,8 @@ export interface Review extends ReviewFields {
   readonly isUnsaved?: boolean | undefined
   /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */
   readonly waiting: readonly string[]
+  /** In a copy with what was overheard: the ids of the causes and fixes that nobody has labelled or kept. */
+  readonly guessed?: readonly number[]
   /** The current time, and the zone that the review is shown in. */
   readonly clock: Clock
 }

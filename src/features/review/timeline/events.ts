@@ -74,18 +74,6 @@ export function lineAt(events: readonly TimelineEvent[], at: Ms | null, role: Li
   return there.find((event) => event.role === role) ?? there[0]
 }
 
-/** The last thing that somebody did before the last outage ended. A line that only tells of the recovery is no step. */
-export function lastStep(review: Review): ReviewLine | undefined {
-  const { startsAt = 0, endsAt } = review.incidents.at(-1) ?? {}
-  return timelineEvents(review).findLast(
-    ({ at, role, line }) =>
-      line &&
-      at > startsAt &&
-      at <= (endsAt ?? 0) &&
-      (!role || (role === 'end' && line.role !== 'end' && keywords(line.text)[1])),
-  )?.line
-}
-
 /** Finds an incident's first event with this role, from its start on. An incident without times of day has none. */
 export const findEvent = (review: Review, incident: Incident, role: LineRole): TimelineEvent | undefined =>
   incident.clocked

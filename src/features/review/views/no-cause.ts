@@ -6,7 +6,6 @@ import { CAUSES, SUSPECTS } from '../../../values/review/kinds.ts'
 import { incidentNotes, type Review } from '../record/review.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
 import { timelineItems } from '../timeline/events.ts'
-import { lineWords } from './summary-text.ts'
 
 const LONGEST_QUOTE = 200
 
@@ -14,9 +13,6 @@ const LONGEST_QUOTE = 200
 export function noCauseText(review: Review, thread: Thread): string {
   if (incidentNotes(review)) return `Noted at the time: ${incidentNotes(review)}`
   if (unconfirmedLinesText(review, CAUSES, thread)) return 'No cause is recorded yet.'
-  const likeliest = review.lines.findLast(({ role, author }) => role === 'cause' && author)
-  if (likeliest)
-    return `I can't find that anybody has named the cause. The nearest is ${lineWords(likeliest, LONGEST_QUOTE)}.`
   const suspect = review.lines.findLast(({ kind }) => SUSPECTS.includes(kind))
   if (suspect)
     return `Nobody has told me the cause. ${suspect.kind === 'guess' ? "There's only a guess" : 'This was ruled out'}: ${quoted(suspect.text, LONGEST_QUOTE)}.`
@@ -24,6 +20,6 @@ export function noCauseText(review: Review, thread: Thread): string {
   return found
     ? `No cause is recorded. At ${found.time}, the timeline says ${quoted(found.event.text, LONGEST_QUOTE)}.`
     : review.subject.isHeard
-      ? "I can't find a cause in this thread. Say “cause: …” and I'll keep it."
+      ? "I can't find a cause in what people wrote. Say “cause: …” and I'll keep it."
       : "Nobody has told me the cause, and I can't work it out. Say “cause: …” and I'll keep it."
 }

@@ -21,7 +21,7 @@ import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { firstPage } from '../cost/impact.ts'
 import { doubtsOf } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { likeliestLine, namedLines } from '../record/findings.ts'
+import { isGuessed, likeliestLine, namedLines, titleOfLine } from '../record/findings.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
@@ -34,7 +34,7 @@ import {
 } from '../record/review.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
 import type { Similar } from '../search/similar.ts'
-import { lastStep, roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
+import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
 import { hiddenText, waitingText } from '../wording/caveats.ts'
 import { customerText, storyText } from '../wording/what-happened.ts'
 import { withLogsApart, withoutEmojiCodes } from './document-words.ts'
@@ -104,13 +104,14 @@ function withoutRepeats(review: Review): Review {
 }
 
 /** Renders a line for a section other than the timeline, followed by its time if it has one. */
-function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Span[] {
-  const { happenedAt: at } = line
+function timedText(line: ReviewLine, review: Review): Span[] {
+  const [{ happenedAt: at }, [first], { clock }] = [line, review.incidents, review]
   const time =
     at === null || line.text.includes(clockText(at, clock.zone))
       ? []
       : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
-  return [...byAuthor(line), ...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
+  const doubt = spans(isGuessed(line, review) && `${titleOfLine(line, review)}. `)
+  return [...doubt, ...byAuthor(line), ...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
 }
 
 const listItems = (review: Review, kind: LineKind): Span[][] =>
@@ -177,34 +178,12 @@ function repeatText({ incident, slo, open }: Similar, { clock }: Review): string
 /** Quotes the likeliest cause or fix, unless people have named one. */
 function quotedFinding(review: Review, kind: 'cause' | 'fix'): string | undefined {
   const line = namedLines(review, kind)[0] ? undefined : likeliestLine(review, kind)
+  if (line && isGuessed(line, review)) return `${titleOfLine(line, review)}: ${lineWords(line)}.`
   return line && `On the ${kind}, ${line.author} wrote: “${oneLine(line.text)}”.`
-}
-
-/** A fix may take this long to work. */
-const TAKES_EFFECT_MS = 20 * 60_000
-
-/** Stands in for a fix that nobody has told, if the recovery came soon after it and nothing was tried in between. */
-function stepBeforeRecovery(review: Review): ReviewLine | undefined {
-  const step = linesOfKind(review, 'fix')[0] ? undefined : lastStep(review)
-  const at = step?.happenedAt ?? 0
-  const isSoon = (review.incidents.at(-1)?.endsAt ?? 0) - at <= TAKES_EFFECT_MS
-  return isSoon && linesOfKind(review, 'tried').every(({ happenedAt }) => (happenedAt ?? 0) < at) ? step : undefined
-}
-
-function fixBlocks(review: Review): Block[] {
-  const step = stepBeforeRecovery(review)
-  return step
-    ? [
-        text('Nobody has named the fix. This was the last step before the recovery:'),
-        ...bullets([timedText(step, review)]),
-      ]
-    : linesBlock(listItems(review, 'fix'))
 }
 
 function fixText(review: Review): string {
   const fixes = namedLines(review, 'fix').map(({ text }) => text.replace(/\.$/, ''))
-  const step = stepBeforeRecovery(review)
-  if (step) return `Last step before the recovery: ${withStop(lineWords(step))}`
   return fixes[0] ? `Fix: ${withStop(fixes.slice(0, 3).join('; '))}` : (quotedFinding(review, 'fix') ?? '')
 }
 
@@ -235,9 +214,7 @@ function summaryBlock({ review, costs, repeats }: Postmortem): Block {
 }
 
 export const missingParts = (review: Review): string[] =>
-  (hiddenText(review) ? [] : findGaps(review))
-    .filter(({ field }) => field !== 'fix' || !stepBeforeRecovery(review))
-    .map(({ what }) => what)
+  hiddenText(review) ? [] : findGaps(review).map(({ what }) => what)
 
 /** Names the open actions that lack a field, by their numbers in the table. */
 function actionsWithout(field: 'owner' | 'due', noun: string, review: Review): string | false {
@@ -285,7 +262,7 @@ export function buildDocument(postmortem: Postmortem): string {
     ...section('Causes', causeBlocks(review)),
     ...section('What was suspected', bullets(suspicionItems(review))),
     ...REMEDIES.flatMap((kind) =>
-      section(KINDS[kind].title, kind === 'fix' ? fixBlocks(review) : bullets(listItems(review, kind))),
+      section(KINDS[kind].title, (kind === 'fix' ? linesBlock : bullets)(listItems(review, kind))),
     ),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),
     ...[...LESSONS, ...NOTES].flatMap((kind) =>

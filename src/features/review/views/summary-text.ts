@@ -4,8 +4,8 @@ import { plural } from '../../../format/numbers.ts'
 import { capitalized, oneLine, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { CAUSES, KINDS, kindOfLabel, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
-import { namedLines } from '../record/findings.ts'
+import { CAUSES, kindOfLabel, type LineKind, SUSPECTS } from '../../../values/review/kinds.ts'
+import { isGuessed, namedLines, titleOfLine } from '../record/findings.ts'
 import {
   hasSeveralServices,
   incidentNotes,
@@ -33,21 +33,19 @@ export const lineWords = ({ text, author }: Pick<ReviewLine, 'text' | 'author'>,
 const joinedText = (lines: readonly Pick<ReviewLine, 'text' | 'author'>[], most: number): string =>
   withStop(lines.map((line) => lineWords(line, Math.max(line.author ? 160 : 60, most / lines.length))).join('; '))
 
-/** How far people have got, for whoever joins them: what's broken, and either the fix or what they've tried and suspect. */
+/** How far people have got, for whoever joins them: the fix, or else what they've tried and suspect, and the latest news. */
 export function progressText(review: Review): string {
   const quoted = (kind: LineKind): readonly ReviewLine[] => linesOfKind(review, kind).filter(({ author }) => author)
   const labelled = (lines: readonly ReviewLine[]): string =>
-    lines[0] ? `\n${lineTitle(lines[0].kind)}: ${joinedText(lines, 160)}` : ''
-  const [report] = [...quoted('timeline'), ...quoted('impact')]
-    .filter(({ happenedAt }) => happenedAt !== null && happenedAt >= (review.incidents[0]?.startsAt ?? 0))
-    .sort((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+    lines[0] ? `\n${titleOfLine(lines[0], review)}: ${joinedText(lines, 160)}` : ''
+  const [, ...news] = quoted('timeline').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
   const isOver = review.incidents[0] && !isRunning(review)
   if (isOver) return labelled(quoted('fix').slice(-1))
   const suspects = linesOfKind(review, 'cause')[0]
     ? []
     : review.lines.filter(({ kind, author }) => author && SUSPECTS.includes(kind))
   const steps = [quoted('tried').slice(-2), suspects.slice(-1), quoted('fix').slice(-1)]
-  return `${report ? `\nFirst report: ${joinedText([report], 160)}` : ''}${steps.map(labelled).join('')}`
+  return `${steps.map(labelled).join('')}${news[0] ? `\nLatest in the timeline: ${joinedText(news.slice(-1), 160)}` : ''}`
 }
 
 /**
@@ -55,14 +53,16 @@ export function progressText(review: Review): string {
  * is recorded. Returns '' if the cause may be hidden in another channel.
  */
 export function causeText(review: Review, most: number): string {
-  const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0)
-  const named = kind ? namedLines(review, kind) : []
-  const causes = kind && joinedText((named[0] ? named : linesOfKind(review, kind)).slice(0, 4), most)
+  const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0) ?? 'cause'
+  const all = linesOfKind(review, kind)
+  const unguessed = all.filter((line) => !isGuessed(line, review))
+  const lines = [namedLines(review, kind), unguessed].find((each) => each[0]) ?? all
+  const causes = joinedText(lines.slice(0, 4), most)
   // A line such as "The reason was that …" already says what it is, so it needs no label.
-  if (causes)
+  if (lines[0])
     return !causes.startsWith('“') && causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
       ? capitalized(causes)
-      : `${KINDS[kind].title}: ${causes}`
+      : `${titleOfLine(lines[0], review)}: ${causes}`
   return incidentNotes(review)
     ? `Noted at the time: ${withStop(incidentNotes(review))}`
     : hiddenText(review)

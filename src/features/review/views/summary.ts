@@ -23,7 +23,7 @@ import { listText, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import { CAUSES, LESSONS, type LineKind, lineTitle, NOTES, REMEDIES } from '../../../values/review/kinds.ts'
+import { CAUSES, LESSONS, type LineKind, NOTES, REMEDIES } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { precisionFor } from '../../slo/amounts.ts'
 import { overAt } from '../../slo/cost.ts'
@@ -39,6 +39,7 @@ import { pendingFacts, toldOutageOf } from '../facts/plan.ts'
 import { measureSubcommand } from '../questions/measure.ts'
 import { missingSlots } from '../record/facts.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
+import { titleOfLine } from '../record/findings.ts'
 import { findGaps } from '../record/gaps.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
@@ -112,12 +113,14 @@ const NO_OUTAGE = "I don't know yet when it was down."
 function partlyToldText(review: Review): string {
   const { facts } = toldOutageOf(review)
   const known = knownFactsText(facts, review.clock)
+  // An answer from the thread asks for the end itself.
+  if (review.subject.isHeard && facts.start) return ''
   return known ? `${known}. ${slotQuestion(missingSlots(facts)[0] ?? 'start', facts)}` : NO_OUTAGE
 }
 
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
   const lines = linesOfKind(review, ...kinds).map(
-    (line) => `${lineTitle(line.kind)}: ${line.author ? lineWords(line) : line.text}`,
+    (line) => `${titleOfLine(line, review)}: ${line.author ? lineWords(line) : line.text}`,
   )
   return [lines.length > 1 ? listOrFile('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
 }
