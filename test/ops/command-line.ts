@@ -2,6 +2,8 @@
 // nothing; or as a process of its own, for what only that can show.
 
 import { spawn } from 'node:child_process'
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { vi } from 'vitest'
@@ -53,8 +55,10 @@ export async function runProcess(
   input = '',
 ): Promise<Written> {
   const written = { stdout: '', stderr: '' }
-  // Away from the checkout's nines.env.
-  const child = tied(spawn(process.execPath, [MAIN, ...args], { cwd: import.meta.dirname, env: environment(env) }))
+  // Away from the checkout's nines.env and data.
+  const child = tied(
+    spawn(process.execPath, [MAIN, ...args], { cwd: mkdtempSync(join(tmpdir(), 'nines-cwd-')), env: environment(env) }),
+  )
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (chunk: string) => {
       written[name] += chunk
