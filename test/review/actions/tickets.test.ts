@@ -79,6 +79,7 @@ test('a request for tickets asks for the tracker, and then links the actions tha
   expect(linksIn(after.text).map(({ searchParams }) => searchParams.get('summary'))).toEqual(['add fencing'])
   for (const said of ['/slo actions tickets', 'make tickets for these', 'please file a ticket for action 2'])
     expect((await chat.say(said)).text, said).toBe(after.text)
+  expect((await chat.press((await chat.say('/slo review actions')).tokenOf('Create tickets'))).text).toBe(after.text)
   expect((await chat.say('/slo tracker', { place: 'C2' })).answer.address).toBeNull()
   await chat.press(saved.tokenOf('Undo'))
   expect(linksIn((await chat.say('/slo actions')).text)).toEqual([])

@@ -1,11 +1,13 @@
 // Links that open the tracker's form for an action. Whoever follows one submits the ticket as themselves.
 
+import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
-import { compact, link, type Span } from '../../../declarations/reply.ts'
+import { type Button, compact, link, type Span } from '../../../declarations/reply.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { ticketLink } from '../../../values/tracker.ts'
 import { loadTracker } from '../../slo/tracker.ts'
+import type { Which } from '../record/find.ts'
 
 /** The link of each action that has no ticket yet. Undefined if the channel has no tracker. */
 export async function loadTicketLinks(
@@ -31,4 +33,17 @@ export async function loadTicketLinks(
       return url ? [[action, { ...link('Create ticket', url), hasNames: true }] as const] : []
     }),
   )
+}
+
+/**
+ * Leads to the links, for a reply that has none of its own.
+ * @param review the options that find the actions' review
+ */
+export async function ticketsButton(
+  actions: readonly ReviewLine[],
+  review: Which,
+  context: Context,
+): Promise<Button | undefined> {
+  if (actions.every(({ ticket }) => ticket) || !(await loadTracker(context))) return undefined
+  return context.button('Create tickets', sloCall('actions', { ...review, as: 'tickets' }))
 }

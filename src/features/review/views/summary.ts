@@ -31,6 +31,7 @@ import { WHICH } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
+import { ticketsButton } from '../actions/tickets.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
@@ -286,6 +287,7 @@ export const reviewSubcommand = subcommand({
             show("What's missing?", 'missing'),
           ]
         : [
+            part === 'actions' && (await ticketsButton(openActions(review), optionsToFindReview(review), context)),
             part === 'missing' && fillButton(review, context),
             part === CUSTOMERS && draftButton(CUSTOMERS, optionsToFindReview(review), context),
           ]
