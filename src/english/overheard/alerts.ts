@@ -2,6 +2,7 @@
 
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { type Heard, type HeardTime, type Item, saidAt } from '../../features/review/transcripts.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Ms } from '../../store/schema.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { endOfAlert, stateOfAlert, timeOfAlert, titleOfAlert } from '../../values/review/alert.ts'
@@ -29,8 +30,10 @@ const wholeText = ({ text, body = text }: Item): string => body
 const looksLikeAlert = (text: string): boolean =>
   readAlert(text)?.head === 0 || [' is DOWN: ', ' is UP: '].some((state) => text.includes(state))
 
-export const isAlert = (item: Item): boolean =>
-  stateOfAlert(wholeText(item)) !== undefined && (item.isApp || (item.author !== '' && looksLikeAlert(item.text)))
+export const isAlert = cachePerObject(
+  (item: Item): boolean =>
+    stateOfAlert(wholeText(item)) !== undefined && (item.isApp || (item.author !== '' && looksLikeAlert(item.text))),
+)
 
 /** The start and the end that one message gives. Its own "down since" or "down for" wins over the time when it was sent. */
 function edgesOf(item: Item, usualZone: string): Spell {
@@ -94,6 +97,8 @@ function fitsReport(firing: Firing, report: Item, recovery: Item | undefined): b
 /** An alert that fires again after a longer time is another outage. */
 const SAME_OUTAGE_MS = 4 * HOUR_MS
 
+const MOST_CHECKED = 10
+
 const overlaps = (a: Firing, b: Firing): boolean =>
   (a.from?.at ?? a.to?.at ?? 0) <= (b.to?.at ?? Infinity) && (b.from?.at ?? b.to?.at ?? 0) <= (a.to?.at ?? Infinity)
 
@@ -108,7 +113,11 @@ export function sortAlerts(all: readonly JudgedItem[], zone: string): Record<'ow
     zone,
   )
   const people = firings[0] ? talk.filter(({ item }) => !item.isApp) : []
-  const denial = people.findLast(({ text }) => deniesOutage(text))?.item
+  // People dismiss an alert in their first replies to it.
+  const replies = firings
+    .slice(-MOST_CHECKED)
+    .flatMap(({ items: [first] }) => people.filter(({ item }) => item.at >= first.at).slice(0, MOST_CHECKED))
+  const denial = replies.findLast(({ text }) => deniesOutage(text))?.item
   const isDenied = denial && !people.some((each) => each.item.at > denial.at && reportsTrouble(each))
   const real = firings.filter(({ items: [first] }) => !isDenied || first.at > denial.at)
   const report = people.find(isLiveReport)?.item

@@ -65,6 +65,7 @@ export function splitOffAsides(
   usualZone: string,
 ): [own: string, aside: string] {
   if (isForeign(item)) return ['', item.text]
+  if (!/\d/.test(item.text) && !recalls(item.text)) return [item.text, '']
   const zone = item.zone ?? usualZone
   const asides: string[] = []
   const setAside = (words: string): string => {

@@ -4,7 +4,6 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { compact } from '../../declarations/reply.ts'
 import type { HeardTime, Item } from '../../features/review/transcripts.ts'
 import type { LinearModel } from '../../math/regression.ts'
-import { cachePerObject } from '../../runtime/recent.ts'
 import type { Ms } from '../../store/schema.ts'
 import { type Firing, isAlert, sortAlerts } from './alerts.ts'
 import { splitOffAsides } from './asides.ts'
@@ -23,7 +22,7 @@ export interface Sifted {
 const AT_ONCE = 500
 const MOST_OTHER_TIMES = 6
 
-const isOfApp = cachePerObject((item: Item): boolean => item.isApp || isAlert(item))
+const isOfApp = (item: Item): boolean => item.isApp || isAlert(item)
 
 async function judge(items: readonly Item[], model: LinearModel, zone: string, setsAside: boolean) {
   const [all, asides]: [JudgedItem[], JudgedItem[]] = [[], []]
@@ -60,6 +59,7 @@ function timesIn(asides: readonly JudgedItem[], firings: readonly Firing[], zone
 
 export async function sift(items: readonly Item[], model: LinearModel, zone: string): Promise<Sifted> {
   const judged = await judge(items, model, zone, true)
+  await turn()
   const { own: firings, others } = sortAlerts(judged.all, zone)
   const ofOutage = new Set(firings.flatMap((each) => each.items))
   const all = judged.all.filter(({ item }) => ofOutage.has(item) || !isOfApp(item))
