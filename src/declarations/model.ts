@@ -22,6 +22,8 @@ declare module './reply.ts' {
   interface Reply {
     /** What the model gets of a lookup, in place of its blocks and fields. */
     readonly forModel?: string
+    /** The fields behind the model's words. They only become the answer's at the end, or its words would be laid out as a figure. */
+    readonly lookedUp?: Reply['answer'] | undefined
   }
 }
 

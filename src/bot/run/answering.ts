@@ -138,11 +138,10 @@ export async function withWords(
   })
   // A script still gets the figures of the call that the words rest on, and a follow-up still has its what-if.
   const { reply } = asked.outcome
-  const { type, words, documents, doubts } = reply.answer
+  const { words, documents, doubts } = reply.answer
   const hasFigures = (each: TurnResult): boolean =>
     !isNoAnswer(each) && each.outcome.reply.answer.type !== 'review-offer'
-  const hasLookedUp = type !== 'quotes'
-  const figures = hasLookedUp ? undefined : (read.findLast(hasFigures) ?? done.at(-1))?.outcome.reply.answer
+  const figures = asked.whole?.lookedUp ?? (read.findLast(hasFigures) ?? done.at(-1))?.outcome.reply.answer
   const allDoubts = figures?.doubts ? [...figures.doubts, ...(doubts ?? [])] : doubts
   const answer = { ...(figures ?? reply.answer), ...omitUndefined({ words, documents, doubts: allDoubts }) }
   const answered: TurnResult = {

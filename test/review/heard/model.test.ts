@@ -85,6 +85,13 @@ describe('the answer', () => {
     expect(sent()).not.toContain('> slo measure')
   })
 
+  test("about a term keeps the entry's fields", async () => {
+    const words = wrote(WORDS, { entries: ['split-brain'] })
+    const { text, answer } = await (await open()).ask('concept answer term="split brain"', words)
+
+    expect([text, answer.id]).toEqual([ALONE, 'split-brain'])
+  })
+
   test('has the SLO, the policy, the incidents in the window and the open actions without asking', async () => {
     const chat = await open()
     for (const typed of ['log checkout 2026-11-03 10:00-10:12', 'note action: alert on declines', 'policy Only fixes'])
@@ -124,6 +131,16 @@ describe('slo outage', () => {
     expect(result).toMatch(/19\.3 minutes left \(45%.*took 11\.9 minutes.*Your policy: Only fixes/s)
     expect(result).not.toMatch(/saved|logged/)
     expect((await chat.say('/slo checkout')).answer.spentSeconds).toBe(720)
+  })
+
+  test('leaves a longer answer whole, with no verdict or button of a figure', async () => {
+    const chat = await open()
+    await chat.keep()
+    const words = 'Hold on.\n\n- It took 28%.\n- Nobody has a fix.\n\nAsk again tomorrow.'
+    model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(words))
+    const { text, labels } = await chat.say('are we within budget?')
+
+    expect([text, labels]).toEqual([`${words}\n\nA language model wrote this answer.`, []])
   })
 
   test.each([

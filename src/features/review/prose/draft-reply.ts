@@ -152,7 +152,7 @@ export async function asDraft(reply: Reply, order: Order, context: Context): Pro
   const fields = await answerFor(order.name, reply.counted?.review ?? context.guessedReview ?? order.record, context)
   const answer = { ...fields, words, draft: words, ...(documents && { documents }) }
   const thread = { ...reply.thread, drafted: lastDraft(order, words) }
-  return withParts({ ...reply, answer, thread }, ranked('spare', shorterButton(order, context)))
+  return withParts({ ...reply, answer, lookedUp: undefined, thread }, ranked('spare', shorterButton(order, context)))
 }
 
 /** @param isKept the record has the outage. Otherwise most buttons would find nothing. */

@@ -1,14 +1,17 @@
 // Has the language model answer a question, and shows the answer, marked as a model's, with any changes it proposes.
 
+import type { Entry } from '../../../content/entry.ts'
 import { allOf, type Call, conceptCall, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { type Block, bold, compact, list, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
+import { isTeamThread } from '../../../declarations/team-thread.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { opens } from '../../../replies/calls.ts'
+import { opens, showCall } from '../../../replies/calls.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
 import { MARKS, repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
@@ -90,6 +93,13 @@ export interface Question extends Which {
 
 const searchesIn = (list = ''): string[] => compact(list.split(';').map((each) => each.trim())).slice(0, MOST_SEARCHES)
 
+/** In a team's thread the model words a term's answer too, and a script still gets the entry's fields. */
+async function termFields(entry: Entry | undefined, context: Context): Promise<Reply['answer'] | undefined> {
+  return entry && (await isTeamThread(context))
+    ? (await delegateTo(showCall(entry, 'card'), context)).answer
+    : undefined
+}
+
 /**
  * Asks the model and builds the reply. Returns `failed` if the model failed, and `silent` if it had nothing to add.
  * Throws a Refusal if a named incident can't be found.
@@ -124,10 +134,12 @@ export async function answerInWords(
   const reply: Reply = {
     blocks,
     answer: {
-      ...(written.lookups.at(-1)?.answer ?? { type: 'quotes', lines: [] }),
+      type: 'quotes',
+      lines: [],
       words: blocks.map(plainBlock).join('\n\n'),
       ...citationsToJson(citations),
     } as Reply['answer'],
+    lookedUp: written.lookups.at(-1)?.answer ?? (term && isOnTerm ? await termFields(entries[0], context) : undefined),
     counted: countedFor(written),
     remembered: withVersions(withoutUnchecked([...cited, ...proposal].map(plainBlock).join('\n'), written), versions),
     thread: {
