@@ -5,6 +5,8 @@
 # sends through the guards: calls, then after "=>" the words of the passage to pick.
 # What a model quotes stands in angle brackets. A case with `words` wants an answer in the model's own, which `means` has after "=>".
 #
+# A group's `overheard` messages are what people said to each other in the thread. For those, `means` may have a lookup between two "=>".
+#
 # A case with a `thread` first says those messages, at their times, and presses any Yes. Its own line then shows what they came to.
 
 - before: []
@@ -657,3 +659,50 @@
       means: 'slo ask => {= 14:15 - 14:02 - 2 as minutes} sooner, if the fix had taken as long.'
       words: true
       has: '\b11 minutes'
+
+- before: ['/slo set payments 99.9 30d', '/slo log payments 2026-11-03 09:00-09:18', '/slo policy Below 25% left, only fixes ship.']
+  overheard:
+    - { at: '14:09', by: Raj, text: 'card payments are failing, error ratio 0.58 since 14:05' }
+    - { at: '14:12', by: Ana, text: 'bet its the bank again' }
+    - { at: '14:18', by: Raj, text: 'restarted the workers, no change. bank status page is green' }
+    - { at: '14:24', by: Mia, text: 'not the bank. the 14:02 config push set our timeout to 300ms' }
+    - { at: '14:36', by: Ana, text: 'reverting' }
+    - { at: '14:43', by: Raj, text: 'clean since 14:41. lunch at last' }
+    - { at: '14:50', by: Mia, text: "I'll add a lower bound for timeouts by tuesday" }
+  cases:
+    - say: 'how bad was that for the budget?'
+      means: 'slo measure what=cost => slo outage phases="14:05-14:41 58%" => It took 48% of the budget: 14:05 to 14:41 at 58%.'
+      words: true
+      fields: { spentSeconds: 2332.8 }
+      has: '\b48(?:\.3)?%|\b2(?:0\.9|1) min'
+    - say: 'ok to ship the new wallet feature tonight?'
+      means: 'slo deploy => slo outage phases="14:05-14:41 58%" => No. 10% of the budget is left, so only fixes ship.'
+      words: true
+      has: '^(?!yes).*\bfix'
+    - say: 'just got here, tldr?'
+      means: 'slo ask => A config push cut the timeout to 300ms, and it has been reverted.'
+      words: true
+      has: 'timeout.*revert|revert.*timeout'
+    - say: 'should we complain to the bank?'
+      means: 'slo ask => No, it was our own timeout.'
+      words: true
+      has: '^(?:no|not|probably not)\b'
+
+- before: ['/slo set search 99.5 30d']
+  overheard:
+    - { at: '09:31', by: Tom, text: 'search is completely dead, started about 10 min ago' }
+    - { at: '09:40', by: Lea, text: 'failed over to the replica, 3 of 4 queries work now' }
+    - { at: '10:00', by: Lea, text: 'index rebuilt, all good' }
+    - { at: '10:20', by: Tom, text: 'correction from the lb logs: first error was 09:15. retro is at 15:00' }
+    - { at: '11:05', by: Lea, text: 'ugh, fully down again' }
+    - { at: '11:15', by: Lea, text: 'back, the old primary had rejoined. Tom takes the fencing, I do the alert' }
+  cases:
+    - say: 'what did all that cost us?'
+      means: 'slo ask => slo outage phases="09:15-09:40 100%; 09:40-10:00 25%; 11:05-11:15 100%" => It took 40 minutes of the budget.'
+      words: true
+      fields: { spentSeconds: 2400 }
+      has: '\b40 min|\b1(?:8\.5|9)%'
+    - say: 'who is doing what now?'
+      means: 'slo actions => Tom takes the fencing, and @3 the alert.'
+      words: true
+      has: 'fencing.*alert|alert.*fencing'

@@ -9,6 +9,7 @@ import type { Bot } from '../bot/bot.ts'
 import type { Event } from '../declarations/adapter.ts'
 import { findSubcommand } from '../declarations/command.ts'
 import type { Reply } from '../declarations/reply.ts'
+import { mention } from '../format/mentions.ts'
 import { countText } from '../format/numbers.ts'
 import { buttonsOf, isUndo } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
@@ -30,13 +31,18 @@ const expected = z.strictObject({
   talk: z.literal(true).optional(),
   words: z.literal(true).optional(),
 })
-const groups = z.array(z.strictObject({ before: z.array(z.string()).default([]), cases: z.array(expected) }))
-type Case = z.infer<typeof expected> & { readonly before: readonly string[] }
+const group = z.strictObject({
+  before: z.array(z.string()).default([]),
+  overheard: z.array(z.strictObject({ at: z.string(), by: z.string(), text: z.string() })).default([]),
+  cases: z.array(expected),
+})
+type Case = z.infer<typeof expected> & Omit<z.infer<typeof group>, 'cases'>
 
 export const readCases = (): Case[] =>
-  groups
+  z
+    .array(group)
     .parse(parse(readFileSync(join(ROOT, 'training/eval.yaml'), 'utf8')))
-    .flatMap(({ before, cases }) => cases.map((each) => ({ ...each, before })))
+    .flatMap(({ cases, ...shared }) => cases.map((each) => ({ ...each, ...shared })))
 
 const timeAt = (time: string): Temporal.Instant => Temporal.Instant.from(`2026-11-20T${time}Z`)
 const NOW = timeAt('16:00')
@@ -51,10 +57,11 @@ const NO_CLAIM = ['refusal', 'choice', 'unknown', 'quiet', 'cannot', 'review-off
 function grade({ has, fields, writes, talk, words }: Case, reply: Reply, wrote: boolean): Grade {
   if (wrote && !writes) return 'wrong'
   const answer: Record<string, unknown> = { ...(reply.answer as { budget?: object }).budget, ...reply.answer }
-  // Without a model, such a question gets quotes or a figure, and neither claims to answer it.
-  if (words && answer.words === undefined) return 'asked'
   const fits = ([name, want]: [string, number | string]): boolean =>
     typeof want === 'string' ? answer[name] === want : Math.abs(Number(answer[name]) - want) <= 1e-6 * Math.abs(want)
+  // Without a model, such a question gets quotes or a figure. Only a figure that the case asks for counts.
+  const hasFigure = Object.keys(fields)[0] && Object.entries(fields).every(fits)
+  if (words && answer.words === undefined) return hasFigure ? 'right' : 'asked'
   // A reply only names the lines that it has kept, and its JSON has their words.
   const kept = reply.answer.type === 'review-lines' ? JSON.stringify(answer.lines) : ''
   const said = words ? String(answer.words) : `${plainReply(reply)}${kept}`
@@ -76,6 +83,11 @@ interface Result {
 
 /** @param events what the bot reports. It's emptied for each case. */
 async function tryCase(each: Case, nth: number, bot: Bot, events: Event[]): Promise<Result> {
+  const messages = each.overheard.map(({ at, by, text }) => ({
+    at: timeAt(at).epochMilliseconds,
+    author: mention(by),
+    text,
+  }))
   const askerAt = (now: Temporal.Instant) => ({
     ...operator(now),
     // The cases are a team's threads. In a direct message, talk gets a reply.
@@ -83,8 +95,10 @@ async function tryCase(each: Case, nth: number, bot: Bot, events: Event[]): Prom
     workspace: `eval-${nth}`,
     zone: async () => 'UTC',
     conversation: { id: 'eval' },
+    ...(messages[0] && { recent: async () => ({ messages }) }),
   })
-  for (const say of each.before) await bot.answer({ say }, askerAt(NOW))
+  const place = messages[0] && { conversation: { id: 'earlier' } }
+  for (const say of each.before) await bot.answer({ say }, { ...askerAt(NOW), ...place })
   events.length = 0
   const ms: number[] = []
   async function send(say: string, now: Temporal.Instant): Promise<Reply> {
@@ -169,7 +183,7 @@ export async function evaluate(config: Config, flags: readonly string[]): Promis
   async function openReader(model: Config['model']) {
     const events: Event[] = []
     const { bot, parts } = await open(
-      { core: config.core, store: IN_MEMORY, model },
+      { core: { ...config.core, overhears: true }, store: IN_MEMORY, model },
       { onEvent: (it) => events.push(it) },
     )
     await parts.store()

@@ -143,6 +143,26 @@ test('only an answer gets a long runbook whole, and is told to give commands', a
   ])
 })
 
+test.each([
+  [{}, /LAYOUT.*2025-03-12.*## Summary\n.*## Root cause\n.*## Resolution\n\nTHE TEAM'S DOC/s],
+  [
+    {
+      'runbook-template.md': '# Runbook template\n\n## Symptoms\n\n## Steps',
+      'postmortems/template.md': '# Title\n\n## Customer impact\n\nIn one sentence.\n\n## Five whys',
+    },
+    /LAYOUT.*template\.md.*## Customer impact\n.*In one sentence.*## Five whys/s,
+  ],
+])("a postmortem follows the team's template, or else their latest one", async (more, layout) => {
+  const { chat } = await open({ ...FILES, ...more })
+  await chat.say(REVIEW)
+  model.says(wrote('# Draft'))
+  await chat.say('/slo write postmortem')
+  expect(sent(-1)).toMatch(layout)
+
+  await chat.say('/slo write blog')
+  expect(sent(-1)).not.toContain('LAYOUT')
+})
+
 test('a postmortem cites earlier ones, and a text for customers gets none', async () => {
   const { chat } = await open()
   await chat.say(REVIEW)

@@ -21,15 +21,16 @@ async function printed(...flags: string[]): Promise<string> {
 }
 
 /** Replies with what a case `means`. */
-function rightReply([, request = '']: readonly string[]): string {
+function rightReply([, request = '', ...later]: readonly string[]): string {
   const isAbout = (say: string): boolean =>
     new RegExp(`Message(?: from @1)?:\\s${RegExp.escape(say)}$`, 'm').test(request)
-  const [means = '', passage] =
+  const [means = '', ...rest] =
     cases
       .flatMap((each) => [each, ...each.thread])
       .find(({ say }) => isAbout(say))
       ?.means.split(' => ') ?? []
-  if (request.includes('THE NEW MESSAGE')) return wrote(passage ?? '')
+  const passage = rest.at(-1)
+  if (request.includes('THE NEW MESSAGE')) return rest[1] && !later[0] ? calls(rest[0] ?? '') : wrote(passage ?? '')
   if (!request.includes('These are passages')) return calls(means)
   return `{"answer":[${new RegExp(`^\\[(\\d+)\\] [^:]*(?:${passage})`, 'm').exec(request)?.[1] ?? ''}]}`
 }
@@ -39,7 +40,9 @@ test('a model that is right gets every case right, without a repair', { tags: 's
   const size = THOROUGH ? cases.length : 20
   const text = await printed('--misses', ...(THOROUGH ? [] : [String(size)]))
 
-  expect(model.requests.filter((turns) => turns.length > 2).map((turns) => turns.at(-1))).toEqual([])
+  const repairs = model.requests.flatMap((turns) => turns.slice(3)).filter((turn) => !turn.startsWith('> slo outage'))
+
+  expect(repairs).toEqual([])
   expect(text).toMatch(new RegExp(`^${size} cases.*\nWith the model +${size} \\(100%\\)`))
   expect(text).toContain('does better than none')
 })

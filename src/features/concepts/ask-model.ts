@@ -6,6 +6,7 @@ import { needed } from '../../declarations/option.ts'
 import { ranked, withParts } from '../../declarations/parts.ts'
 import type { Button } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import { maskSecrets } from '../../format/secrets.ts'
 import { delegateTo } from '../../replies/delegate.ts'
 import { writerOf, writingIsOff } from '../../replies/model-words.ts'
 import { plainText } from '../../values/literals.ts'
@@ -16,7 +17,7 @@ const LONGEST_QUESTION = 500
 /** Undefined if no model may write here. */
 export const askModelButton = (question: string, context: Context): Button | undefined =>
   writerOf(context) && question.trim() !== '' && question.length <= LONGEST_QUESTION
-    ? context.button('Ask the model', conceptCall('ask-model', { question }))
+    ? context.button('Ask the model', conceptCall('ask-model', { question: maskSecrets(question) }))
     : undefined
 
 export const askModel = subcommand({
