@@ -62,7 +62,9 @@ export async function withPlacing(answered: TurnResult, input: Input, asker: Ask
 /** A reply as everybody in a chat sees it: without the buttons that the card has, and with who pressed. */
 export function forChat({ reply, to, by, onCard, isQuestion }: Outcome): Reply {
   if (to !== 'place') return reply
-  const isOnCard = ({ label }: Button): boolean => !isQuestion && onCard?.includes(label) === true
+  // Under a draft, Publish is for that draft. The card's is for the team's own words.
+  const keepsAll = isQuestion || 'draft' in reply.answer
+  const isOnCard = ({ label }: Button): boolean => !keepsAll && onCard?.includes(label) === true
   const signed =
     by || onCard ? withoutButtons(withParts(reply, by && note('Changed by ', person(by), '.')), isOnCard) : reply
   return isQuestion ? { ...signed, look: 'question' } : signed
