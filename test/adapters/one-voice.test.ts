@@ -32,7 +32,9 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and
   )
 
   model.says(calls('slo catch-up'), wrote('A push broke charges.'))
-  expect(textOf(await team.say('tldr pls'))).toMatch(/^A push broke charges\.[\s#-]+A language model wrote this answer\.$/)
+  expect(textOf(await team.say('tldr pls'))).toMatch(
+    /^A push broke charges\.[\s#-]+A language model wrote this answer\.$/,
+  )
 
   model.says(calls('slo measure what=cost'), COUNT, wrote('It took 28% of the budget.\n\n31.3 minutes are left.'))
   const [cost] = await team.say('what did that cost us?')

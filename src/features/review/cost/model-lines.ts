@@ -31,13 +31,14 @@ export function lengthLines(review: Review): string[] {
   return review.incidents.map((incident, nth, all) => {
     const phases = splitIntoPhases(incident).map((phase, at) => {
       const length = incidentLength(phase, now)
+      const share = toNumber(shareAsRatio(phase))
       const isWeighted = phase.share !== '1/1' && !phase.planned && !incident.failed
-      return `phase ${at + 1} ${print(length)}${isWeighted ? ` (counts ${print(length * toNumber(shareAsRatio(phase)))})` : ''}`
+      return `phase ${at + 1} ${print(length)}${isWeighted ? ` × ${digits(100 * share)}% = ${print(length * share)}` : ''}`
     })
     const [total, span] = [incidentLength(incident, now), (incident.endsAt ?? now) - incident.startsAt]
     const detected = (detectedAt(review, incident) ?? 0) - incident.startsAt
     const figures = compact([
-      phases[1] && phases.join(', '),
+      (phases[1] || phases[0]?.includes('×')) && phases.join(', '),
       `${print(total)} ${incident.endsAt ? 'in all' : 'so far'}`,
       span > total && `${print(span)} with the ${print(span - total)} in between`,
       detected > 0 && `detected after ${print(detected)}`,

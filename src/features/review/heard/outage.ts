@@ -99,6 +99,7 @@ export const outageLookup = subcommand({
       given.isEndUnknown && 'The time without a known end has no cost yet.',
       own.incidents.some(isShareOpen) && "Nobody has given a share, so that's the most that it can be.",
       ...lines,
+      own.incidents.some(({ share }) => share !== '1/1') && !own.slo?.indicator && 'That assumes even traffic.',
     ])
     return {
       blocks: [],

@@ -179,7 +179,9 @@ export async function draftReply(written: Written, order: Order, context: Contex
   const { answer, ...shown } = await (name === POSTMORTEM
     ? asPostmortem(written, review, context)
     : asText(written, name, await answerFor(name, review, context), context))
-  const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), written.note]).join(' ')
+  // Under a short text, the model's note is only for a wish that it couldn't meet.
+  const remark = (shown.file ?? order.wishes[0]) && written.note
+  const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), remark]).join(' ')
   const words: ModelWords = { kind: 'draft', ...shown, remarks, cites: written.versions }
   const { blocks, parts = [] } = await marked(words)
   const prose = written.blocks.map(plainBlock).join('\n')

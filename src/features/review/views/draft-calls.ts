@@ -18,7 +18,9 @@ const INSIDERS = new Set(
   me tech`.split(/\s+/),
 )
 const LEADING = ['team', 'tech', 'engineering']
-const JOINING = new Set('the a an our my and of next new senior upper whole non-technical technical'.split(' '))
+const JOINING = new Set(
+  'the a an our my and of next new day night senior upper whole non-technical technical'.split(' '),
+)
 /** "Customer support" and "our payments team" are inside, though "customer" and "payments" may not be. */
 const DEPARTMENT = /\b[Cc]ustomer[ -](?:[Ss]upport|[Ss]uccess|[Ss]ervice|[Cc]are)\b|^(?:our|my) [a-z-]+ team$/g
 
