@@ -198,14 +198,15 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   files: 'Up to ten of `{name, text}`, beside `say` or `call`.',
   pinned: '`true` beside `overhear` for a pinned message, which always gets into the timeline.',
   app: "`true` beside `overhear` for an app's message, such as an alert. `name` is then the app's.",
-  thread: 'Any id. Lines with the same one go on from each other.',
+  thread:
+    'Any id. Lines with the same one go on from each other. With `NINES_READ_THREADS=channels`, one that begins with a line to Nines is a mention at the top level.',
   now: 'An ISO time with its offset. The real time by default.',
   zone: "The person's time zone, such as `Europe/Berlin`. The machine's by default.",
   person: 'The id of who asks.',
   name: 'What they are called. The console forgets it when it ends.',
   place: 'The id of the channel.',
   placeName:
-    "The channel's name, which says whether it's [an incident's](../install.md#let-it-read-threads). It holds for later lines too.",
+    "The channel's name, which says whether it's [an incident's](reviews.md#in-a-channel). It holds for later lines too.",
   workspace: 'The id of the workspace.',
   direct: '`false` for a channel. It is a direct message by default.',
   manager: "`false` for somebody who doesn't manage the workspace.",

@@ -42,6 +42,8 @@ export function createOverheard(): Overheard {
   })
   const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
 
+  const joined = new LRUCache<string, string>({ max: LIMITS.channels })
+
   function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
     const { name = '', threads: ids } = channels.memo(keyOf(asker))
     const talkIn = (id?: string): Recent => threads.get(keyOf(asker, id)) ?? { messages: [] }
@@ -98,9 +100,17 @@ export function createOverheard(): Overheard {
     readers(asker, readsChannels = false) {
       if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
       const key = keyOf(asker, asker.thread)
+      const isMention = readsChannels && !asker.direct && !threads.has(key)
       const thread = threads.get(key) ?? { messages: [], askedAt: asker.now.epochMilliseconds }
       threads.set(key, thread)
-      const readers = { recent: async () => thread, channelReader: channelReader(asker, false) }
+      const id = joined.get(key) ?? asker.thread
+      const join = async (review: string): Promise<void> => void joined.set(key, review)
+      const readers = {
+        recent: async () => thread,
+        ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
+        // As in a chat, a thread's first question stands at the top level, and may be for the review that is going on there.
+        conversation: { id, ...(isMention && { inChannel: { join } }) },
+      }
       if (!thread.messages[0]) return readers
       return {
         ...readers,

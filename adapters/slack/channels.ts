@@ -142,9 +142,15 @@ function threadReaders(delivery: Delivery, sender: Sender, describe: ChannelRead
   const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
   return {
     history: (after) => readThread(reader, sender, after),
-    ...(!sender.direct && {
-      channelReader: { isTopLevel: !hasTalk, describe, read: (part, ms) => readChannelPart(reader, sender, part, ms) },
-    }),
+    // A form counts as direct wherever it was opened, but it has to reach its channel's conversation.
+    ...(!sender.place.startsWith('D') &&
+      sender.place !== sender.person && {
+        channelReader: {
+          isTopLevel: !hasTalk,
+          describe,
+          read: (part, ms) => readChannelPart(reader, sender, part, ms),
+        },
+      }),
     ...(hasTalk && {
       recent: () => readRecent(reader, sender, thread),
       parent: () => readParent(reader, sender, thread),

@@ -72,7 +72,7 @@ join:
 catch-up:
   title: Catch up on a thread
   answer: >-
-    If whoever runs me has set `NINES_READ_THREADS` to "questions", I answer from what you wrote to each other in a thread, and `/slo catch-up` proposes lines for its review.
+    If whoever runs me has set `NINES_READ_THREADS` to "questions" or "channels", I answer from what you wrote to each other in a thread, and `/slo catch-up` proposes lines for its review.
     Otherwise, paste the conversation under the words "catch up".
   asked: [can you read this thread, can you build the timeline from the channel history, can you summarise the conversation above,
     can you see messages from before you joined, do you pick up the timeline automatically, can you use a call transcript,

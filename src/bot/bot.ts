@@ -28,6 +28,7 @@ import { withPlacing } from './deliver/calm.ts'
 import { type CardDescription, type CardOptions, createCards } from './deliver/cards.ts'
 import { followWrites, type TurnWrites } from './deliver/stale-cards.ts'
 import { exchange } from './exchange.ts'
+import { answerInRetro } from './join-retro.ts'
 import { answerInReview } from './join-review.ts'
 import { withOtherSources } from './layout/alternatives.ts'
 import { offeringModel } from './layout/file-offer.ts'
@@ -311,8 +312,17 @@ export function createBot(options: BotOptions): Bot {
     })
   }
 
-  /** Answers an input. One from outside a review is first matched to its review, which only works if cards are on. */
-  function answerAnywhere(input: Input, asker: Asker, hasFiles: boolean): Promise<TurnResult> {
+  /** Answers an input. One from outside a review is first matched to its review. Outside a retro, that only works if cards are on. */
+  async function answerAnywhere(input: Input, sender: Asker, hasFiles: boolean): Promise<TurnResult> {
+    const asker = readingOnce(sender)
+    const inRetro =
+      overhears &&
+      (await answerInRetro(input, asker, {
+        hasModel: withModel !== undefined,
+        loadTurn: () => loadTurn(input, asker),
+        answer: (given) => answerInOrder(given, asker, hasFiles),
+      }))
+    if (inRetro) return inRetro
     if (!cards) return answerInOrder(input, asker, hasFiles)
     return answerInReview(input, asker, {
       ...{ cards, prefix, store, render, hasModel: withModel !== undefined, onProblem: onStoreProblem },

@@ -13,6 +13,7 @@ import { caveat, withParts } from '../declarations/parts.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
+import { CORRECTS } from '../english/topic/subject.ts'
 import { cut } from '../format/text.ts'
 import { layOut, withoutButtons } from '../replies/layout.ts'
 import { within } from '../runtime/timeout.ts'
@@ -315,7 +316,9 @@ function standsAlone({ call: { form, raw }, message }: CallRequest, review: Thre
   return form !== 'would' && Boolean(isPlaced) && incidents.length + told.length > 0
 }
 
-function needsReview({ call, ask }: CallRequest, inReview: Call, commands: Commands): boolean {
+function needsReview({ call, ask, message }: CallRequest, inReview: Call, commands: Commands): boolean {
+  // Alone, "actually it started at 13:30" would begin a review, with nothing to correct.
+  if (inReview.form === 'facts' && CORRECTS.test(message?.masked ?? '')) return true
   const options = findSubcommand(commands, inReview)?.options ?? {}
   if ('incident' in options || ON_THE_REVIEW.includes(inReview.form)) return true
   const isUnclear = ask !== undefined || isDeclined(call) || inReview.command === 'slo'

@@ -141,6 +141,8 @@ export interface Proposals {
 export interface Hearing {
   /** The context whose review has what was heard. A message is read against it. */
   readonly context: Context
+  /** It has no outage, and the channel may have one. So it only gets a message that nothing else understands. */
+  readonly isLastResort?: boolean
   /** The call to make for this one, if the thread decides what becomes of it. */
   meant(call: Call): Call | undefined
   /**
@@ -148,6 +150,13 @@ export interface Hearing {
    * @param run makes the call. Unless it's `bare`, the reply says what its figures assume.
    */
   answer(call: Call, context: Context, run: (context: Context, bare: boolean) => Promise<Reply>): Promise<Reply>
+}
+
+export interface Retro {
+  /** Makes the thread continue that incident's review. */
+  readonly call: Call
+  /** Says which incident that is. */
+  readonly sentence: string
 }
 
 /** How a command answers from what people wrote to each other in a thread. */
@@ -162,6 +171,8 @@ export interface Overhearing {
    * @param named the service that the question names
    */
   hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined>
+  /** Defined if the thread is the retro of one of the channel's incidents. */
+  findRetro(question: string, context: Context): Promise<Retro | undefined>
   /** Defined if the call has a language model answer or draft in a team's thread, which it then reads by itself. */
   hearForModel(call: Call, context: Context): Promise<Hearing | undefined>
 }
@@ -210,8 +221,8 @@ export interface Reported {
 }
 
 export interface SavedTurn {
-  /** The thread's subject after the turn. */
-  readonly subject: Subject | undefined
+  /** The thread after the turn. */
+  readonly thread: Thread
   /** The subcommand that ran. */
   readonly form: string | undefined
   readonly raw: Raw | undefined

@@ -5,7 +5,7 @@ import type { Store } from '../store/store.ts'
 import type { TermCache } from '../store/terms.ts'
 import type { ThreadWrite } from '../store/threads.ts'
 import type { Call } from './call.ts'
-import type { History, Recent, ThreadMessage } from './history.ts'
+import type { History, InChannel, Recent, ThreadMessage } from './history.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
 import type { ExportReader } from './transcript.ts'
@@ -38,7 +38,7 @@ interface Conversation {
 export type Notation = 'plain' | 'named'
 
 /** Who asks, where and when. `zone` gives the IANA name in the person's profile, where there is one; it may have to be fetched. */
-export interface Asker {
+export interface Asker extends InChannel {
   readonly workspace: string
   readonly person: string
   readonly name: string

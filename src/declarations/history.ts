@@ -1,7 +1,6 @@
 // What people wrote to each other in a thread or a channel. It's only read if NINES_READ_THREADS allows that, and when somebody there asks.
 
 import { within } from '../runtime/timeout.ts'
-import type { Asker } from './context.ts'
 import { Refusal } from './refusal.ts'
 import type { Thread } from './thread.ts'
 
@@ -81,16 +80,19 @@ export interface ChannelReader {
   read(part: ChannelPart, ms: number): Promise<Recent>
 }
 
-declare module './context.ts' {
-  interface Asker {
-    readonly channelReader?: ChannelReader
-    /** The channel is there for one incident, so all of it is one conversation. */
-    readonly incidentChannel?: ChannelFacts
-  }
+export interface InChannel {
+  /** Missing in direct messages and private threads. */
+  readonly channelReader?: ChannelReader
+  /** The channel is there for one incident, so all of it is one conversation. */
+  readonly incidentChannel?: ChannelFacts
 }
 
+/** The asker is in no thread of a channel that is about many things. */
+export const isAtTopLevel = ({ channelReader, incidentChannel }: InChannel): boolean =>
+  channelReader?.isTopLevel === true && !incidentChannel
+
 /** What a question reads there, as a reply names it. */
-export const talkText = ({ incidentChannel, channelReader }: Asker): string =>
+export const talkText = ({ incidentChannel, channelReader }: InChannel): string =>
   incidentChannel ? 'this channel' : channelReader?.isTopLevel ? "the last day's messages" : 'this thread'
 
 export const MOST_MESSAGES = 1000
@@ -135,6 +137,12 @@ export const RECENT_MS = 2000
 export const PARENT_MS = 3000
 
 export const isBlank = ({ text, forwarded, hasPicture }: ThreadMessage): boolean => !(text || forwarded || hasPicture)
+
+/** A thread's first message stands at the top level too, and so may a reply. */
+export function mergeMessages(...parts: readonly (readonly ThreadMessage[])[]): ThreadMessage[] {
+  const byWords = new Map(parts.flat().map((message) => [`${message.at} ${message.author} ${message.text}`, message]))
+  return [...byWords.values()].sort((a, b) => a.at - b.at)
+}
 
 /**
  * Reads for `ms` at most, and gives what there is by then.

@@ -1,6 +1,6 @@
 // The list of a channel's unlogged reviews. Another thread only finds a review through this list, so one without a row stays private.
 
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { ReviewKey } from './reviews.ts'
 import type { ChannelReviewRow, Db, InPlace, Ms, ReviewLine } from './schema.ts'
 import { HAS_THE_APP } from './schema.ts'
@@ -19,19 +19,22 @@ const isPublicLine = sql<boolean>`incident is null and removed = 0 and private_t
 
 export function storedChannelReviews(db: Db) {
   const reviews = table(db, 'channelReviews', 'place', 'review')
-  const listed = readOnce(
-    db.withoutPlugins(),
-    ['channel_reviews', 'unlogged_incidents', 'review_lines'],
-    (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
+  const listedIf = (test: (place: string) => RawBuilder<boolean>) =>
+    readOnce(
+      db.withoutPlugins(),
+      ['channel_reviews', 'unlogged_incidents', 'review_lines'],
+      (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
       select r.review, r.thread, r.subject, r.told_by as "toldBy", r.is_counted as "isCounted",
         r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages
       from channel_reviews r left join unlogged_incidents u
         on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
-      where r.workspace = ${workspace} and r.place = ${place} and r.told_by <> 'guests' and (u.outages like '%"from"%'
+      where r.workspace = ${workspace} and ${test(place)} and r.told_by <> 'guests' and (u.outages like '%"from"%'
         or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
         or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
       order by r.changed_at desc, r.review, u.number desc`,
-  )
+    )
+  const listed = listedIf((place) => sql`r.place = ${place}`)
+  const listedElsewhere = listedIf((place) => sql`r.place <> ${place} and r.subject like '%"countsIn"%'`)
   return {
     find: (key: ReviewKey): Promise<ChannelReviewRow | undefined> => reviews.find(key),
     /** An existing row keeps its `isCounted` and `listedAt`. */
@@ -44,6 +47,9 @@ export function storedChannelReviews(db: Db) {
     /** What is neither logged, removed nor expired, the last changed first. Every budget reads this, so it's one query. */
     outages: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
       listed(workspace, place, now - THREAD_RETENTION_MS),
+    /** The same of the other channels, if it's marked to count outside its own. */
+    outagesElsewhere: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
+      listedElsewhere(workspace, place, now - THREAD_RETENTION_MS),
     /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
     lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')

@@ -1,6 +1,6 @@
 // Puts a channel's top level and its latest threads together, as one conversation in the order of time.
 
-import { MOST_MESSAGES, type Recent, type ThreadMessage } from '../../declarations/history.ts'
+import { MOST_MESSAGES, mergeMessages, type Recent, type ThreadMessage } from '../../declarations/history.ts'
 
 export const MOST_THREADS = 20
 
@@ -12,12 +12,6 @@ export interface ChannelPage {
   /** The public threads in which people may have talked, each with the time of its last message. */
   readonly threads: readonly { readonly id: string; readonly lastAt: number }[]
   readonly hasMore: boolean
-}
-
-/** A thread's first message stands at the top level too, and so may a reply. */
-export function mergeMessages(...parts: readonly (readonly ThreadMessage[])[]): ThreadMessage[] {
-  const byWords = new Map(parts.flat().map((message) => [`${message.at} ${message.author} ${message.text}`, message]))
-  return [...byWords.values()].sort((a, b) => a.at - b.at)
 }
 
 /** A thread that fails is only a missing part. */

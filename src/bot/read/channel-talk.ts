@@ -1,11 +1,17 @@
 // Widens what a question reads from its thread to its channel, if NINES_READ_THREADS is `channels`.
 
 import type { Asker } from '../../declarations/context.ts'
-import { type ChannelReader, cannotRead, type History, RECENT_MS, type Recent } from '../../declarations/history.ts'
+import {
+  type ChannelReader,
+  cannotRead,
+  type History,
+  mergeMessages,
+  RECENT_MS,
+  type Recent,
+} from '../../declarations/history.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { mergeMessages } from '../platform/channel-history.ts'
 
 const PREFIXES = ['inc', 'incident', 'outage', 'sev', 'sev0', 'sev1', 'sev2', 'sev3', 'sev4', 'sev5']
 
@@ -54,7 +60,7 @@ async function withDayBefore(readThread: () => Promise<Recent>, channel: Channel
 /** @param loadThread loads what the asker's own thread remembers */
 export async function withChannelTalk(asker: Asker, loadThread: () => Promise<Thread>): Promise<Asker> {
   const { channelReader: channel, recent, now } = asker
-  if (!channel || asker.direct || asker.isPrivateThread) return asker
+  if (!channel || asker.isPrivateThread) return asker
   const about = await channel.describe()
   // A thread whose review began before the channel was read as a whole stays with that review.
   if (about && isIncidentChannel(about.name) && !isReview(await loadThread())) {

@@ -3,6 +3,7 @@
 import { type Call, isDeclined, sloCall } from '../../declarations/call.ts'
 import { findSubcommand, type Hearing, type Overhearing } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import { isAtTopLevel } from '../../declarations/history.ts'
 import type { Message } from '../../declarations/message.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
 import { writerOf } from '../../replies/model-words.ts'
@@ -62,6 +63,13 @@ function withoutWriter({ call, message }: CallRequest, context: Context): Contex
   return isStandIn ? { ...context, model: undefined } : context
 }
 
+const mayHaveTalk = ({ asker, overhears }: Context): boolean =>
+  asker.recent !== undefined || (overhears && isAtTopLevel(asker))
+
+/** Without a review, "what did this cost?" is taken for a question about money, so that's read again too. */
+const standsAsItIs = (call: Call, { isLastResort }: Hearing): boolean =>
+  isLastResort === true && !isDeclined(call) && call.form !== 'no-money'
+
 /**
  * @param isPressed a button or a form made the request
  * @param read reads the message in another context. Missing if it has been read for good, as a language model's is.
@@ -75,7 +83,7 @@ export async function readOverheard(
   const { call, message, isAnswer } = request
   const context = withoutWriter(request, given)
   const overhearing = overhearingOf(context)
-  if (!overhearing || !context.asker.recent) return { request }
+  if (!overhearing || !mayHaveTalk(context)) return { request }
   const mayReread = read && message && !isAnswer
   // The button of a typed command's answer stays with the ledger, as that answer did.
   const isMeant = !isPressed || context.thread.wasHeard || overhearing.isOfIncident(call)
@@ -83,7 +91,7 @@ export async function readOverheard(
     ? mayNeedThread(call, message, overhearing, context)
     : isMeant && overhearing.concerns(call, context)
   const hearing = isNeeded ? await overhearing.hear(context, isPressed) : undefined
-  if (!hearing) return { request }
+  if (!hearing || standsAsItIs(call, hearing)) return { request, hearing }
   // The ledger's question about a period would lose that period if it were read as one on the incident.
   const isOfPeriod =
     message?.period && call.command === 'slo' && !overhearing.isOfIncident(call) && call.form !== 'would'

@@ -96,7 +96,7 @@ export async function keptOutages(changes: Thread, call: Call, context: Context)
 
 /** Lets the channel's other threads find the review that a turn has changed. */
 export async function listInChannel({ outcome, writes = false, request }: TurnResult, kept: Thread, context: Context) {
-  const { subject } = { ...context.thread, ...kept }
-  const turn = { subject, writes, form: request?.call.form, raw: request?.call.raw, isPublic: outcome.to === 'place' }
+  const thread = { ...context.thread, ...kept }
+  const turn = { thread, writes, form: request?.call.form, raw: request?.call.raw, isPublic: outcome.to === 'place' }
   for (const command of context.commands) await command.afterSave?.(turn, context)
 }

@@ -12,7 +12,7 @@ const OF_AN_INCIDENT: readonly PartKind[] = [
 /** A wrong yes only costs one read of the thread. */
 const MAY_ASK = 0.25
 
-export const asksAboutIncident = ({ text }: Message): boolean =>
+export const asksAboutIncident = ({ text }: Pick<Message, 'text'>): boolean =>
   partsOf(text).some(({ kind, detail, ranked }) => {
     const chance = ranked.reduce((sum, each) => sum + (OF_AN_INCIDENT.includes(each.kind) ? each.chance : 0), 0)
     return chance >= MAY_ASK || (kind === 'term' && detail !== '')

@@ -35,8 +35,10 @@ import { tell } from './editing/tell.ts'
 import { undoLines } from './editing/undo.ts'
 import { changeHeard, keepHeard } from './heard/keep.ts'
 import { changeOutage, keepOutage, offerLines } from './heard/keep-outage.ts'
+import { settleTalk } from './heard/later-talk.ts'
 import { outageLookup } from './heard/outage.ts'
 import { overhearing } from './heard/overhear.ts'
+import { updateTraces } from './heard/trace.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
 import { report, reportAnswer } from './history/report.ts'
@@ -140,6 +142,7 @@ export const sloWithReviews = command({
     'change-heard': changeHeard,
     outage: outageLookup,
     'keep-outage': keepOutage,
+    'settle-talk': settleTalk,
     'change-outage': changeOutage,
     'offer-lines': offerLines,
     'read-file': readFile,
@@ -187,7 +190,10 @@ export const sloWithReviews = command({
   keepOutages,
   afterChange: withCard,
   afterReport,
-  afterSave: rememberReview,
+  async afterSave(turn, context) {
+    await rememberReview(turn, context)
+    await updateTraces(turn, context)
+  },
   drawReceipts,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),
   answer: z.union([

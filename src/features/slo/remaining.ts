@@ -39,6 +39,13 @@ import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusR
 import { withUnlogged } from './unlogged-budget.ts'
 import { leftOut, withoutReply } from './without.ts'
 
+declare module '../../declarations/context.ts' {
+  interface Context {
+    /** People have written something since the review was kept that may change its cost. */
+    readonly hasLaterTalk?: boolean
+  }
+}
+
 export const slosAnswer = z.strictObject({
   type: z.literal('slos'),
   slos: z.array(
@@ -195,7 +202,7 @@ function shareLeftText(all: readonly BudgetStatus[]): string {
 export function deployVerdict(
   all: readonly BudgetStatus[],
   isFreeze: boolean,
-  { omitsYesOrNo }: Context,
+  { omitsYesOrNo, hasLaterTalk }: Context,
   policy: string | undefined,
 ): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
@@ -206,6 +213,7 @@ export function deployVerdict(
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
+  if (hasLaterTalk) return 'That depends on what people have written since.'
   if (policy) return shareLeftText(all)
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."

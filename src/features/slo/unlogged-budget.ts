@@ -156,7 +156,12 @@ export function unloggedEffect(
   const whole = counted[0] ? withAll(counted) : status
   const otherwise = assumed[0] ? withAll([...counted, ...assumed]) : whole
   const mayTurn = whole.met && !otherwise.met
-  const isOpen = mayTurn || named.some((each) => each.slo)
+  // A report's length is known, so it only matters if the budget couldn't take it.
+  const { reports = [], others = [] } = Object.groupBy(named, (each) =>
+    each.overheard?.reported ? 'reports' : 'others',
+  )
+  const isOpen =
+    mayTurn || others.some((each) => each.slo) || (reports.length > 0 && !withAll([...counted, ...reports]).met)
   const isRunning = counted.some(({ incident }) => incident?.endsAt === null)
   const without = { ...status, mayBeWorse: isOpen || isRunning || !whole.met }
   // A thread that was joined has been told so, and could have objected.
@@ -195,7 +200,8 @@ function countedText(effect: UnloggedEffect, isIncluded: boolean): string {
   const other = isIncluded ? without : effect.with
   if (!counted[0] || 'problem' in other) return ''
   const [what, them] = counted[1] ? [`${counted.length} outages`, 'them'] : ['an outage', 'it']
-  const listed = `${what} that nobody has logged (${outagesText(counted, without.clock)})`
+  const where = counted.every(({ isElsewhere }) => isElsewhere) ? ' from another channel' : ''
+  const listed = `${what}${where} that nobody has logged (${outagesText(counted, without.clock)})`
   const standing = `${other.slo.name} ${other.met ? 'has' : 'is'} ${leftText(other).toLowerCase()}`
   return isIncluded
     ? `That counts ${listed}. Without ${them}, ${standing}.`
@@ -219,7 +225,10 @@ export function unloggedText(effects: readonly UnloggedEffect[], stated: readonl
   const clock = effects[0]?.without.clock as Clock
   const reasons = named.slice(0, MOST_NAMED).map((each) => {
     const why = each.doubt ? `, because ${each.doubt}` : ''
-    return `I haven't counted ${each.overheard ? 'an outage from another thread' : 'an unlogged review'} (${outageText(each, clock)})${why}.`
+    const where = `another ${each.isElsewhere ? 'channel' : 'thread'}`
+    if (each.overheard?.isLater)
+      return `People have written more in ${where} since its outage was kept (${outageText(each, clock)}), which I haven't counted.`
+    return `I haven't counted ${each.overheard ? `an outage from ${where}` : 'an unlogged review'} (${outageText(each, clock)})${why}.`
   })
   return compact([
     ...effects.map((effect) => countedText(effect, stated.includes(effect.with))),

@@ -1,8 +1,9 @@
 // Loads the outages of a channel's reviews that nobody has logged, and decides who sees them.
 
 import type { Raw } from '../../declarations/call.ts'
-import type { Context } from '../../declarations/context.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
+import { compact } from '../../declarations/reply.ts'
 import type { Subject } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { ListedOutage } from '../../store/channel-reviews.ts'
@@ -12,12 +13,13 @@ import type { Store } from '../../store/store.ts'
 import { dateText } from '../../values/day.ts'
 import type { Period } from '../../values/period.ts'
 import { isOfSubject } from '../../values/review/unlogged.ts'
-import { findName, readable } from '../../values/slo-names.ts'
+import { findName, placeOf, readable } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { placeKey, usualSlos, withStore } from './command-context.ts'
+import { OPEN, placeKey, usualSlos, withStore } from './command-context.ts'
 import { incidentText } from './incident.ts'
 import { dayText, incidentsOfOutages } from './incident-time.ts'
 import { exclusiveEnd } from './ledger.ts'
+import { isAlike } from './log-incident.ts'
 
 declare module '../../declarations/context.ts' {
   interface Context {
@@ -36,6 +38,14 @@ export interface Listing {
   readonly link?: string | undefined
   /** The starts of the incidents that were logged around its day when it was overheard. It's none of those. */
   readonly besides?: readonly Ms[]
+  /** Roughly when the overheard outage was, by which it's recognized once somebody keeps it. */
+  readonly during?: { readonly from: Ms; readonly to: Ms } | undefined
+  /** It stands for what people have written since their review was kept. */
+  readonly isLater?: true | undefined
+  /** It stands for a report to Nines that nobody has confirmed. */
+  readonly reported?: readonly Outage[] | undefined
+  /** The other channel whose budgets count it. */
+  readonly countsIn?: string | undefined
   /** What its report names in place of an SLO, such as "GitHub", until somebody says whether that counts. */
   readonly stranger?: string | undefined
   /** Its thread has gone on with another incident, which was only assumed to be the same. */
@@ -68,8 +78,10 @@ export interface UnloggedOutage {
   readonly isJoined?: boolean
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
-  /** Its people have only talked to each other, and nobody has kept its review. */
-  readonly overheard?: Pick<Listing, 'link' | 'zone' | 'besides'> | undefined
+  /** It's only a trace: nobody has kept or confirmed it, so it has no review. */
+  readonly overheard?: Pick<Listing, 'link' | 'zone' | 'besides' | 'during' | 'isLater' | 'reported'> | undefined
+  /** It's of an incident's own channel, so nothing here leads to it. */
+  readonly isElsewhere?: true
 }
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
@@ -83,13 +95,51 @@ export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place:
 }
 
 function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloRow | undefined, now: Ms) {
-  if (row.toldBy === 'overheard') return 'nobody has kept it'
+  if (row.toldBy === 'overheard') return `nobody has ${incident ? 'confirmed' : 'kept'} it`
   if (!incident) return "I don't know its length"
   if (!slo) return "I don't know its SLO"
   if (incident.endsAt === null && now - row.changedAt >= DAY_MS) return 'nobody has said when it ended'
   if (row.toldBy === 'unknown') return "I don't know who reported it"
   return row.toldBy === 'both' ? 'a guest has changed it' : undefined
 }
+
+function toOutage(row: ListedOutage, slos: readonly SloRow[], place: string, now: Ms): UnloggedOutage {
+  const { review, thread, service, outages, listedAt } = row
+  const listing: Listing = JSON.parse(row.subject)
+  const { subject, zone, about = listedAt, isWithdrawn = false, joined, reported } = listing
+  const isFirst = isOfSubject(row, subject)
+  const stranger = isFirst ? listing.stranger : undefined
+  const slo = isFirst && !stranger ? findSubjectSlo(subject, slos, place) : findName(stranger ?? service ?? '', slos)
+  // An outage without a day happened when it was told.
+  const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
+  const [incident] = incidentsOfOutages(joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'), then)
+  return {
+    review,
+    thread,
+    subject,
+    name: slo?.name ?? stranger ?? service ?? subject.slo ?? subject.service ?? '',
+    slo,
+    incident,
+    startsAt: incident?.startsAt ?? about,
+    isDismissed: !row.isCounted || isWithdrawn,
+    toldBy: row.toldBy,
+    isJoined: joined !== undefined,
+    doubt: doubtAbout(row, incident, slo, now),
+    overheard: row.toldBy === 'overheard' ? listing : undefined,
+  }
+}
+
+/** A trace ends when any thread keeps its outage. */
+const withoutEndedTraces = (all: readonly UnloggedOutage[]): UnloggedOutage[] =>
+  all.filter((outage) => {
+    const kept = (each: UnloggedOutage) => !each.overheard && each.name === outage.name && each.incident
+    const { overheard, incident } = outage
+    if (!overheard) return true
+    const others = compact(all.map(kept))
+    return incident
+      ? !others.some((each) => isAlike(each, incident, overheard.zone))
+      : !isOverheardAgain(outage, others)
+  })
 
 /**
  * All that a channel's members see. The review that changed last comes first.
@@ -105,52 +155,70 @@ export async function readUnloggedOutages(
   const rows = await store.channelReviews.outages(channel, now)
   if (rows.length === 0) return []
   const slos = readable(await store.slos.list(workspace, place), place)
-  return rows.flatMap((row) => {
-    const { review, thread, service, outages, listedAt } = row
-    const listing: Listing = JSON.parse(row.subject)
-    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false, joined } = listing
-    if (earlier ? !earlier.includes(review) : isDirect) return []
-    const isFirst = isOfSubject(row, subject)
-    const stranger = isFirst ? listing.stranger : undefined
-    const slo = isFirst && !stranger ? findSubjectSlo(subject, slos, place) : findName(stranger ?? service ?? '', slos)
-    // An outage without a day happened when it was told.
-    const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
-    const [incident] = incidentsOfOutages(joined?.replaced ?? JSON.parse(outages ?? '[]'), then)
-    return {
-      review,
-      thread,
-      subject,
-      name: slo?.name ?? stranger ?? service ?? subject.slo ?? subject.service ?? '',
-      slo,
-      incident,
-      startsAt: incident?.startsAt ?? about,
-      isDismissed: !row.isCounted || isWithdrawn,
-      toldBy: row.toldBy,
-      isJoined: joined !== undefined,
-      doubt: doubtAbout(row, incident, slo, now),
-      overheard: row.toldBy === 'overheard' ? listing : undefined,
-    }
+  const isShown = ({ review, subject }: ListedOutage): boolean =>
+    earlier ? earlier.includes(review) : !(JSON.parse(subject) as Listing).isDirect
+  return withoutEndedTraces(rows.filter(isShown).map((row) => toOutage(row, slos, place, now)))
+}
+
+/** The channel whose budgets count a review too: that of its SLO, if the review is in an incident's public channel. */
+export function countingPlace({ subject, slo }: { subject: Subject; slo: SloRow | undefined }, asker: Asker) {
+  const isOpen = slo?.shared === OPEN && slo.place !== placeOf(asker) && subject.slo !== undefined
+  return isOpen && asker.incidentChannel?.isPrivate === false ? slo.place : undefined
+}
+
+/** Nothing but an outage's times and shares leaves its channel. */
+function withoutWords({ incident, overheard, ...outage }: UnloggedOutage): UnloggedOutage {
+  const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
+  const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
+  const { zone = 'UTC', during, isLater, reported } = overheard ?? {}
+  return {
+    ...outage,
+    thread: '',
+    subject: { incidents: [], told: [], isApart: outage.subject.isApart },
+    incident: incident && { ...figures, number: 0, slo: incident.slo, note: '' },
+    overheard: overheard && { zone, during, isLater, reported },
+    isElsewhere: true,
+  }
+}
+
+/** The same as `readUnloggedOutages`, with what the channels of incidents have on the SLOs that are open to them. */
+export async function readBudgetOutages(store: Store, channel: InPlace, now: Ms): Promise<UnloggedOutage[]> {
+  const { workspace, place } = channel
+  const own = await readUnloggedOutages(store, channel, now)
+  const open = readable(await store.slos.list(workspace, place), place).filter(({ shared }) => shared === OPEN)
+  const rows = open[0] ? await store.channelReviews.outagesElsewhere(channel, now) : []
+  const others = rows.flatMap((row) => {
+    const { countsIn = '' }: Listing = JSON.parse(row.subject)
+    const outage = toOutage(
+      row,
+      open.filter((slo) => slo.place === countsIn),
+      countsIn,
+      now,
+    )
+    return outage.slo && !outage.isJoined ? withoutWords(outage) : []
   })
+  return others[0] ? withoutEndedTraces([...own, ...others]) : own
 }
 
 /**
  * Those that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
  * company gets no review that touches another channel's SLO, since it couldn't see that logged.
- * @param withJoined adds the reports that were taken for another incident, which only a budget has to know of
+ * @param isForBudget adds what only a budget has to know of: reports that were taken for another incident or that nobody has confirmed,
+ * the talk after a Keep, and the outages of incidents' channels
  */
-export async function loadUnloggedOutages(context: Context, withJoined = false): Promise<UnloggedOutage[]> {
+export async function loadUnloggedOutages(context: Context, isForBudget = false): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
   const earlier = asker.direct ? (thread.earlier ?? []).flatMap(({ call }) => call.raw.review ?? []) : undefined
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
     return []
   const channel = placeKey(asker)
-  const listed = await withStore(context, (store) =>
-    readUnloggedOutages(store, channel, asker.now.epochMilliseconds, earlier),
-  )
+  const read = isForBudget && !earlier ? readBudgetOutages : readUnloggedOutages
+  const listed = await withStore(context, (store) => read(store, channel, asker.now.epochMilliseconds, earlier))
   // An overheard thread's own answers come from reading it, or say that they couldn't.
   const all = listed.filter(
     ({ overheard, thread, isJoined }) =>
-      (withJoined || !isJoined) && (!overheard || thread !== asker.conversation?.id || !context.isInWords),
+      (isForBudget || !(isJoined || overheard?.isLater || overheard?.reported)) &&
+      (!overheard || thread !== asker.conversation?.id || !context.isInWords),
   )
   if (!asker.isOutsider) return all
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
@@ -160,12 +228,17 @@ export async function loadUnloggedOutages(context: Context, withJoined = false):
 export const isOnSlo = ({ slo }: UnloggedOutage, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key
 
-/** All that's known of an overheard outage is its day, so an incident that was logged for that day afterwards is taken to be it. */
+/** Whether one of these incidents is the overheard outage. Where only a day is known, one that was logged for it afterwards is. */
 export function isOverheardAgain({ overheard, startsAt }: UnloggedOutage, others: readonly Incident[]): boolean {
-  if (!overheard) return false
-  const { zone, besides = [] } = overheard
-  const since = others.filter((each) => each.number > 0 && !besides.includes(each.startsAt))
-  return since.some((each) => dateText(each.startsAt, zone) === dateText(startsAt, zone))
+  if (!overheard || overheard.isLater || overheard.reported) return false
+  const { zone, besides = [], during } = overheard
+  return others.some((each) =>
+    during && each.clocked
+      ? each.startsAt < during.to && during.from < (each.endsAt ?? Infinity)
+      : each.number > 0 &&
+        !besides.includes(each.startsAt) &&
+        dateText(each.startsAt, zone) === dateText(startsAt, zone),
+  )
 }
 
 export const isInPeriod = ({ startsAt, incident }: UnloggedOutage, period: Period): boolean =>

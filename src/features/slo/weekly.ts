@@ -20,7 +20,7 @@ import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
 import { backText } from './status.ts'
 import { unloggedEffect, unloggedText } from './unlogged-budget.ts'
-import { readUnloggedOutages } from './unlogged-reviews.ts'
+import { readBudgetOutages } from './unlogged-reviews.ts'
 
 const MOST_NAMED = 3
 const MOST_OVERDUE = 10
@@ -75,7 +75,7 @@ export const weeklySlos: WeeklyPost = {
         return spans(...overviewLine(status), ['.', ...sentences].filter(Boolean).join(' '))
       }),
     )
-    const outages = await readUnloggedOutages(store, { workspace, place }, at)
+    const outages = await readBudgetOutages(store, { workspace, place }, at)
     const unlogged = unloggedText(all.map((status) => unloggedEffect(status, outages)))
     const open = await store.actions.open({ workspace, place })
     const overdue = open.filter((action) => isOverdue(action, { now, zone }))

@@ -374,9 +374,12 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   ])('a line on the sum of %s makes it spend %i seconds', async (_, seconds) => {
     const { chat, config } = await open(`${SLO} || ${told('yesterday 50m')}`)
     if (seconds === 0) await direct(config, 'delete from channel_reviews')
-    expect(await allViews(chat)).not.toMatch(TRACE)
+    const before = await chat.say(BUDGET)
     await chat.say('cause: a zebra', OWN)
-    expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(seconds)
+    const after = await chat.say(BUDGET)
+
+    expect([before.answer.spentSeconds, before.text.includes('nobody has confirmed it')]).toEqual([0, seconds > 0])
+    expect([after.answer.spentSeconds, after.text.includes('nobody has confirmed it')]).toEqual([seconds, false])
   })
 
   test("an earlier release's review is named if it has public lines, and only counts once it's logged", async () => {

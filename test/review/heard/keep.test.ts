@@ -12,7 +12,7 @@ describe('keeping it', () => {
     const chat = await openThread(`${OUTAGE}\n15:05 Raj declines are back, it's failing again`)
     await chat.press((await chat.askAt('14:50', 'what did that cost us?')).tokenOf('Keep this review'), when('14:50'))
 
-    expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^Was it down .*it came back.*failing again/s)
+    expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^That depends .*written since.*failing again/s)
   })
 
   test('without an end says what it has kept, and what it lacks', async () => {

@@ -206,13 +206,13 @@ describe('for any report', { tags: 'slow' }, () => {
   })
   const NAMES_DOUBT = /^If (?:it's been|you count|\S+ really was)|That's if |nobody has confirmed|Not counted/
 
-  test('every later view is the one after its yes or names the doubt, and nothing else changes', async () => {
+  test('every later view is the one after its yes or names the doubt, and no figure changes elsewhere', async () => {
     let conditional = 0
     const property = fc.asyncProperty(cases, async ({ before, report, from, length, views }) => {
       const [unpressed, pressed] = [openChat(), openChat()]
       const elsewhere = async () => [
         (await unpressed.send({ command: '/slo incidents' }, { conversation: { id: 'other' } })).answer,
-        (await unpressed.say('how much is left on shop?', { conversation: { id: 'other' } })).text,
+        (await unpressed.say('how much is left on shop?', { conversation: { id: 'other' } })).answer,
       ]
       await Promise.all([unpressed, pressed].map((chat) => chat.say(SAVED + before)))
       const stored = await elsewhere()

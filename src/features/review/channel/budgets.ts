@@ -25,27 +25,30 @@ export const statesBudget = ({ form, raw }: Call): boolean =>
 
 async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
   const all = await loadUnloggedOutages(context, COUNTING.includes(form))
-  return OF_LEDGER.includes(form) ? all : all.filter(({ review }) => review !== own?.review)
+  return OF_LEDGER.includes(form) ? all : all.filter(({ review, isElsewhere }) => isElsewhere || review !== own?.review)
 }
 
 const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
   ...new Map(all.map((each) => [`${each.slo.place} ${each.slo.key}`, each])).values(),
 ]
 
+const isHere = ({ isElsewhere }: UnloggedOutage): boolean => !isElsewhere
+
 /** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
 function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: Context) {
-  const { review } = effects.flatMap(({ assumed }) => assumed?.outages ?? [])[0] ?? {}
+  const { review } = effects.flatMap(({ assumed }) => assumed?.outages ?? []).find(isHere) ?? {}
   if (review)
     return ranked(
       'first',
       context.answerButton('Same outage', sloCall('count-listed', { review, counts: 'no' })),
       context.answerButton('Different incident', sloCall('separate', { review })),
     )
-  const [first, second] = onePerReview(effects.flatMap(({ counted, named }) => [...counted, ...named]))
+  const [first, second] = onePerReview(effects.flatMap(({ counted, named }) => [...counted, ...named]).filter(isHere))
+  if (!first) return undefined
   const hasOwn =
     ![...OF_LEDGER, 'would'].includes(form) ||
     effects.some(({ without }) => without.incidents.some(({ number }) => number === 0))
-  if (first && !second && !hasOwn) return ranked('first', ...settlingButtons(first, context))
+  if (!second && !hasOwn) return ranked('first', ...settlingButtons(first, context))
   return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
 }
 

@@ -16,9 +16,14 @@ import { caveat, question, ranked, withParts } from '../../../declarations/parts
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { loadTalk } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
+import { cut } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
+import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
+import { localOf } from '../../../values/time.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -64,8 +69,25 @@ async function loadKnown({ name, number, review: key, start }: Record<string, st
   return toldOutageOf(review, incident.service, incident)
 }
 
-/** The times of a report that correct the known ones. A length never replaces times of day. */
-function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOutage): Partial<Facts> {
+/** Whether the report's start and end are only the times at which somebody wrote. If the talk can't be read now, they may be. */
+async function findOwnTimes({ incident, review }: ToldOutage, context: Context): Promise<OwnTimes> {
+  if (!context.thread.wasHeard || !incident?.clocked) return { start: false, end: false }
+  const talk = await loadTalk(context)
+  const minuteOf = (at: Ms): number => Math.floor(at / 60_000)
+  const isOwn = (at: Ms): boolean => {
+    const { minute } = localOf(at, review.clock.zone)
+    const isIt = (value: ChatValue): boolean => value.kind === 'time' && Math.floor(value.minutes) % 60 === minute
+    const digits = `${minute}`.padStart(2, '0')
+    const isTyped = () => talk.some(({ text }) => text.includes(digits) && chatValuesIn(cut(text, 600)).some(isIt))
+    return !talk[0] || (talk.some((message) => minuteOf(message.at) === minuteOf(at)) && !isTyped())
+  }
+  return { start: isOwn(incident.startsAt), end: incident.endsAt !== null && isOwn(incident.endsAt) }
+}
+
+type OwnTimes = Readonly<Record<'start' | 'end', boolean>>
+
+/** The times of a report that correct the known ones. Neither a length nor a message's own time replaces a time of day. */
+function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOutage, own: OwnTimes): Partial<Facts> {
   const old = known.incident
   if (!old) return {}
   if (incident?.clocked) {
@@ -73,7 +95,16 @@ function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOuta
     // A live report has only the time of its message, which says nothing against a known start.
     if (incident.endsAt === null && facts.origins?.start) return {}
     const { start, end, relapses, shifts, isRunning } = factsOfIncident(incident, review.clock)
-    return { start, end, relapses, shifts, isRunning, seconds: undefined }
+    const before = old.clocked ? factsOfIncident(old, review.clock) : undefined
+    const ending = own.end && before?.end && !relapses?.[0] ? { end: before.end } : { end }
+    return {
+      start: own.start && before ? before.start : start,
+      ...ending,
+      relapses,
+      shifts,
+      isRunning,
+      seconds: undefined,
+    }
   }
   const { seconds } = facts
   if (incident) return old.clocked && old.endsAt !== null ? {} : { seconds, end: undefined, isRunning: false }
@@ -82,7 +113,7 @@ function correctedTimes({ facts, incident, review }: ToldOutage, known: ToldOuta
 }
 
 /** The edits for whatever a report says differently, or says first. */
-function corrections(report: ToldOutage, known: ToldOutage): Edit[] {
+function corrections(report: ToldOutage, known: ToldOutage, own: OwnTimes): Edit[] {
   const { share, origins, detected, failed, severity } = report.facts
   const old = known.facts.share
   const detectedAt = detected && placeMoment(detected, report.facts)
@@ -91,10 +122,11 @@ function corrections(report: ToldOutage, known: ToldOutage): Edit[] {
   const isWhole = !known.incident?.phases || report.incident?.phases
   const facts: Facts = {
     ...known.facts,
-    ...(isWhole && correctedTimes(report, known)),
+    ...(isWhole && correctedTimes(report, known, own)),
     // "It was down" doesn't outweigh a share that somebody has stated.
     ...(isWhole && share && (!old || (!origins?.share && share.percent !== old.percent)) && { share }),
-    ...(isSameDay && { detected: { at: detectedAt } }),
+    // A later thread has only noticed it later.
+    ...(isSameDay && !(own.start && known.facts.detected) && { detected: { at: detectedAt } }),
     ...(failed && { failed }),
     ...(severity && { severity }),
   }
@@ -168,7 +200,7 @@ export const continueIncident = subcommand({
     }
 
     const report = toldOutageOf(own)
-    const edits = corrections(report, known)
+    const edits = corrections(report, known, await findOwnTimes(report, context))
     const asked = loggedCorrection(known, edits)
     const there = { ...context, thread: { subject: known.review.subject } }
     const isAssumed = match === 'assumed'
@@ -182,7 +214,7 @@ export const continueIncident = subcommand({
     await withStore(context, ({ reviews }) => reviews.commit(removal))
     const { undo } = reply.thread ?? {}
     const apart = sloCall('separate', {
-      ...removal.undo?.raw,
+      ...(removal.undo?.raw ?? { review: own.key.review, subject: printJson({ incidents: [] }) }),
       undo: undo && printJson(undo),
       was: digestOf(known.review),
     })

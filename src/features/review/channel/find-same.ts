@@ -20,14 +20,14 @@ import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { distanceTo, type Review } from '../record/review.ts'
 
 /** One of the channel's incidents. It has the key of its review unless it's logged. */
-interface Known {
+export interface Known {
   readonly slo: SloRow
   readonly incident: Incident
   readonly review?: string | undefined
 }
 
 /** The latest comes first. A guest's figures don't become a member's by being continued. */
-async function loadKnown(own: Review, from: Ms, context: Context): Promise<Known[]> {
+export async function loadKnown(own: Review, from: Ms, context: Context): Promise<Known[]> {
   const slos = own.slo ? [own.slo] : usualSlos(await loadSlos(context), placeOf(context.asker))
   const logged = await loadUnplannedIncidents(slos, from, own.clock.now.epochMilliseconds + 1, context)
   const unlogged = (await loadUnloggedHistory(context)).flatMap((each) => {
@@ -110,7 +110,10 @@ export async function afterReport(reported: Reported, context: Context): Promise
   const [{ from, to }] = placeSpells(toldOutageOf(own).facts)
   const isSure = found.match === 'same' && (from ?? to) !== undefined
   if (!isSure && reported.isAnother()) return sloCall('separate', { review })
-  const { number, startsAt } = found.incident
-  const which = found.review ? { review: found.review, start: `${startsAt}` } : { number: `${number}` }
-  return sloCall('continue', { name: found.slo.name, ...which, match: found.match })
+  return continueCall(found, found.match)
+}
+
+export function continueCall({ slo, incident: { number, startsAt }, review }: Known, match: Match['match']): Call {
+  const which = review ? { review, start: `${startsAt}` } : { number: `${number}` }
+  return sloCall('continue', { name: slo.name, ...which, match })
 }

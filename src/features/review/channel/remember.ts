@@ -2,14 +2,14 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { SavedTurn } from '../../../declarations/command.ts'
-import type { Context } from '../../../declarations/context.ts'
+import type { Asker, Context } from '../../../declarations/context.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ChannelReviewRow } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import type { Listing } from '../../slo/unlogged-reviews.ts'
+import { countingPlace, type Listing } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
@@ -73,9 +73,19 @@ async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review
   return listed.toldBy === 'unknown' ? listed.toldBy : 'both'
 }
 
+/** Keep puts the times that were heard in the place of a sum's length. */
+const withoutReplacedSum = (form: string | undefined, context: Context): Context =>
+  form === 'keep-heard' && toldIn(context.thread).every(({ from }) => from === undefined)
+    ? { ...context, thread: {} }
+    : context
+
+/** A form may count as direct though it was opened in a channel. */
+const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
+
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
-  const { subject, form, raw, isPublic } = turn
+  const { form, raw, isPublic } = turn
+  const { subject } = turn.thread
   const { asker, thread } = context
   // "Checkout was down 14:00 to 14:30" gets its budget without a write, but the thread keeps that outage as a fact.
   const writes = turn.writes || (form === 'would' && toldIn({ subject }).length > toldIn(thread).length)
@@ -93,7 +103,7 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   const review = await loadReview({ ...subject, told: [] }, { ...context, thread: { subject } })
   const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0
   if (!listed && isLogged) return
-  const toldBy = await tellersAfter(listed, review, context)
+  const toldBy = await tellersAfter(listed, review, withoutReplacedSum(form, context))
   const isDismissed = raw?.counts === 'no' && raw.review === subject.review
   // A sum's row says who gave it, and stays hidden until it has a line. With times of day, a member's would count at once.
   const isLengthOnly = review.incidents[0] && review.incidents.every(({ clocked }) => !clocked)
@@ -105,7 +115,8 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
     subject: JSON.stringify({
       ...listingOf(review),
       ...withdrawalOf(review, listed, form, context),
-      isDirect: asker.direct,
+      isDirect: isOutsideChannels(asker),
+      countsIn: countingPlace(review, asker),
     } satisfies Listing),
     toldBy,
     isCounted: isDismissed ? 0 : 1,

@@ -2,7 +2,7 @@
 //
 // A button carries the values that it shows, and nobody's words. So nothing is held for it, and it doesn't expire.
 
-import { allOf, sloCall } from '../../../declarations/call.ts'
+import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -28,7 +28,7 @@ import { placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { affectedService, type Review } from '../record/review.ts'
+import { affectedService, type Review, type ReviewedIncident } from '../record/review.ts'
 import { objectiveField } from './keep.ts'
 import { listen, withModelReading } from './listen.ts'
 import { OUTAGE_OPTIONS, parseGiven, planOutage, UNKNOWN_END } from './outage-edits.ts'
@@ -98,6 +98,13 @@ export async function keepButtons(counted: Counted, context: Context): Promise<(
     context.answerButton(labelFor(news), allOf([...calls, ...(talk[0] ? [sloCall('offer-lines')] : [])])),
     other ? undefined : context.button('Change', sloCall('change-outage', first)),
   ]
+}
+
+/** Opens the form with a stored outage's phases. Sending it settles the talk until then. */
+export function changeCall(record: Review, incident: ReviewedIncident, until: string): Call {
+  const name = affectedService(record, incident).slo?.name
+  const target = name ? undefined : (record.target ?? undefined)
+  return sloCall('change-outage', { phases: incidentNews(incident, record).phases, name, target, another: 'no', until })
 }
 
 const OPTIONS = { ...OUTAGE_OPTIONS, until: optional(freeText, 'The last message that it rests on') }

@@ -15,7 +15,7 @@ import { POSTMORTEM } from '../views/draft-calls.ts'
 import { type Copy, copyOf } from './copy.ts'
 import { keepButtons } from './keep-outage.ts'
 import { listen } from './listen.ts'
-import { leaveTrace } from './trace.ts'
+import { countingNote, leaveTrace } from './trace.ts'
 
 const UNKEPT = "That's from this thread, and isn't kept yet."
 const UNCOUNTED = 'These fields may lack what people have written in this thread.'
@@ -45,7 +45,7 @@ async function withKeeping(reply: Reply, guess: Copy | undefined, context: Conte
   const thread = { ...reply.thread, ...subject, ...(isOfOutage && { wasHeard: true as const }) }
   const whole = { ...reply, answer: { ...answer, ...doubts }, thread }
   if (context.asker.readOnly || reply.private || reply.awaits) return whole
-  return withParts(whole, ranked('answer', ...row))
+  return withParts(whole, isUnkept && countingNote(counted.review, context), ranked('answer', ...row))
 }
 
 /**

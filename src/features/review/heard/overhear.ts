@@ -3,22 +3,29 @@
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import { findSubcommand, type Hearing, type Overhearing } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
-import { isJoinedLate } from '../../../declarations/history.ts'
+import { isAtTopLevel, isJoinedLate } from '../../../declarations/history.ts'
+import { withParts } from '../../../declarations/parts.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Reply } from '../../../declarations/reply.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { printOutages } from '../../../values/outage/print.ts'
+import { pastDayOf } from '../../../values/scan/chat.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
+import type { Item } from '../imports/message-quotes.ts'
 import { mayBeOutage } from '../imports/picked.ts'
-import { placeSpells } from '../record/facts.ts'
+import { dateOf, placeSpells } from '../record/facts.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
 import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
+import { findLaterTalk, withLaterTalk } from './later-talk.ts'
 import { type Findings, listen, withModelReading } from './listen.ts'
 import { hearForModel } from './model-hearing.ts'
-import { leaveTrace } from './trace.ts'
-import { type Unseen, unseenIncident, withUnseen } from './unseen.ts'
+import { findRetro } from './retro.ts'
+import { countingNote, leaveLaterTrace, leaveTrace } from './trace.ts'
+import { type Unseen, unseenIncident, withUnreadNews, withUnseen } from './unseen.ts'
 
 /** Whoever asks one of these has said that there was an incident. */
 const OF_THE_INCIDENT = ['measure', 'what-if', 'review', 'postmortem', 'write', 'working', 'recall', 'name-it']
@@ -76,22 +83,62 @@ function forReview(call: Call, { subject }: Review): Call {
   return form === 'deploy' || form === 'freeze' ? sloCall('measure', { what: form }) : call
 }
 
+const wasKept = ({ incidents }: Review, { thread }: Context): boolean =>
+  incidents[0] !== undefined && (thread.settledAt ?? thread.caughtUp) !== undefined
+
+/** "Yesterday's outage" is the thread's own if that was yesterday. */
+function withoutOwnDay(call: Call, { incidents: [first], clock }: Review): Call {
+  const { incident, ...raw } = call.raw
+  return first && incident && pastDayOf(incident, clock)?.equals(dateOf(first.startsAt, clock.zone))
+    ? { ...call, raw }
+    : call
+}
+
 /** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
 function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, context: Context): Hearing {
   const isKnown = isUnderReview(record, context.thread) || record.incidents.length > 0
   const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call)
   const facts = [{ ...toldOutageOf(record).facts, service: '' }]
+  // At the top level, "the outage" may be the channel's latest, as it is where nothing is read.
+  const isLastResort = isAtTopLevel(context.asker) && (why === 'none' || why === 'top')
   return {
+    isLastResort,
     context: isKnown ? context : contextOf({ ...record, facts }, record, context),
     meant: (call) => (takes(call) ? call : undefined),
     async answer(call, known, run) {
-      if (takes(call)) throw await unseenIncident(why, call, record, context)
-      const reply = await run(known, false)
+      if (takes(call) && !isLastResort) throw await unseenIncident(why, call, record, context)
+      const reply = await run(known, false).catch(async (error: unknown) => {
+        const isUnknown = takes(call) && error instanceof Refusal && ['no-incident', 'no-slo'].includes(error.code)
+        throw isUnknown ? await unseenIncident(why, call, record, context) : error
+      })
+      if ((why === 'slow' || why === 'refused') && wasKept(record, context) && !isRunning(record))
+        return withUnreadNews(reply, why, context)
       const hasEnded = reply.receipts?.some(({ before, after }) => isRunning(before) && !isRunning(after))
       const mayDiffer = isWorthSaying && !hasEnded && (isRunning(record) || !isKnown)
       return mayDiffer ? withUnseen(reply, why, call, isRunning(record), context) : reply
     },
   }
+}
+
+/** Whether a call's reply has one of the outage's figures, and not only lines. */
+const needsFigures = ({ form, raw }: Call): boolean =>
+  ['measure', 'what-if', 'would', 'balance', 'why', 'postmortem', 'write'].includes(form) || raw.part === 'summary'
+
+/** Once the outage has its end in the record, the later talk is quoted in place of a question about phases. */
+const withoutRelapses = (copy: Copy): Copy =>
+  copy.record.incidents.at(-1)?.endsAt
+    ? { ...copy, heard: { ...copy.heard, phases: undefined, report: undefined } }
+    : copy
+
+/** Adds what the record may lack, and who else would count it. */
+async function withNews(reply: Reply, later: readonly Item[], copy: Copy, context: Context): Promise<Reply> {
+  const { record, review, isPart } = copy
+  if (later[0]) {
+    await leaveLaterTrace(record, context)
+    return withLaterTalk(reply, later, copy, context)
+  }
+  if (isPart && wasKept(record, context) && !isRunning(record)) return withUnreadNews(reply, 'part', context)
+  return withParts(reply, copy.filled[0] && !record.incidents[0] && countingNote(review, context))
 }
 
 function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing {
@@ -110,7 +157,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     !findSubcommand(context.commands, call)?.changes && !['record', 'add', 'publish', 'share-lines'].includes(call.form)
   return {
     context: there,
-    meant(call) {
+    meant(given) {
+      const call = withoutOwnDay(given, record)
       if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call, review) : call
       // What somebody tells Nines after an answer is stored, and Nines has no need to ask for the rest.
       if (call.form === 'facts' && isOutage && copy.filled[0])
@@ -124,17 +172,22 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (!takes(call)) return isOutage ? run(known, false) : otherwise.answer(call, known, run)
       if (needsKeeping(call)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
+      const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
+      const doubt = later[0] && { hasLaterTalk: true }
       const inCopy = {
         ...known,
         ...withButtonsFor(there, isOffered),
         omitsYesOrNo: known.omitsYesOrNo,
         isInWords: true,
       }
-      const reply = await answerFromCopy(call, copy, context, (bare) =>
-        run(isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy, bare),
+      const within = isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy
+      const isSettled = later[0] || wasKept(record, context) || context.thread.subject?.isContinued
+      const answered = await answerFromCopy(call, isSettled ? withoutRelapses(copy) : copy, context, (bare) =>
+        run({ ...within, ...doubt }, bare),
       )
+      const reply = await withNews(answered, later, copy, context)
       if (isPlain && context.thread.subject?.review) return reply
-      if (isOutage || isInsisted) await leaveTrace(copy, context)
+      if (isOutage || isInsisted || reply.restsOn?.status) await leaveTrace(copy, context)
       return { ...reply, thread: withoutHeard(reply.thread ?? {}, copy, context.thread) }
     },
   }
@@ -145,7 +198,9 @@ const findingsOf = cachePerObject((_: Asker) => new Map<string, Promise<Findings
 
 async function hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined> {
   const { asker, overhears, thread } = context
-  if (!asker.recent || !asker.conversation || asker.direct) return undefined
+  if (overhears && !asker.recent && isAtTopLevel(asker))
+    return withoutOutage('top', await threadReview(context), false, context)
+  if (!asker.recent || asker.direct || !(asker.conversation || (overhears && isAtTopLevel(asker)))) return undefined
   if (!overhears) {
     const mayRun = thread.subject?.told.some(({ running }) => running) || thread.subject?.incidents[0] !== undefined
     if (!mayRun && !isJoinedLate(context)) return undefined
@@ -153,8 +208,12 @@ async function hear(context: Context, isInsisted: boolean, named?: string): Prom
     return isRunning(record) || isJoinedLate(context) ? withoutOutage('off', record, true, context) : undefined
   }
   const recent = await asker.recent()
-  if (!recent.messages[0] && !recent.missing) return undefined
+  const isEmpty = !recent.messages[0] && !recent.missing
+  if (isEmpty && !isAtTopLevel(asker) && !asker.incidentChannel) return undefined
+  // Without a conversation, as after a slash command, there would be nothing to keep a review in.
+  if (!isEmpty && !asker.conversation) return undefined
   const record = await threadReview(context)
+  if (isEmpty) return withoutOutage('none', record, false, context)
   if (!recent.messages[0])
     return withoutOutage(recent.missing === 'refused' ? 'refused' : 'slow', record, true, context)
   async function find(): Promise<Findings> {
@@ -172,5 +231,6 @@ export const overhearing: Overhearing = {
   concerns,
   isOfIncident,
   hear,
+  findRetro,
   hearForModel: (call, context) => hearForModel(call, context, () => hear({ ...context, model: undefined }, false)),
 }

@@ -1,38 +1,151 @@
-// Lets the channel know that a thread tells of an outage which nobody has kept, so that its verdicts can say so.
+// Lets the channel know of an outage that nobody has kept or confirmed, so that its verdicts can say so.
 //
-// It only stores the thread's link, day and SLO. A time, a share or anybody's words wait for a press.
+// A trace has the thread's link, the SLO and roughly when it was. An overheard share or anybody's words wait for a press.
 
+import { isDeepStrictEqual } from 'node:util'
+import type { SavedTurn } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { note, type Part } from '../../../declarations/parts.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import { answersTo, type Proposal, type WaitingEntry } from '../../../declarations/question-back.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { readOutages } from '../../../values/outage/options.ts'
+import { findName } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import type { Listing } from '../../slo/unlogged-reviews.ts'
+import { haveSamePhases } from '../../slo/phases.ts'
+import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { dateOf, placeSpells } from '../record/facts.ts'
+import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
+import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 
-export async function leaveTrace({ record, review, items }: Copy, context: Context): Promise<void> {
+const ROUGHLY_MS = 10 * 60_000
+
+/** The traces that a thread has besides that of its outage. */
+const keyOf = (kind: 'later' | 'reported', { asker }: Context) => ({
+  ...placeKey(asker),
+  review: `${kind}/${asker.conversation?.id}`,
+})
+
+async function mayLeaveTrace({ asker }: Context): Promise<boolean> {
+  const isPublic = asker.conversation && !asker.direct && !asker.isPrivateThread
+  return Boolean(isPublic) && !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
+}
+
+type Trace = Omit<Listing, 'subject' | 'link' | 'countsIn'>
+
+async function putTrace(review: string, trace: Trace, slo: SloRow | undefined, context: Context): Promise<void> {
   const { asker } = context
-  const [{ from }] = placeSpells(toldOutageOf(review).facts)
-  if (!asker.conversation || asker.direct || asker.isPrivateThread || record.incidents[0] || from === undefined) return
-  const hasMember = items.some(({ isApp, isOutsider }) => !isApp && !isOutsider)
-  if (!hasMember || asker.readOnly || asker.isOutsider || (await asker.isRestricted())) return
-  const key = { ...placeKey(asker), review: record.key.review }
+  const key = { ...placeKey(asker), review }
   const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  const { link = await asker.link?.().catch(() => undefined) }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  const subject = { incidents: [], told: [], slo: slo?.name }
+  const listing: Listing = { ...trace, subject, link, countsIn: countingPlace({ subject, slo }, asker) }
+  const at = asker.now.epochMilliseconds
+  const row = {
+    ...key,
+    thread: asker.conversation?.id ?? '',
+    subject: JSON.stringify(listing),
+    listedAt: at,
+    changedAt: at,
+  }
+  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, toldBy: 'overheard', isCounted: 1 }))
+}
+
+/** For a review that is stored, but whose figures people have put in doubt since. It ends when somebody settles that. */
+export async function leaveLaterTrace({ slo, incidents, clock }: Review, context: Context): Promise<void> {
+  const trace: Trace = { zone: clock.zone, about: incidents.at(-1)?.startsAt, isLater: true }
+  if (await mayLeaveTrace(context)) await putTrace(keyOf('later', context).review, trace, slo, context)
+}
+
+const roundedDown = (at: Ms): Ms => at - (at % ROUGHLY_MS)
+
+export async function leaveTrace({ record, review, items }: Copy, context: Context): Promise<void> {
+  const spells = placeSpells(toldOutageOf(review).facts)
+  const [{ from }] = spells
+  const hasMember = items.some(({ isApp, isOutsider }) => !isApp && !isOutsider)
+  if (from === undefined || !hasMember || !(await mayLeaveTrace(context))) return
+  if (record.incidents.some(({ number, clocked }) => number > 0 || clocked)) {
+    const isStored = review.incidents.every((each) => record.incidents.some((old) => haveSamePhases(old, each)))
+    return isStored ? undefined : leaveLaterTrace(record, context)
+  }
+  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(record.key))
   // Undo leaves the row of a kept review behind, with nothing in it.
   if (listed && listed.toldBy !== 'overheard' && record.lines[0]) return
-  const { zone, now } = review.clock
-  const at = now.epochMilliseconds
-  const noon = dateOf(from, zone).toZonedDateTime({ timeZone: zone, plainTime: '12:00' }).epochMilliseconds
-  const { link = await asker.link?.().catch(() => undefined) }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
-  const logged = await loadUnplannedIncidents(await loadSlos(context), noon - DAY_MS, noon + DAY_MS, context)
-  const listing: Listing = {
-    subject: { incidents: [], told: [], slo: review.slo?.name },
-    zone,
-    about: Math.min(noon, at),
-    link,
-    besides: logged.map(({ incident }) => incident.startsAt),
-  }
-  const row = { ...key, thread: asker.conversation.id, subject: JSON.stringify(listing), listedAt: at, changedAt: at }
-  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, toldBy: 'overheard', isCounted: 1 }))
+  const during = { from: roundedDown(from), to: roundedDown(spells.at(-1)?.to ?? from) + ROUGHLY_MS }
+  // Every question at the top level begins a conversation, and they all read the same talk.
+  const isTraced = (await loadUnloggedOutages(context)).some(
+    ({ overheard, slo, review: key }) =>
+      key !== record.key.review && slo?.key === review.slo?.key && isDeepStrictEqual(overheard?.during, during),
+  )
+  if (isTraced) return
+  const logged = await loadUnplannedIncidents(await loadSlos(context), from - DAY_MS, from + DAY_MS, context)
+  const besides = logged.map(({ incident }) => incident.startsAt)
+  await putTrace(
+    record.key.review,
+    { zone: review.clock.zone, about: during.from, during, besides },
+    review.slo,
+    context,
+  )
+}
+
+/** Says so if Keep lets another channel see something of the review. */
+export const countingNote = (review: Review, { asker }: Context): Part | undefined =>
+  note(
+    countingPlace(review, asker) &&
+      `Once it's kept, the channel that has ${review.slo?.name} counts it too, by its times and share alone.`,
+  )
+
+type Report = Pick<Proposal, 'outages' | 'slo'>
+
+/** The new outage that a question back offers to count. */
+function offeredIn({ proposal, question }: WaitingEntry, clock: Clock): Report | undefined {
+  if (proposal) return proposal.outages?.[0] && !proposal.instead?.[0] ? proposal : undefined
+  const { raw } = (question ? answersTo(question) : []).find((each) => each.form === 'would' && each.raw.count) ?? {}
+  return raw && { slo: raw.name, outages: unlessRefused(() => readOutages(raw.outages ?? '', clock)) }
+}
+
+/** A thread's last new outage that waits for a yes, or else one that only has a length, which no other thread counts. */
+function unconfirmedReport({ waiting = [], subject }: Thread, clock: Clock): Report | undefined {
+  const { told = [], slo, isContinued } = subject ?? {}
+  const isLengthOnly = told[0] && !isContinued && told.every(({ from, planned }) => from === undefined && !planned)
+  return (
+    compact(waiting.map((each) => offeredIn(each, clock))).at(-1) ?? (isLengthOnly ? { outages: told, slo } : undefined)
+  )
+}
+
+const figuresOf = (outages: readonly Outage[] | undefined): Outage[] | undefined =>
+  outages?.map(
+    ({ from, day, seconds, percent, running, continues }) =>
+      omitUndefined({ from, day, seconds, percent, running, continues }) as Outage,
+  )
+
+/** Call it once the thread is saved. The context has the thread as it was before the turn. */
+export async function updateTraces({ thread, isPublic, raw, writes }: SavedTurn, context: Context): Promise<void> {
+  const before = context.thread
+  const remove = (kind: 'later' | 'reported') =>
+    withStore(context, ({ channelReviews }) => channelReviews.remove(keyOf(kind, context)))
+  const hasLeft = before.wasHeard && thread.subject?.review !== before.subject?.review
+  if (thread.settledAt !== before.settledAt || hasLeft) await remove('later')
+  const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
+  if (!mayReport(before) && !mayReport(thread)) return
+  const clock = await clockOf(context)
+  const report = unconfirmedReport(thread, clock)
+  const [old, reported] = [figuresOf(unconfirmedReport(before, clock)?.outages), figuresOf(report?.outages)]
+  // A question that has only timed out stays on the thread's list, and its report is as unconfirmed as before.
+  const isAnswered = (thread.waiting?.length ?? 0) < (before.waiting?.length ?? 0)
+  if (!reported && (isAnswered || (old && (writes || !thread.waiting?.[0])))) await remove('reported')
+  // With a target of its own, it's a sum.
+  if (!report?.slo || isDeepStrictEqual(old, reported) || !isPublic || raw?.target || !(await mayLeaveTrace(context)))
+    return
+  const slo = findName(report.slo, await loadSlos(context))
+  if (slo) await putTrace(keyOf('reported', context).review, { zone: clock.zone, reported }, slo, context)
 }

@@ -1,17 +1,22 @@
 // What an answer says if the thread may tell of an outage that it doesn't count: the thread can't be read, or seems to have none.
 
-import { type Call, sloCall } from '../../../declarations/call.ts'
+import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { talkText } from '../../../declarations/history.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
-import { uncapitalized } from '../../../format/text.ts'
+import { cut, uncapitalized } from '../../../format/text.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos } from '../../slo/command-context.ts'
+import { incidentText } from '../../slo/incident.ts'
 import { BY_LEDGER } from '../../slo/remaining.ts'
+import { continueCall } from '../channel/find-same.ts'
+import { opened } from '../offers/conditions.ts'
 import { NEW, RECENT_DAYS, whichIncident } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
+import { loadRecentIncidents } from './retro.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
@@ -20,30 +25,43 @@ declare module '../../../declarations/thread.ts' {
   }
 }
 
-const WHY = {
-  off: 'I only see the messages that mention me',
-  slow: "I couldn't read this thread in time",
-  refused: "I'm not allowed to read this thread",
-  none: "I can't find an outage in this thread",
+export type Unseen = 'off' | 'top' | 'slow' | 'refused' | 'part' | 'none'
+
+function whyText(why: Unseen, { asker }: Context): string {
+  const talk = talkText(asker)
+  return {
+    off: 'I only see the messages that mention me',
+    top: 'I only read threads here',
+    slow: `I couldn't read ${talk} in time`,
+    refused: `I'm not allowed to read ${talk}`,
+    part: `I could only read a part of ${talk}`,
+    none: `I can't find an outage in ${talk}`,
+  }[why]
 }
-export type Unseen = keyof typeof WHY
 
 const THERE_WAS_ONE = { label: 'There was one', call: sloCall('measure', { what: 'cost' }) }
 
 /** The reply to a question about "this" incident. The ledger's figure would be taken for the incident's. */
-export async function unseenIncident(why: Unseen, call: Call, { clock }: Review, context: Context): Promise<Refusal> {
+export async function unseenIncident(why: Unseen, call: Call, record: Review, context: Context): Promise<Refusal> {
+  const { clock } = record
   const now = clock.now.epochMilliseconds
   const recent = await loadUnplannedIncidents(await loadSlos(context), now - RECENT_DAYS * DAY_MS, now + 1, context)
   const mayName = ['measure', 'review', 'postmortem', 'write', 'recall'].includes(call.form)
   const logged = whichIncident(mayName ? recent.slice(-1) : [], call, clock, false).choices
-  const message = `${WHY[why]}${why === 'none' ? '' : ", so I don't know what happened here"}. When was it down?`
+  const [latest] =
+    context.asker.conversation && !context.asker.isOutsider ? await loadRecentIncidents(record, context) : []
+  const unlogged = latest?.review && {
+    label: cut(`Not logged: ${latest.slo.name}, ${incidentText(latest.incident, clock)}`, 70),
+    call: allOf([continueCall(latest, 'same'), call]),
+  }
+  const message = `${whyText(why, context)}${why === 'none' ? '' : ", so I don't know what happened here"}. When was it down?`
   return new Refusal('no-incident', message, '/slo log checkout 14:02-14:49').offering(
     compact([
       { label: 'Fill in the times', call: sloCall('record', { incident: NEW, part: 'start' }) },
-      why !== 'none' &&
-        why !== 'refused' &&
+      (why === 'off' || why === 'slow') &&
         context.readsThreads && { label: 'Catch up on this thread', call: sloCall('catch-up') },
       ...logged,
+      unlogged,
     ]),
   )
 }
@@ -70,7 +88,8 @@ export function withUnseen(reply: Reply, why: Unseen, call: Call, isRunning: boo
   // Prometheus has counted the outage, whoever has talked about it.
   if (!hasBudget || reply.restsOn?.status?.measured) return reply
   const outcome = isRunning ? "so tell me when it's back" : "so an outage that people talk about here isn't counted"
-  const sentence = why === 'none' ? `${WHY.none}, so I haven't counted one.` : `${WHY[why]}, ${outcome}.`
+  const sentence =
+    why === 'none' ? `${whyText(why, context)}, so I haven't counted one.` : `${whyText(why, context)}, ${outcome}.`
   const isSaid = why === 'off' && context.thread.knowsUnseen
   const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: sentence }]
   const whole: Reply = {
@@ -81,4 +100,22 @@ export function withUnseen(reply: Reply, why: Unseen, call: Call, isRunning: boo
   }
   const button = why === 'none' && context.answerButton(THERE_WAS_ONE.label, THERE_WAS_ONE.call)
   return withParts(whole, !isSaid && caveat(sentence), ranked('first', button))
+}
+
+/** Adds to an answer from a kept review that there may be news which Nines couldn't read. */
+export function withUnreadNews(reply: Reply, why: Unseen, context: Context): Reply {
+  const [first, ...rest] = reply.blocks
+  if (first?.kind !== 'text' || !reply.restsOn?.status || reply.restsOn.status.measured) return reply
+  const sentence = `${whyText(why, context)}, so I may have missed a relapse or a correction.`
+  const lead = opened(
+    'If nothing has changed since it was kept,',
+    first.text,
+    reply.restsOn.status,
+    reply.answer.hypothetical,
+  )
+  const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: sentence }]
+  return withParts(
+    { ...reply, blocks: [text(...lead), ...rest], answer: { ...reply.answer, doubts } },
+    caveat(sentence),
+  )
 }

@@ -6,7 +6,7 @@ import type { Subject } from '../../../declarations/thread.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
-import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
@@ -71,8 +71,8 @@ export function pickedProposals(items: readonly Item[], heard: Heard, { clock }:
 }
 
 /** The one SLO that the thread names far more often than any other. */
-function sloNamedIn(items: readonly Item[], slos: readonly SloRow[]): SloRow | undefined {
-  const said = ` ${items.map(({ text }) => words(text).join(' ')).join(' | ')} `
+function sloNamedIn(texts: readonly string[], slos: readonly SloRow[]): SloRow | undefined {
+  const said = ` ${texts.map((text) => words(text).join(' ')).join(' | ')} `
   const [first, second] = slos
     .map((slo) => ({ slo, count: said.split(` ${words(slo.name).join(' ')} `).length - 1 }))
     .sort((a, b) => b.count - a.count)
@@ -92,8 +92,11 @@ export async function scopeOf(
 ): Promise<Scope> {
   const { subject, clock } = review
   const usual = usualSlos(await loadSlos(context), placeOf(context.asker))
+  const { incidentChannel } = context.asker
+  const mayName = incidentChannel ? usual.filter((each) => mayLog(each, context.asker)) : usual
+  const texts = [incidentChannel?.name ?? '', ...items.map(({ text }) => text)]
   const isOpen = (subject.slo ?? subject.service ?? subject.target) === undefined
-  const slo = review.slo ?? (isOpen ? (sloNamedIn(items, usual) ?? findName(named, usual)) : undefined)
+  const slo = review.slo ?? (isOpen ? (sloNamedIn(texts, mayName) ?? findName(named, usual)) : undefined)
   if (!slo) return usual[0] || subject.target ? {} : omitUndefined({ ...heard.objective })
   const [start] = heard.starts
   if (review.incidents[0] || !start) return { slo: slo.name }

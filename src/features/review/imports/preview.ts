@@ -365,7 +365,13 @@ export async function keepOffer(id: string, offer: Offer, here: Review, context:
   const { workspace, place } = review.key
   await withStore(context, ({ imports }) => imports.release({ workspace, place, id }))
   // Keep the later time, because an earlier offer may be answered after a later one.
-  const caughtUp = until !== undefined && { caughtUp: Math.max(until, context.thread.caughtUp ?? 0) }
+  const { caughtUp: before = 0, settledAt = before } = context.thread
+  // Keeping further lines doesn't say that a relapse among them is of no account.
+  const settles = !here.incidents[0] || edits.some(({ op }) => !op.endsWith('-line') && op !== 'set-facts')
+  const caughtUp = until !== undefined && {
+    caughtUp: Math.max(until, before),
+    settledAt: settles ? Math.max(until, settledAt) : settledAt,
+  }
   const whole = { ...reply, thread: { ...reply.thread, ...caughtUp } }
   return hasMore ? withParts(whole, ranked('first', context.button('Read on', sloCall('catch-up')))) : whole
 }

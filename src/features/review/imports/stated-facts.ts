@@ -8,7 +8,7 @@ import type { Ms, Phase } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
-import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
+import { editsForFacts, type ToldOutage, toldOutageOf } from '../facts/plan.ts'
 import { RUNNING, type SlotTexts, withSlots } from '../facts/slots.ts'
 import { changesBetween, phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
@@ -57,8 +57,10 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
 type HeardFact = Extract<IncidentFact, { what: 'heard' }>
 
 /** The values that the review lacks. Of a logged incident, that's at most the end. */
-function gapsFilled({ start = '', end = '', share, detected }: SlotTexts, review: Review): SlotTexts {
-  const { facts, incident } = toldOutageOf(review)
+function gapsFilled(
+  { start = '', end = '', share, detected }: SlotTexts,
+  { review, facts, incident }: ToldOutage,
+): SlotTexts {
   const { from, to } = placeSpells(facts).at(-1) ?? {}
   const isLogged = Boolean(incident?.number)
   if (review.incidents[1] || (isLogged && !incident?.clocked)) return {}
@@ -95,20 +97,23 @@ function withRecoveries(facts: Facts, recoveries: HeardFact['recoveries'] = []):
 function heardEdits({ slots, later = [], recoveries, told = [] }: HeardFact, review: Review): Edit[] {
   const outage = toldOutageOf(review)
   const { clock } = review
-  const gaps = gapsFilled(slots, review)
+  // The length in somebody's sum isn't a fact of the outage that people have talked about.
+  const isSum =
+    slots.start && !review.facts && !review.lines[0] && review.incidents.every((each) => !each.clocked && !each.number)
+  const known: Facts = isSum ? { toldAt: clock.now.epochMilliseconds, zone: clock.zone } : outage.facts
+  const gaps = gapsFilled(slots, { ...outage, facts: known })
   const hasRange = told.some(({ start, end }) => start && end)
-  const day = gaps.start && (outage.facts.day ?? `${dateOf(Date.parse(gaps.start), clock.zone)}`)
+  const day = gaps.start && (known.day ?? `${dateOf(Date.parse(gaps.start), clock.zone)}`)
   const { detected, ...rest } = hasRange ? { ...gaps, end: undefined } : gaps
   const steps = [rest, { day }, ...(gaps.start ? later : []), ...told]
   if (!detected && !steps.some((step) => Object.values(step).some(Boolean))) return []
-  const timed = steps.reduce<Facts>((all, step) => withSlots(all, step, clock), outage.facts)
+  const timed = steps.reduce<Facts>((all, step) => withSlots(all, step, clock), known)
   const { from = 0 } = placeSpells(timed)[0]
   const { to = Number.POSITIVE_INFINITY } = placeSpells(timed).at(-1) ?? {}
   const isInside = from <= Date.parse(detected ?? '') && Date.parse(detected ?? '') < to
   const facts = isInside && !timed.detected ? withSlots(timed, { detected }, clock) : timed
   // That nobody has mentioned an end doesn't say that it's still down.
-  const isRunning =
-    facts.isRunning && (outage.facts.isRunning || steps.some((step) => 'end' in step && step.end === RUNNING))
+  const isRunning = facts.isRunning && (known.isRunning || steps.some((step) => 'end' in step && step.end === RUNNING))
   return editsForFacts(outage, { ...withRecoveries(facts, (gaps.start ?? gaps.end) ? recoveries : []), isRunning })
 }
 

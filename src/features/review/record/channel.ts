@@ -61,7 +61,9 @@ export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =
 
 /** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
 export async function findListed(key: string, context: Context, mayBeJoined = false): Promise<UnloggedOutage> {
-  const found = (await loadUnloggedOutages(context, mayBeJoined)).find(({ review }) => review === key)
+  const found = (await loadUnloggedOutages(context, mayBeJoined)).find(
+    ({ review, isElsewhere }) => review === key && !isElsewhere,
+  )
   if (found) return found
   throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
 }
@@ -97,14 +99,19 @@ export const openButton = (outage: UnloggedOutage, label: string, context: Conte
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
   const { review, incident, isDismissed } = outage
   if (isDismissed && !incident) return []
-  const log = incident && namingShare({ label: 'Log it', call: sloCall('log-listed', { review }) }, [incident])
+  const log =
+    incident &&
+    !outage.overheard &&
+    namingShare({ label: 'Log it', call: sloCall('log-listed', { review }) }, [incident])
   const count = sloCall('count-listed', { review, counts: isDismissed ? 'yes' : 'no' })
   // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.
   const isOther = hasOwnReview(context) && context.thread.subject?.review !== review
   if (isOther)
-    return [log && context.answerButton(log.label.replace(' it', '').replace('Log', 'Log that one'), log.call)]
+    return [
+      log ? context.answerButton(log.label.replace(' it', '').replace('Log', 'Log that one'), log.call) : undefined,
+    ]
   return [
-    log && context.answerButton(log.label, log.call),
+    log ? context.answerButton(log.label, log.call) : undefined,
     context.answerButton(isDismissed ? 'Count it again' : "Don't count it", count),
   ]
 }

@@ -248,13 +248,20 @@ function moveToTwin(key: ReviewKey, twin: IncidentKey, { hasOthers, told }: Subj
   })
 }
 
+/** An incident's channel may be about any service of the workspace, so another channel's SLO has to be named there. */
+function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): SloRow | undefined {
+  const slo = findSubjectSlo(subject, slos, placeOf(asker))
+  const isGuess = asker.incidentChannel && slo?.place !== placeOf(asker) && !(subject.slo ?? subject.service)
+  return isGuess ? undefined : slo
+}
+
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
 export async function loadReview(given: Subject, context: Context): Promise<Review> {
   const { asker, thread, heardReview } = context
   if (heardReview && heardReview.key.review === given.review) return heardReview
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
-  const slo = findSubjectSlo(given, slos, key.place)
+  const slo = sloOf(given, slos, asker)
   const isOfThread = (thread.subject?.review ?? key.review) === key.review
   const source = { key, slo, subject: given, clock, isReport: context.mayReport && isOfThread }
   const rows = await withStore(context, (store) => readRows(store, source, slos))

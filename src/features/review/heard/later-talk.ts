@@ -1,0 +1,122 @@
+// Finds what people have written since their review was kept that may change its figures, and says so under an answer.
+//
+// The built-in reader can't tell a relapse from a remark, so it only quotes them. The record waits for a press.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { needed } from '../../../declarations/option.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import { lastChange } from '../../../declarations/team-thread.ts'
+import { cut } from '../../../format/text.ts'
+import { toNumber } from '../../../math/rational.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { stateOfAlert } from '../../../values/review/alert.ts'
+import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
+import { localOf } from '../../../values/time.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
+import { linesReply } from '../editing/save-and-reply.ts'
+import type { Item } from '../imports/message-quotes.ts'
+import { pickFor } from '../imports/picked.ts'
+import { reviewHere } from '../imports/preview.ts'
+import { freeText } from '../record/options.ts'
+import type { Review, ReviewedIncident } from '../record/review.ts'
+import type { Copy } from './copy.ts'
+import { changeCall } from './keep-outage.ts'
+import { quoteLines, sourceItems } from './quotes.ts'
+
+const MOST_QUOTED = 3
+const LONGEST_READ = 600
+/** A shorter length in chat is a timeout or a latency. */
+const SHORTEST_SECONDS = 60
+/** People still report an outage a little after it has ended. */
+const ECHO_MS = 5 * 60_000
+
+/** Whether a value is a time, a length or a share that the review doesn't have. */
+function isNewValue(value: ChatValue, { incidents, clock }: Review): boolean {
+  const phases = sortedPhases(incidents)
+  if (value.kind === 'share')
+    return !phases.some((phase) => Math.abs(toNumber(shareAsRatio(phase)) - toNumber(value.share)) < 0.005)
+  if (value.kind === 'length') {
+    const lengths = incidents.map((each) => incidentLength(each, clock.now.epochMilliseconds) / 1000)
+    return value.seconds >= SHORTEST_SECONDS && !lengths.includes(value.seconds)
+  }
+  if (value.kind !== 'time') return value.kind === 'minute'
+  const times = [
+    ...phases.flatMap((each) => [each.startsAt, each.endsAt]),
+    ...incidents.map(({ detected }) => detected),
+  ]
+  const halfDay = value.mayBePm ? 720 : 1440
+  return !compact(times).some((at) => {
+    const { hour, minute } = localOf(at, value.zone ?? clock.zone)
+    return (60 * hour + minute - Math.floor(value.minutes)) % halfDay === 0
+  })
+}
+
+/** The messages that put a stored outage in doubt, the oldest first. */
+export async function findLaterTalk(copy: Copy, context: Context): Promise<Item[]> {
+  const { record, review, items } = copy
+  const { settledAt = context.thread.caughtUp, subject } = context.thread
+  const phases = sortedPhases(review.incidents)
+  const end = phases.at(-1)?.endsAt ?? Infinity
+  if (!record.incidents[0] || !phases[0]?.clocked) return []
+  const isLookingBack = (items[0]?.at ?? 0) > end
+  // What people told Nines themselves has all that they knew until it was over.
+  const since: Ms = settledAt || (isLookingBack && !subject?.isContinued ? Infinity : end)
+  const used = sourceItems(copy)
+  const later = items.filter((item) => (item.editedAt ?? item.at) > since && !item.isOutsider && !used.includes(item))
+  const isOutside = ({ at }: Item): boolean =>
+    !phases.some(({ startsAt, endsAt }) => startsAt <= at && at <= (endsAt ?? Infinity) + ECHO_MS)
+  const unexplained = later.filter(isOutside)
+  // A retro talks about the trouble all the time.
+  const { report } = unexplained[0] && !isLookingBack ? await pickFor(unexplained, review, context) : {}
+  const isDoubt = (item: Item): boolean =>
+    item.isApp
+      ? stateOfAlert(item.text) === 'firing' && isOutside(item)
+      : item === report ||
+        (!item.isLog &&
+          item.label?.kind !== 'action' &&
+          chatValuesIn(cut(item.text, LONGEST_READ)).some((value) => isNewValue(value, review)))
+  const found: Item[] = []
+  // Reading every value of a long channel would hold up other commands.
+  for (const item of later) if (found.length < MOST_QUOTED && isDoubt(item)) found.push(item)
+  return report && !found.includes(report) ? [...found.slice(0, -1), report] : found
+}
+
+const SENTENCE = 'That leaves out what people have written since it was kept:'
+
+export function withLaterTalk(reply: Reply, later: readonly Item[], { record, items }: Copy, context: Context): Reply {
+  const until = `${lastChange(items)}`
+  const change = changeCall(record, record.incidents.at(-1) as ReviewedIncident, until)
+  const row = [
+    context.button('Change', change),
+    context.answerButton("It's right as it is", sloCall('settle-talk', { until })),
+  ]
+  const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: SENTENCE.replace(':', '.') }]
+  // The form behind the usual Change has no room for a relapse.
+  const others = reply.parts?.map((part) =>
+    'buttons' in part ? { ...part, buttons: part.buttons.filter(({ label }) => label !== 'Change') } : part,
+  )
+  const whole = { ...reply, answer: { ...reply.answer, doubts }, parts: [ranked('answer', ...row), ...(others ?? [])] }
+  return withParts(whole, caveat(SENTENCE, ...quoteLines(later, record)))
+}
+
+export const settleTalk = subcommand({
+  about: 'Say that what people have written so far changes nothing',
+  hidden: 'plumbing',
+  changes: true,
+  options: { until: needed(freeText, 'The last message that it is about') },
+  async run({ until }, context): Promise<Reply> {
+    await reviewHere(context)
+    const settledAt = Math.max(Number(until) || 0, context.thread.settledAt ?? 0)
+    return linesReply(
+      "OK, the review stays as it is. I'll only point out newer messages.",
+      'none',
+      [],
+      { settledAt },
+      context,
+    )
+  },
+})

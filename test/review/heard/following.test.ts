@@ -1,0 +1,383 @@
+// Nines keeps reading: after Keep, in the retro, and in an incident's own channel.
+
+import { describe, expect, test } from 'vitest'
+import { createOverheard } from '../../../adapters/console/history.ts'
+import type { Input } from '../../../src/bot/turn/input.ts'
+import type { Asker } from '../../../src/declarations/context.ts'
+import { mention } from '../../../src/format/mentions.ts'
+import { openChat } from '../../support/chat.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
+
+const parts = remembering()
+const bots = {
+  channels: await openBot({ ...parts, readsThreads: true, overhears: true, readsChannels: true }),
+  questions: await openBot({ readsThreads: true, overhears: true }),
+}
+
+const OUTAGE = `14:10 checkout 5xx since 14:03, about 40% of requests failing
+  14:22 found it, v412 dropped the db pool size from 50 to 5
+  14:25 rolling back
+  14:33 error rate back to normal as of 14:31`
+const RELAPSE = `15:10 checkout is down again since 15:05, all requests failing
+  15:55 back up at 15:52`
+const RETRO = `29/10:00 Retro thread for yesterday's checkout outage
+  29/10:02 the pool size default changed and nobody noticed in review
+  29/10:06 action: Raj to add an alert on db pool saturation by Jan 8`
+const YES = /^Yes, there's budget/
+
+/** "14:10" is on 28 December, and "29/10:00" a day later. */
+const instant = (time: string): Temporal.Instant =>
+  Temporal.Instant.from(`2026-12-${time.includes('/') ? time.replace('/', 'T') : `28T${time}`}:00Z`)
+
+let teams = 0
+
+/** A place is a channel's name, with "/" and a thread's. */
+async function openTeam(setting: keyof typeof bots = 'channels', slo = 'checkout 99.9 30d') {
+  const workspace = `following-${teams++}`
+  const [overheard, chat] = [createOverheard(), openChat({ workspace }, bots[setting])]
+  function who(where: string, time: string): Asker {
+    const [place = '', thread] = where.split('/')
+    const { conversation, ...usual } = asker({
+      workspace,
+      place,
+      direct: false,
+      now: instant(time),
+      zone: async () => 'UTC',
+    })
+    overheard.name(usual, place)
+    return { ...usual, ...(thread && { thread, conversation: { id: thread } }) }
+  }
+  function send(where: string, time: string, input: Input, more: Partial<Asker> = {}) {
+    const sender = who(where, time)
+    return chat.send(input, {
+      conversation: undefined as never,
+      ...sender,
+      ...overheard.readers(sender, setting === 'channels'),
+      ...more,
+    })
+  }
+  const team = {
+    workspace,
+    talk(where: string, lines: string): void {
+      for (const line of lines.split('\n')) {
+        const [time = '', ...words] = line.trim().split(' ')
+        overheard.add(who(where, time), {
+          author: mention('Raj'),
+          text: words.join(' '),
+          at: instant(time).epochMilliseconds,
+        })
+      }
+    },
+    async ask(where: string, time: string, say: string, more?: Partial<Asker>) {
+      const reply = await send(where, time, { say }, more)
+      const press = (label: string) => send(where, time, { press: reply.tokenOf(label), on: 'public' }, more)
+      return { ...reply, press }
+    },
+    fill: (where: string, time: string, token = '', values: Record<string, string>) =>
+      send(where, time, { fill: token, values }),
+    async keep(where: string, lines = OUTAGE, time = '14:40', more?: Partial<Asker>) {
+      team.talk(where, lines)
+      const answer = await team.ask(where, time, 'what did this cost?', more)
+      await answer.press('Keep this review')
+      return answer
+    },
+    verdict: (time = '30/12:00') => team.ask(`team/verdict-${teams++}`, time, 'can we deploy?'),
+  }
+  await team.ask('team/setup', '01/09:00', `/slo set ${slo}`)
+  return team
+}
+
+describe('after Keep', () => {
+  test.each([
+    ['a relapse', RELAPSE, 'down again since 15:05'],
+    ['a relapse without a time', '15:10 checkout is down again', 'down again'],
+    ['another start', '15:10 correction: it actually started at 13:30, not 14:03', '13:30'],
+    ['another share', '15:10 it was 100% of requests', '100% of requests'],
+    ['another length', '15:10 support says it lasted 2 hours', '2 hours'],
+  ])('%s is quoted, and no verdict is a plain yes, there or in another thread', async (_, lines, quote) => {
+    const team = await openTeam('questions')
+    await team.keep('team/live')
+    team.talk('team/live', lines)
+    const verdict = await team.ask('team/live', '16:00', 'can we deploy?')
+
+    expect(verdict.text).toMatch(/^That depends/)
+    expect(verdict.text).toContain(quote)
+    expect(verdict.row.slice(0, 2)).toEqual(['Change', "It's right as it is"])
+    expect((await team.verdict()).text).toMatch(/^That depends.*People have written more in another thread/s)
+    expect((await team.ask('team/live', '16:01', '/slo review')).text).toContain('28 minutes')
+  })
+
+  test("thanks, and the review's own figures, are no doubt", async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team/live', '15:10 thanks all, nice work\n15:12 so 28 minutes at 40%, from 14:03')
+
+    expect((await team.ask('team/live', '16:00', 'can we deploy?')).text).toMatch(YES)
+  })
+
+  test("It's right as it is settles the messages so far, and no later ones", async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team/live', '15:10 call with the bank at 16:30')
+    await (await team.ask('team/live', '15:20', 'can we deploy?')).press("It's right as it is")
+
+    expect((await team.ask('team/live', '15:21', 'can we deploy?')).text).toMatch(YES)
+    expect((await team.verdict('15:22')).text).toMatch(YES)
+    team.talk('team/live', '15:30 checkout is down again since 15:28')
+    expect((await team.ask('team/live', '15:40', 'can we deploy?')).text).not.toMatch(/^Yes|16:30/)
+  })
+
+  test('the form behind Change adds the relapse, for every thread', async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team/live', RELAPSE)
+    const { form } = await (await team.ask('team/live', '16:00', 'can we deploy?')).press('Change')
+    await team.fill('team/live', '16:01', form?.submit, { phases: `${form?.fields[0]?.value}; 15:05-15:52 100%` })
+
+    for (const { text } of [await team.ask('team/live', '16:02', 'can we deploy?'), await team.verdict()]) {
+      expect(text).toMatch(/58(?:\.2)? spent/)
+      expect(text).not.toMatch(/have written|^Yes/)
+    }
+  })
+
+  test('keeping further lines settles no relapse', async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team/live', `${RELAPSE}\n15:58 action: add an alert on the pool`)
+    await team.ask('team/live', '16:00', 'what are the action items?').then(({ press }) => press('Keep this review'))
+
+    expect((await team.ask('team/live', '16:02', 'can we deploy?')).text).toMatch(/^That depends.*15:05/s)
+  })
+
+  test.each(['slow', 'refused', 'part'] as const)(
+    'if reading the thread fails (%s), the verdict says so',
+    async (missing) => {
+      const team = await openTeam('questions')
+      await team.keep('team/live')
+      const messages =
+        missing === 'part' ? [{ author: 'Raj', text: 'thanks', at: instant('15:00').epochMilliseconds }] : []
+      const { text } = await team.ask('team/live', '16:00', 'can we deploy?', {
+        recent: async () => ({ messages, missing }),
+      })
+
+      expect(text).toMatch(/^If nothing has changed.*read.*this thread/s)
+    },
+  )
+})
+
+describe('one outage and two', () => {
+  const ECHO = '14:06 customers are reporting that checkout is down\n14:30 checkout works again, telling support'
+  const TYPED = '14:04 checkout is down since 14:02\n14:28 checkout is back as of 14:27'
+  const EVENING = '20:04 checkout is down since 20:00, every request fails\n20:12 checkout is back as of 20:10'
+
+  test.each([
+    [TYPED, ECHO],
+    [ECHO, TYPED],
+  ])("a message's own time never replaces a typed one, whichever is kept first", async (first, second) => {
+    const team = await openTeam()
+    await team.keep('team/one', first)
+    await team.keep('team/two', second, '14:45')
+
+    expect((await team.verdict()).text).toMatch(/^Yes.*\b25 spent/s)
+  })
+
+  test('a trace ends when another thread keeps that outage, and not when it keeps another of that day', async () => {
+    const team = await openTeam()
+    team.talk('team/echo', ECHO)
+    await team.ask('team/echo', '14:35', 'what did this cost?')
+    await team.keep('team/evening', EVENING, '20:20')
+    expect((await team.verdict()).text).toContain('nobody has kept it')
+
+    await team.keep('team/one', TYPED, '21:00')
+    const { text } = await team.verdict()
+    expect(text).toMatch(/\b35 spent/)
+    expect(text).not.toContain('nobody has kept it')
+  })
+
+  test('the same hours on two nights are two outages', async () => {
+    const team = await openTeam()
+    await team.keep('team/one', EVENING, '20:20')
+    await team.keep('team/two', EVENING.replaceAll(/^20/gm, '29/20'), '29/20:20')
+
+    expect((await team.verdict()).text).toMatch(/\b20 spent/)
+  })
+
+  test("a sum with its own numbers stays out of the thread's outage", async () => {
+    const team = await openTeam()
+    team.talk('team/live', OUTAGE)
+    await team.ask('team/live', '14:45', 'we were down 47 minutes, our SLO is 99.9% over 30 days')
+    const answer = await team.ask('team/live', '14:49', 'what did this cost?')
+    await answer.press('Keep this review')
+
+    expect(answer.text).toMatch(/26% of the budget/)
+    expect((await team.verdict()).text).toMatch(/11\.2 spent/)
+  })
+
+  test("a report that nobody has confirmed is named in other threads, and only stops a yes if it wouldn't fit", async () => {
+    const team = await openTeam('questions')
+    const report = await team.ask('team/one', '17:05', 'checkout was just down for 30 minutes')
+    expect((await team.verdict('17:10')).text).toMatch(/^Yes.*30 minutes.*nobody has confirmed it/s)
+
+    await team.ask('team/two', '17:15', '/slo log checkout 09:00-09:15')
+    expect((await team.verdict('17:20')).text).toMatch(/^That depends.*30 minutes/s)
+
+    await report.press('Log it')
+    expect((await team.verdict('17:30')).text).toMatch(/^No, hold(?!.*confirmed)/s)
+  })
+})
+
+describe('the retro', () => {
+  async function nextDay(lines = RETRO, isLogged = false) {
+    const team = await openTeam('questions')
+    await team.keep('team/live')
+    if (isLogged) await team.ask('team/live', '14:50', '/slo log')
+    team.talk('team/retro', lines)
+    return team
+  }
+
+  test.each([false, true])(
+    "continues the review (logged: %s), and one record has the live thread's cause and its action",
+    async (isLogged) => {
+      const team = await nextDay(RETRO, isLogged)
+      const cost = await team.ask('team/retro', '29/10:10', 'what did this cost?')
+      await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).press('Keep this review')
+
+      expect(cost.text).toMatch(
+        /^It took 26%.*I take this thread to be about an earlier outage \(checkout, 28 minutes/s,
+      )
+      expect(cost.row).toContain('Different incident')
+      for (const where of ['team/live', 'team/retro'])
+        expect((await team.ask(where, '29/10:20', '/slo review')).text).toMatch(/v412.*pool saturation/s)
+      expect((await team.verdict()).text).toMatch(/^Yes.*11\.2 spent/s)
+    },
+  )
+
+  test.each([
+    ['names the day', "29/10:00 let's talk through what happened yesterday", 'what did this cost?'],
+    ['says retro', '29/10:00 retro time, add your thoughts', 'what did this cost?'],
+    ['only asks for the postmortem', '29/10:00 we should write this up', 'write the postmortem'],
+    ['retells the times', '29/10:00 retro: checkout was down 14:03-14:31', 'what did this cost?'],
+  ])('a thread that %s continues it', async (_, lines, question) => {
+    const team = await nextDay(lines)
+
+    expect((await team.ask('team/retro', '29/10:10', question)).labels).toContain('Different incident')
+  })
+
+  test.each([
+    ['looks alike', '29/10:00 checkout acting funny for anyone?\n29/10:05 yeah on it'],
+    ['has an outage like it', '29/10:00 checkout is down since 09:55, same as yesterday\n29/10:08 back as of 10:07'],
+    ['is the retro of another day', "29/10:00 retro for last Thursday's outage"],
+  ])('a thread that %s continues nothing', async (_, lines) => {
+    const team = await nextDay(lines)
+
+    expect((await team.ask('team/retro', '29/10:10', 'what did this cost?')).text).not.toMatch(/26%|I take this thread/)
+  })
+
+  test('otherwise the review is a button, and a private thread has none', async () => {
+    const team = await nextDay('29/10:00 so, any thoughts on that one?')
+    const asked = await team.ask('team/retro', '29/10:10', 'what did this cost?')
+    team.talk('team/secret', RETRO)
+    const secret = await team.ask('team/secret', '29/10:10', 'what did this cost?', {
+      place: 'secret',
+      channel: 'team',
+      isPrivateThread: true,
+    })
+
+    expect((await asked.press(asked.labels.find((label) => label.includes('28 minutes')) ?? '')).text).toContain('26%')
+    expect(`${secret.text} ${secret.labels}`).not.toMatch(/26%|28 minutes/)
+  })
+
+  test('Different incident parts them for good', async () => {
+    const team = await nextDay()
+    await (await team.ask('team/retro', '29/10:10', 'what did this cost?')).press('Different incident')
+
+    expect((await team.ask('team/retro', '29/10:12', 'what did this cost?')).text).not.toContain('26%')
+    expect((await team.ask('team/live', '29/10:13', 'what did this cost?')).text).toContain('26%')
+  })
+})
+
+describe("an incident's channel", () => {
+  const OPEN = 'checkout 99.9 30d shared=open'
+
+  test("uses the open SLO that the talk names, and only its times and share reach that SLO's channel", async () => {
+    const team = await openTeam('channels', OPEN)
+    const answer = await team.keep('inc-7')
+    const verdict = await team.verdict()
+
+    expect(answer.text).toMatch(/26% of the budget.*channel that has checkout/s)
+    expect(verdict.text).toMatch(/11\.2 spent.*an outage from another channel/s)
+    for (const question of ['what was the root cause?', '/slo incidents', 'has the db pool failed before?'])
+      expect((await team.ask('team/other', '30/12:00', question)).text).not.toContain('v412')
+    await team.ask('inc-7/side', '30/12:10', '/slo log')
+    expect((await team.verdict('30/12:20')).text).toMatch(/11\.2 spent(?!.*another channel)/s)
+  })
+
+  test.each([
+    ["the talk doesn't name it", OPEN, OUTAGE.replace('checkout ', '')],
+    ["it's only shared", 'checkout 99.9 30d shared', OUTAGE],
+  ])('asks for the service if %s', async (_, slo, lines) => {
+    const team = await openTeam('channels', slo)
+    team.talk('inc-7', lines)
+
+    expect((await team.ask('inc-7', '14:40', 'what did this cost?')).text).toContain('Which service was it?')
+  })
+
+  test("from a private one, nothing reaches the SLO's channel until it's logged", async () => {
+    const team = await openTeam('channels', OPEN)
+    const messages = OUTAGE.split('\n').map((line) => ({
+      author: 'Raj',
+      text: line.trim().slice(6),
+      at: instant(line.trim().slice(0, 5)).epochMilliseconds,
+    }))
+    const channelReader = {
+      isTopLevel: true,
+      describe: async () => ({ name: 'inc-7', isPrivate: true }),
+      read: async () => ({ messages }),
+    }
+    const answer = await team.keep('inc-7', OUTAGE, '14:40', { channelReader })
+
+    expect(answer.text).toMatch(/26% of the budget(?!.*channel that has)/s)
+    expect((await team.verdict()).text).toMatch(/^Yes.*43 minutes left(?!.*another channel)/s)
+  })
+
+  test('stores no overheard word with its trace', async () => {
+    const team = await openTeam('channels', OPEN)
+    team.talk('inc-7', OUTAGE)
+    await team.ask('inc-7', '14:40', 'what did this cost?')
+    const rows = await (await parts.store()).channelReviews.outages(
+      { workspace: team.workspace, place: 'inc-7' },
+      instant('15:00').epochMilliseconds,
+    )
+
+    expect(rows).toHaveLength(1)
+    expect(JSON.stringify(rows)).not.toMatch(/v412|5xx|Raj|percent/)
+    expect((await team.verdict()).text).toMatch(/^That depends.*an outage from another channel/s)
+  })
+})
+
+describe('the top level', () => {
+  test('is read for a day', async () => {
+    const team = await openTeam()
+    team.talk('team', OUTAGE)
+
+    expect((await team.ask('team', '15:00', 'what did this cost?')).text).toContain('26% of the budget')
+    expect((await team.ask('team', '30/10:00', 'what did this cost?')).text).toContain(
+      "I can't find an outage in the last day's messages",
+    )
+  })
+
+  test("still answers about the channel's latest review if its talk has no outage", async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team', '29/09:00 anyone up for pizza')
+
+    expect((await team.ask('team', '29/10:00', 'how long was the outage?')).text).toContain('28 minutes')
+  })
+
+  test('with `questions` says that it only reads threads', async () => {
+    const team = await openTeam('questions')
+    team.talk('team', OUTAGE)
+
+    expect((await team.ask('team', '15:00', 'what did this cost?')).text).toMatch(/^I only read threads here/)
+  })
+})
