@@ -268,6 +268,23 @@ test.each<Input>([{ say: 'catch up' }, { command: '/slo catch-up' }])(
   },
 )
 
+test('an attached transcript waits for the model without its secrets, and keeps the words around them', async () => {
+  const secrets = 'we set DB_PASSWORD="Xk29fjq8Lm3z" and password=Xk29fjq8Lm4y\nwombat was next'
+  const files = [{ name: 'chat.txt', text: `${TRANSCRIPT}\n[15:20] Mia: ${secrets}` }]
+  const config = await freshSqlite()
+  const { bot } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, remembering({ store: config }))
+  const chat = openChat({}, bot)
+  model.says(reading([]))
+  const token = (await chat.send({ say: 'catch up', files })).tokenOf('Read with the model')
+  const held = JSON.stringify(await direct(config, 'select * from uploads'))
+  await chat.press(token)
+
+  for (const text of [held, model.requests.join()]) {
+    expect(text).toContain('wombat')
+    expect(text).not.toContain('Xk29fjq8')
+  }
+})
+
 test('the model goes on in a long attached transcript where it stopped', async () => {
   const chat = openChat({}, reader)
   const lines = Array.from(

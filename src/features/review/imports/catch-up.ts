@@ -10,6 +10,7 @@ import { type Block, buttons, type Reply, text } from '../../../declarations/rep
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
 import { listText } from '../../../format/text.ts'
 import { fileOffer, READ_WITH_MODEL } from '../../../replies/file-offer.ts'
 import { groupBySize } from '../../../replies/plain-text.ts'
@@ -195,7 +196,9 @@ async function modelOffer(review: Review, context: Context): Promise<Block[]> {
   const stretch: Stretch = { ...history, source: 'held', after, since: after }
   const id = randomBytes(9).toString('base64url')
   const { workspace, place, now } = context.asker
-  const upload = { workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text: JSON.stringify(stretch) }
+  // Each text is masked by itself, because JSON's escapes would hide where a secret begins and ends.
+  const masked = JSON.stringify(stretch, (_, value) => (typeof value === 'string' ? maskSecrets(value) : value))
+  const upload = { workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text: masked }
   await withStore(context, ({ imports }) => imports.hold(upload))
   return fileOffer(context.button(READ_WITH_MODEL, sloCall('read-transcript', { upload: id })))
 }

@@ -85,7 +85,7 @@ ${text}`
   const key = { workspace: asker.workspace, place: asker.place, id }
   const content = await withStore(context, ({ imports }) => imports.held(key, asker.now.epochMilliseconds))
   if (content === undefined) throw cannot('I only keep a file for a day. Upload it again.')
-  return { model, content: maskSecrets(content) }
+  return { model, content }
 }
 
 /**
@@ -98,7 +98,7 @@ export async function offerToModel({ source, kept }: Postmortem, context: Contex
   if (kept && isVersion(kept)) return buttons([context.button(READ_WITH_MODEL, sloCall('read-file', { upload: kept }))])
   const id = randomBytes(9).toString('base64url')
   await withStore(context, ({ imports }) =>
-    imports.hold({ workspace, place, id, at: now.epochMilliseconds, text: source }),
+    imports.hold({ workspace, place, id, at: now.epochMilliseconds, text: maskSecrets(source) }),
   )
   return buttons([context.button(READ_WITH_MODEL, sloCall('read-file', { upload: id }))])
 }
@@ -141,7 +141,8 @@ export const readFile = subcommand({
   options: { upload: needed(freeText, 'The file') },
   async run({ upload }, context): Promise<Reply> {
     const review = await reviewHere(context)
-    const { model, content } = await loadUploadForModel(upload, context)
+    const { model, content: held } = await loadUploadForModel(upload, context)
+    const content = maskSecrets(held)
     const items = splitDocument(content, context.asker.now.epochMilliseconds)
     if (sizeForModel(items) > FOR_MODEL.request)
       throw cannot('That file is too long for the model. Upload its main part.')
