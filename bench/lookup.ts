@@ -1,7 +1,7 @@
 // Lookups per second and how long one takes, by what was typed.
 
+import { QUERIES } from '../scripts/queries.ts'
 import { anew, asker, openBot, openLibrary } from './bot.ts'
-import { QUERIES } from './queries.ts'
 import { quantile, type Row } from './rows.ts'
 
 export interface Timing {

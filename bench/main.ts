@@ -10,8 +10,6 @@ type Bench = (whole: boolean) => Promise<readonly Row[]>
 const SHORT = { rounds: 4, roundMs: 800 }
 const LONG = `${TURNS.rounds} rounds`
 const FEWER_ENTRIES = 2000
-const FEWER_DUE = [10_000]
-const FEWER_ANSWERS = { answers: 100_000, due: FEWER_DUE }
 
 const BENCHES: Readonly<Record<string, Bench>> = {
   async search(whole) {
@@ -32,14 +30,6 @@ const BENCHES: Readonly<Record<string, Bench>> = {
   async discord(whole) {
     const { benchDiscord } = await import('./discord.ts')
     return whole ? smaller(await benchDiscord(SHORT), LONG) : benchDiscord()
-  },
-  async store(whole) {
-    const { benchStore, FULL } = await import('./store.ts')
-    return whole ? smaller(await benchStore(FEWER_ANSWERS), `${FULL.answers} answers`) : benchStore()
-  },
-  async claims(whole) {
-    const { benchClaims, SIZES } = await import('./claims.ts')
-    return whole ? smaller(await benchClaims(FEWER_DUE), `${SIZES.at(-1)} posts`) : benchClaims()
   },
   ledger: async () => (await import('./ledger.ts')).benchLedger(),
   similar: async () => (await import('./similar.ts')).benchSimilar(),

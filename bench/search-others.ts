@@ -5,11 +5,11 @@ import { create, insertMultiple, search as searchOrama } from '@orama/orama'
 import { Charset, Document as FlexDocument } from 'flexsearch'
 import Fuse from 'fuse.js'
 import MiniSearch from 'minisearch'
+import { type Query, type Score, score } from '../scripts/queries.ts'
 import { type Content, type Entry, unmarkedText } from '../src/content/entry.ts'
 import { makeSnapshot, openLibrary } from '../src/features/concepts/library.ts'
 import type { LookupResult } from '../src/features/concepts/lookup.ts'
 import { time } from './lookup.ts'
-import { type Query, type Score, score } from './queries.ts'
 import type { Row } from './rows.ts'
 
 const FIELDS = ['title', 'aliases', 'asked', 'words', 'looks', 'core', 'body'] as const

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { QUERIES } from '../scripts/queries.ts'
 import { anew, asker, openBot, openLibrary } from './bot.ts'
 import { seeded } from './grown.ts'
-import { QUERIES } from './queries.ts'
 
 /** A command with its options by name, as a menu sends it, or words said to the bot. */
 export type Ask = (Command | { readonly say: string }) & {

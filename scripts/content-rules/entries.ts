@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BLIND, FIELD, ids, QUERIES } from '../../bench/queries.ts'
 import { type Concept, type Entry, unmarkedText } from '../../src/content/entry.ts'
 import type { Fault } from '../../src/content/faults.ts'
 import type { ContentFile } from '../../src/content/files.ts'
 import type { Library } from '../../src/features/concepts/library.ts'
 import { ROOT } from '../../src/runtime/paths.ts'
+import { BLIND, FIELD, ids, QUERIES } from '../queries.ts'
 
 const fileOf = ({ type, id }: Entry): string => `content/${type}s/${id}.md`
 

@@ -1,10 +1,10 @@
 // Our content keeps the rules that `npm run content` checks, and a broken one names the file to change.
 
 import { expect, test } from 'vitest'
-import { QUERIES } from '../../bench/queries.ts'
 import { brokenRules } from '../../scripts/content-rules/all.ts'
 import { copiedQueryFaults, entryFaults, phraseFaults } from '../../scripts/content-rules/entries.ts'
 import { quizFaults, ranksBySize } from '../../scripts/content-rules/quiz.ts'
+import { QUERIES } from '../../scripts/queries.ts'
 import type { Concept } from '../../src/content/entry.ts'
 import { describeFault } from '../../src/content/faults.ts'
 import { spans } from '../../src/declarations/reply.ts'

@@ -223,6 +223,12 @@ describe('inside the bot', () => {
   })
 })
 
+test('no script imports a benchmark', () => {
+  const scriptImports = filesIn('scripts').flatMap(importsOf)
+
+  expect(scriptImports.filter(({ to }) => to.startsWith('bench/'))).toEqual([])
+})
+
 test('no file imports itself, by whatever way', () => {
   const toolImports = ['bench', 'scripts'].flatMap(filesIn).flatMap(importsOf)
   const next = Map.groupBy([...imports, ...toolImports], ({ from }) => from)
