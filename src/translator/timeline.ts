@@ -60,9 +60,11 @@ function restOfPaste(message: string, { request }: Layout, calls: readonly Call[
   const lastTimed = lines.findLastIndex((line) => stampsIn(line).length > 0)
   const isNoted = (line: string): boolean =>
     calls.some(({ raw: { text, time } }) => text && !time && overlap(text, line) >= 0.5)
-  const isBeside = (line: string, at: number): boolean =>
-    at > lastTimed || (linesToKeep(line).length > 0 && stampsIn(line).length === 0)
-  return lines.filter((line, at) => !(isBeside(line, at) && isNoted(line))).join('\n')
+  const isInTimeline = (line: string, at: number): boolean => {
+    const isLabelled = linesToKeep(line).length > 0
+    return isLabelled ? stampsIn(line).length > 0 : at <= lastTimed
+  }
+  return lines.filter((line, at) => isInTimeline(line, at) || !isNoted(line)).join('\n')
 }
 
 const givesTimes = (call: Call): boolean =>

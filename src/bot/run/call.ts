@@ -71,8 +71,9 @@ function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean
 
 /** Marks a calculation as a what-if. Only the thread knows that its outage is imagined. */
 function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subject }: Thread): Reply {
-  const isBudget = call.command === 'budget' || call.form === 'balance'
-  if (!message || !scenario || !subject?.review || !isBudget || reply.answer.type !== 'error-budget') return reply
+  const isBudgetSum = (call.command === 'budget' || call.form === 'balance') && reply.answer.type === 'error-budget'
+  const followsWhatIf = message && scenario && subject?.review
+  if (!isBudgetSum || !followsWhatIf) return reply
   return { ...asImagined(reply), answer: { ...reply.answer, hypothetical: true } }
 }
 

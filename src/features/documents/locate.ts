@@ -30,6 +30,23 @@ const askedSection = (outline: Outline, query: Query): Piece | undefined =>
       kind !== 'code' && kind !== 'table' && isAskedSection(termLine(headingsIn([{ kind, text }]).join(' ')), query),
   )
 
+/** What a piece gains by having the query's very words, or one of its identifiers that the title doesn't have. */
+function exactBonus({ text }: Piece, { title }: Document, { identifiers }: Query, literal?: string): number {
+  const hasLiteral = literal !== undefined && text.includes(literal)
+  const hasName = identifiers.some((name) => hasIdentifier(text, name) && !hasIdentifier(title, name))
+  return (hasLiteral ? BONUS.literal : 0) + (hasName ? BONUS.identifier : 0)
+}
+
+/** Scores the pieces of one section by how much of the query they cover together, and by their own words. */
+function scoreSection(pieces: readonly Piece[], query: Query, bonusOf: (piece: Piece) => number) {
+  const headingTerms = termsOfHeadings(pieces[0] as Piece)
+  const together = BONUS.section * coverageOf(headingTerms + pieces.map(termsOfPiece).join(''), query)
+  return pieces.map((piece) => ({
+    index: piece.index,
+    score: together + bonusOf(piece) + passageScore({ terms: termsOfPiece(piece), headingTerms }, query),
+  }))
+}
+
 /**
  * Returns the index of a piece in the document's outline.
  * @param passages the document's, the best first
@@ -48,21 +65,9 @@ export function locate(document: Document, passages: readonly Passage[], query: 
   const candidates = new Set(
     passages.slice(0, MOST.passages).flatMap((passage) => piecesIn(outline, passage).slice(0, MOST.pieces)),
   )
-  const scored = [...Map.groupBy(candidates, ({ section }) => section).values()].flatMap((pieces) => {
-    const headingTerms = termsOfHeadings(pieces[0] as Piece)
-    const lines = pieces.map(termsOfPiece)
-    const ofSection = BONUS.section * coverageOf(headingTerms + lines.join(''), within)
-    return pieces.map(({ index, text }, at) => {
-      const exact = BONUS.literal * Number(literal !== undefined && text.includes(literal))
-      const named =
-        BONUS.identifier *
-        Number(query.identifiers.some((name) => hasIdentifier(text, name) && !hasIdentifier(document.title, name)))
-      return {
-        index,
-        score: ofSection + exact + named + passageScore({ terms: lines[at] ?? '', headingTerms }, within),
-      }
-    })
-  })
+  const sections = Map.groupBy(candidates, ({ section }) => section)
+  const bonusOf = (piece: Piece): number => exactBonus(piece, document, query, literal)
+  const scored = [...sections.values()].flatMap((pieces) => scoreSection(pieces, within, bonusOf))
   const [best] = scored.sort((a, b) => byScore(a, b) || a.index - b.index)
   return best && best.score > 0 ? best.index : 0
 }

@@ -12,7 +12,7 @@ import { findDivision, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
 import { doubtText, MOST_OUTAGES } from './report.ts'
 import { METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
-import { IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
+import { asShareHit, IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
 
 type NumberMeaning = UnclearWord['readings'][number]
 
@@ -24,9 +24,10 @@ export function gaugeAround(text: string, { from, to }: TextRange): TextRange | 
   return METRIC.test(last) && next !== ' of' ? { from: from - last.length, to } : undefined
 }
 
-function unclearShare(text: string, { role, value }: Placement): UnclearWord | undefined {
-  if (role !== 'hit' || value.kind !== 'percent' || value.value >= 1 || !gaugeAround(text, value)) return undefined
-  return inNoteOr(text, value, 'the share that was hit', `${value.text} were hit`, value.text)
+/** In "20m 95% disk full", the percentage may be the share that was hit, or the gauge's. */
+function shareOrGauge(text: string, { role, value }: Placement): UnclearWord | undefined {
+  const isPartialShare = role === 'hit' && value.kind === 'percent' && value.value < 1
+  return isPartialShare && gaugeAround(text, value) ? inNoteOr(text, value, asShareHit(value.text)) : undefined
 }
 
 /** These tie a length to the words of the note: "timeout after 30s", "the job ran for 3 hours". */
@@ -107,6 +108,6 @@ export function unclearNumberIn(text: string): UnclearWord | undefined {
   const time = roles.findLast(({ role }) => role === 'time')?.value
   return roles
     .values()
-    .map((each) => unclearShare(text, each) ?? (time && unclearAside(text, time, each)))
+    .map((each) => shareOrGauge(text, each) ?? (time && unclearAside(text, time, each)))
     .find(Boolean)
 }

@@ -30,7 +30,29 @@ type Finder = (text: string, values: readonly ScannedValue[], clock: Clock) => U
 
 export const IN_NOTE = 'Part of the note'
 
-export function inNoteOr(text: string, range: TextRange, what: string, label: string, plain: string): UnclearWord {
+/** What a word means if it isn't part of the note. */
+interface Meaning {
+  /** Its name in the question, such as "the day". */
+  readonly what: string
+  readonly label: string
+  /** The words that say it beyond doubt. */
+  readonly plain: string
+}
+
+export const asShareHit = (percent: string): Meaning => ({
+  what: 'the share that was hit',
+  label: `${percent} were hit`,
+  plain: percent,
+})
+
+const asDay = (day: Temporal.PlainDate, today: Temporal.PlainDate, plain = day.toString()): Meaning => ({
+  what: 'the day',
+  label: weekdayText(day, today),
+  plain,
+})
+
+/** Asks whether the word at `range` has this meaning, or is part of the note. */
+export function inNoteOr(text: string, range: TextRange, { what, label, plain }: Meaning): UnclearWord {
   const word = text.slice(range.from, range.to)
   return {
     ...range,
@@ -53,7 +75,8 @@ export const unclearPlace: Finder = (text, values, clock) => {
     return unlessRefused(() => (kind === 'range' ? readRange(parts, there).from : readTime(parts, there)))
   })
   if (inAskerZone === theirs && inAskerZone !== undefined && !clock.isAssumed) return undefined
-  return inNoteOr(text, { from: to + 1, to: to + 1 + name.length }, 'the time zone', `${capitalized(name)} time`, zone)
+  const range = { from: to + 1, to: to + 1 + name.length }
+  return inNoteOr(text, range, { what: 'the time zone', label: `${capitalized(name)} time`, plain: zone })
 }
 
 /** A fraction sign, or "half past" and the like. */
@@ -93,7 +116,7 @@ const unclearWeekday: Finder = (text, values, clock) => {
   const [day] = daysMeant(word, today)
   if (goesOn || next?.from === value.to + 1 || !day) return undefined
   const range = { from: value.to - word.length, to: value.to }
-  const unclear = inNoteOr(text, range, 'the day', weekdayText(day, today), word)
+  const unclear = inNoteOr(text, range, asDay(day, today, word))
   // Today is the day either way.
   return day.equals(today) ? { ...unclear, readings: unclear.readings.slice(1) } : unclear
 }
@@ -107,7 +130,7 @@ const mistypedDay: Finder = (text, values) => {
     const to = from + word.length
     const isBeside = values.some((each) => each.to + 1 === from || to + 1 === each.from)
     const meant = isBeside && DAY_WORDS.find((each) => distance(word.toLowerCase(), each, 1) === 1)
-    return meant ? inNoteOr(text, { from, to }, 'the day', capitalized(meant), meant) : []
+    return meant ? inNoteOr(text, { from, to }, { what: 'the day', label: capitalized(meant), plain: meant }) : []
   })
   return found[0]
 }
@@ -121,7 +144,7 @@ const foreignDay: Finder = (text, values, clock) => {
     const isBeside = values.some((each) => isNear(text, each.to, from) || isNear(text, to, each.from))
     const english = isBeside && (dayOfMonth ? foreignDate(dayOfMonth, name) : foreignDayName(name))
     const [day] = english ? daysMeant(`${english}${year}`, today) : []
-    if (day) return inNoteOr(text, { from, to }, 'the day', weekdayText(day, today), day.toString())
+    if (day) return inNoteOr(text, { from, to }, asDay(day, today))
   }
   return undefined
 }
@@ -155,7 +178,7 @@ const dottedDay: Finder = (text, values, clock) => {
   const [day] = daysMeant(withoutYear ?? `${dayAndMonth}20${year}`, today)
   const isAfterValue = values.some(({ to }) => to + 1 === from)
   if (!day || !isAfterValue) return undefined
-  return inNoteOr(text, { from, to: from + word.length }, 'the day', weekdayText(day, today), day.toString())
+  return inNoteOr(text, { from, to: from + word.length }, asDay(day, today))
 }
 
 /** "20m 16-11". With the smaller number first, it's rather a range: "10-12 pods". */
@@ -166,7 +189,7 @@ const dashedDay: Finder = (text, values, clock) => {
   if (Number(dayOfMonth) <= Number(month) || !values.some(({ to }) => to + 1 === from)) return undefined
   const today = todayOf(clock)
   const [day] = daysMeant(`${dayOfMonth}.${month}.`, today)
-  return day && inNoteOr(text, { from, to: from + word.length }, 'the day', weekdayText(day, today), day.toString())
+  return day && inNoteOr(text, { from, to: from + word.length }, asDay(day, today))
 }
 
 /** "20m 3rd party dns". After "on" or "the", it's the day for sure. */
@@ -177,7 +200,7 @@ const unclearOrdinal: Finder = (text, values, clock) => {
   const today = todayOf(clock)
   const [day] = daysMeant(value.text, today)
   if (!next || isStop(next) || !day) return undefined
-  return inNoteOr(text, { from: value.from, to: value.to }, 'the day', weekdayText(day, today), day.toString())
+  return inNoteOr(text, { from: value.from, to: value.to }, asDay(day, today))
 }
 
 /** "30pc errors". In capitals, "2PC" is two-phase commit. */
@@ -190,13 +213,7 @@ const unclearPercent: Finder = (text, values) => {
   const isNamed =
     foreignWords(rest.trim().split(' ', 1).join()).length > 0 && !TROUBLE.test(rest) && !AUDIENCE.test(rest)
   if (isNamed && Number(percent) % 5 !== 0) return undefined
-  return inNoteOr(
-    text,
-    { from, to: from + word.length },
-    'the share that was hit',
-    `${percent}% were hit`,
-    `${percent}%`,
-  )
+  return inNoteOr(text, { from, to: from + word.length }, asShareHit(`${percent}%`))
 }
 
 const LOOSE_TIME = String.raw`(?:(?:[01]?\d|2[0-3])(?:[.:h][0-5]\d|h)|(?:[01]\d|2[0-3])[0-5]\d)`
@@ -216,7 +233,8 @@ const unclearTimes = (text: string): UnclearWord | undefined => {
   if (!found) return undefined
   const { 0: words, index } = found
   const times = words.replace(/(\d\d?)h\b/gi, '$1:00').replace(/(\d\d?)[.h]?(\d\d)/gi, '$1:$2')
-  const unclear = inNoteOr(text, { from: index, to: index + words.length }, 'the time', times, times)
+  const range = { from: index, to: index + words.length }
+  const unclear = inNoteOr(text, range, { what: 'the time', label: times, plain: times })
   return { ...unclear, question: `Do you mean ${times}?` }
 }
 

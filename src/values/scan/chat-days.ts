@@ -119,17 +119,26 @@ function yearApart(text: string, years: readonly RegExpExecArray[], from: number
   })?.[0]
 }
 
+/** "31 Feb" has the shape of a day, but no year has it. */
+function exists(day: string): boolean {
+  const tense = day.includes('next') ? 'future' : 'past'
+  return daysMeant(day, Temporal.PlainDate.from(ANY_DAY), tense).length > 0
+}
+
+function foundDay(match: RegExpExecArray, day: string, years: readonly RegExpExecArray[]): FoundValue {
+  const { 0: words, index: from, input: text } = match
+  const to = from + words.length
+  const part = dayPartIn(words)
+  const year = years[0] && monthOf(day) > 0 && !namesYear(day) ? yearApart(text, years, from, to) : undefined
+  return { kind: 'day', from, to, day: year ? `${day} ${year.toLowerCase()}` : day, ...(part && { part }) }
+}
+
 export function findDays(text: string): FoundValue[] {
   const years = matchesOf(text, YEARS).slice(0, MOST_YEARS)
-  return matchesOf(text, DAYS).flatMap((match) => {
-    const day = spellDay(match.groups ?? {})
-    const tense = day.includes('next') ? 'future' : 'past'
-    if (isLookAlike(match) || daysMeant(day, Temporal.PlainDate.from(ANY_DAY), tense).length === 0) return []
-    const part = dayPartIn(match[0])
-    const [from, to] = [match.index, match.index + match[0].length]
-    const year = years[0] && monthOf(day) > 0 && !namesYear(day) ? yearApart(text, years, from, to) : undefined
-    return { kind: 'day', from, to, day: year ? `${day} ${year.toLowerCase()}` : day, ...(part && { part }) }
-  })
+  return matchesOf(text, DAYS)
+    .map((match) => ({ match, day: spellDay(match.groups ?? {}) }))
+    .filter(({ match, day }) => !isLookAlike(match) && exists(day))
+    .map(({ match, day }) => foundDay(match, day, years))
 }
 
 const LONE_PARTS = new RegExp(

@@ -119,7 +119,7 @@ export const split: ValueKind<Split> = {
     )
     const digits = all.filter((each) => /\d/.test(each.text))
     // "3 nodes in one room and 2 in the other" counts in digits.
-    const numbers = announcedGroups(digits.length > 1 ? digits : all, text)
+    const numbers = numbersOfSplit(digits.length > 1 ? digits : all, text)
     const [first, ...others] = numbers
     const even = EVENLY.exec(text)
     const [counted] = all
@@ -166,8 +166,11 @@ export const split: ValueKind<Split> = {
 
 const sizeOf = (quantity: Quantity): number => (quantity.kind === 'number' ? toNumber(quantity.value) : 0)
 
-/** If the first number is the sum of the others in its sentence, it announces them, and a later number is no further group. */
-function announcedGroups(numbers: readonly Quantity[], text: string): readonly Quantity[] {
+/**
+ * The numbers that describe a split. In "5 nodes split into 3 and 2. What if 1 more fails?", the first sentence has the total and all
+ * its groups, so the 1 is left out.
+ */
+function numbersOfSplit(numbers: readonly Quantity[], text: string): readonly Quantity[] {
   const inSentence = numbers.filter(({ from }) => !/[.?!] /.test(text.slice(numbers[0]?.to, from)))
   return addsUp(inSentence.map(sizeOf)) ? inSentence : numbers
 }
