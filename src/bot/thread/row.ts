@@ -52,6 +52,7 @@ interface SecondRow extends Thread {
   readonly calculation?: (Calculation & { readonly value?: string }) | undefined
 }
 
+/** @deprecated Only threads that were stored by version 1.2 or earlier need it. */
 function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: SecondRow): Thread {
   const { value, ...calculation } = thread.calculation ?? {}
   const waiting = [...(thread.waiting ?? [])]
@@ -91,6 +92,7 @@ function firstScenario(about: Call | undefined, incident: string | undefined, cl
   return { target, period, ...(as && { incident: Number(incident), change: readReport(as, clock).change }) }
 }
 
+/** @deprecated Only threads that were stored without a version need it. */
 function fromFirstFormat(row: string, clock: Clock): SecondRow {
   // The first format stored an outage's times as text, such as "2026-11-22 14:02-14:49 UTC".
   const first: FirstRow = JSON.parse(row, (_, value) => {

@@ -36,6 +36,17 @@ type HelpReply = Reply<z.infer<typeof answer>>
 /** Terms of a message that are explained at once; the others are named. */
 const TERMS_SHOWN = 8
 
+/** No reply makes these calls any more, but buttons in old messages do. */
+const FOR_OLD_BUTTONS = {
+  /** @deprecated Use `help`. */
+  usage: subcommand({
+    about: 'Help on one command, for the buttons of earlier releases',
+    options: { call: needed(passage, 'A command and one of its forms') },
+    hidden: 'plumbing',
+    run: ({ call }, context): Promise<Reply> => searchHelp(call, context),
+  }),
+}
+
 export const nines = command({
   name: 'nines',
   about: 'What you can ask, your time zone, and the terms in a message',
@@ -51,12 +62,6 @@ export const nines = command({
       options: {},
       hidden: 'askable',
       run: (_, context) => allCommands(context),
-    }),
-    usage: subcommand({
-      about: 'Help on one command, for the buttons of earlier releases',
-      options: { call: needed(passage, 'A command and one of its forms') },
-      hidden: 'plumbing',
-      run: ({ call }, context): Promise<Reply> => searchHelp(call, context),
     }),
     zone: subcommand({
       about: 'Set your time zone, so I read your times correctly',
@@ -108,6 +113,7 @@ export const nines = command({
     }),
     ...entrySubcommands,
     ...quietSubcommands,
+    ...FOR_OLD_BUTTONS,
   },
   asked: {
     help: [

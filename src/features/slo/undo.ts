@@ -200,8 +200,8 @@ export async function undoneReply(all: readonly Undone[], note: string, context:
 }
 
 /**
- * Undoes the logging of an incident for a button from an earlier release. Such a button has no unlogged rows to
- * restore, so the outages are added to the thread's review again.
+ * Undoes the logging of an incident without unlogged rows to restore, so the outages are added to the thread's review again.
+ * @deprecated Only buttons of earlier releases need it.
  */
 async function backInReview(all: readonly Undone[], review: string, context: Context): Promise<Reply> {
   const { asker } = context

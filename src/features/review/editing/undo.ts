@@ -41,6 +41,14 @@ import { balancesAndButtons } from './balances.ts'
 import { saveOutages } from './replace-outages.ts'
 import { linesReply, withReceipt } from './save-and-reply.ts'
 
+/** @deprecated Only buttons of earlier releases have these. */
+const OF_OLD_BUTTONS = {
+  told: optional(freeText, 'In released buttons: when the outages that came with the lines began'),
+  before: optional(freeText, "In released buttons: the outages that aren't logged, as they were before"),
+  after: optional(freeText, 'In released buttons: the same after the change, or "none"'),
+  target: optional(freeText, 'In released buttons: the target, as it was before'),
+}
+
 const OPTIONS = {
   review: needed(freeText, 'The review'),
   lines: optional(freeText, 'The lines, each with the revision to take back'),
@@ -50,10 +58,7 @@ const OPTIONS = {
   names: optional(freeText, 'The SLO of each logged incident as JSON, if there are several'),
   held: optional(freeText, "The subject's scope before and after, as JSON"),
   at: optional(freeText, 'When it was changed, in epoch seconds'),
-  told: optional(freeText, 'In released buttons: when the outages that came with the lines began'),
-  before: optional(freeText, "In released buttons: the outages that aren't logged, as they were before"),
-  after: optional(freeText, 'In released buttons: the same after the change, or "none"'),
-  target: optional(freeText, 'In released buttons: the target, as it was before'),
+  ...OF_OLD_BUTTONS,
   ...SURE,
 }
 type Values = Args<typeof OPTIONS>

@@ -21,6 +21,7 @@ async function editOptions(correction: string, context: Context): Promise<Raw> {
   return { ...optionsToFindOutage(incident, review), when: change.join(' ') }
 }
 
+/** @deprecated Only buttons of earlier releases call it. */
 export const settle = subcommand({
   about: 'Apply or drop a correction that was asked about',
   hidden: 'plumbing',

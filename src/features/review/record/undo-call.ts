@@ -20,11 +20,9 @@ export const scopeSchema = z.object({
   target: z.number().optional(),
 })
 
-/**
- * A subject's scope before a change, with the scope after the change in `left`. Only buttons from earlier releases have
- * `details`.
- */
+/** A subject's scope before a change, with the scope after the change in `left`. */
 export const scopeUndoSchema = scopeSchema.extend({
+  /** @deprecated Only buttons of earlier releases have it. */
   details: z.array(z.partialRecord(z.enum(DETAILS), z.string())).optional(),
   left: scopeSchema,
 })
