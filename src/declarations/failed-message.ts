@@ -17,6 +17,7 @@ export interface FailedMessage {
 
 declare module './thread.ts' {
   interface Thread {
+    /** The messages that the language model has failed on, for Try again. */
     readonly failed?: readonly FailedMessage[] | undefined
   }
 }

@@ -37,7 +37,7 @@ declare module './thread.ts' {
   interface Thread {
     /** The last two calls without anybody's words, from which the model goes on in a follow-up. */
     readonly calls?: readonly string[] | undefined
-    /** In a chain of replies each message is a conversation of its own. Their kept messages all go by the first one. */
+    /** The first conversation of a chain of replies, by which all its kept messages go. Each reply is a conversation of its own. */
     readonly firstConversation?: string | undefined
   }
 }

@@ -101,7 +101,9 @@ export type ListedItem = {
 
 /** A feature may add a part of its own with `declare module`. In an update, `undefined` clears a part. */
 export interface Thread {
+  /** What it reviews: the SLO, the incidents and the outages. */
   readonly subject?: Subject | undefined
+  /** The values of the last what-if. */
   readonly scenario?: Scenario | undefined
   /** The entry that was shown last, or the two compared, and keys of the sentences said. It's a guess if it comes from a noted cause. */
   readonly term?:
@@ -117,7 +119,9 @@ export interface Thread {
   readonly waiting?: readonly WaitingEntry[] | undefined
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
+  /** The last call of a calculator. */
   readonly calculation?: Calculation | undefined
+  /** The availability that the last sum came to. */
   readonly result?: LastResult | undefined
   /** The last answer from the ledger, for "and last month?". */
   readonly about?: Call | undefined
@@ -127,7 +131,7 @@ export interface Thread {
   /** The incident that the last answer found or singled out, for "it". Any other answer clears it. */
   readonly shown?: ListedItem | undefined
 
-  /** What its service was called. Only threads from before `subject.service` have it. */
+  /** @deprecated The name of its service, in threads from before `subject.service`. */
   readonly service?: string | undefined
   /** Takes back the last write. Any other answer clears it, except in an unlogged review. */
   readonly undo?: Call | undefined

@@ -70,6 +70,7 @@ export interface Practice extends ShownQuestion, Sitting {
 
 declare module '../../declarations/thread.ts' {
   interface Thread {
+    /** The last practice question. */
     readonly practice?: Practice | undefined
   }
 }

@@ -27,7 +27,6 @@ import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { shorterWish } from './wishes.ts'
 
-/** What the thread remembers of the last draft, for a follow-up such as "shorter". */
 export interface LastDraft {
   readonly reader: string
   readonly wishes: readonly string[]
@@ -36,6 +35,7 @@ export interface LastDraft {
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
+    /** The last draft, for a follow-up such as "shorter". */
     readonly drafted?: LastDraft | undefined
   }
 }
