@@ -49,7 +49,7 @@ export async function bundle(entry: string, dir: string, define: Readonly<Record
 /** A bot that still runs on an earlier bundle may load more of it at any time, so the last few stay. */
 const MOST_KEPT = 4
 
-export async function bundleCheckout(): Promise<void> {
+async function bundleCheckout(): Promise<void> {
   const folder = bundleFolder()
   if (existsSync(folder)) return
   const draft = `${folder}.${process.pid}`

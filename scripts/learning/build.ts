@@ -33,7 +33,7 @@ export interface TrainingData {
   readonly judge?: JudgeData
 }
 
-export function trainModel(dataset: AnyDataset): Trained {
+function trainModel(dataset: AnyDataset): Trained {
   if ('ranks' in dataset) return trainRanker(dataset)
   return 'always' in dataset ? trainChain(dataset) : train(dataset)
 }

@@ -36,7 +36,7 @@ export interface TaggedThread extends LabelledThread {
   readonly features: readonly (readonly number[])[]
 }
 
-export const chatThreads = (): TaggedThread[] =>
+const chatThreads = (): TaggedThread[] =>
   textsIn('chat').flatMap((text) =>
     text.split(/\n\n+/).map((each) => {
       const thread = parseThread(each)
@@ -52,7 +52,7 @@ const signDataset = (threads: readonly TaggedThread[]): Dataset => ({
   training: { classes: SIGNS.length, least: 2, most: 16_000, rounds: 8, rate: 0.05, decay: 1e-3, dropout: 0.3 },
 })
 
-export const judged = ({ tagged, features }: TaggedThread, model: LinearModel): JudgedItem[] =>
+const judged = ({ tagged, features }: TaggedThread, model: LinearModel): JudgedItem[] =>
   tagged.map((each, at) => ({ ...each, signs: signsOf(model, features[at] ?? []) }))
 
 interface JudgedThread extends LabelledThread {

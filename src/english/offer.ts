@@ -30,7 +30,7 @@ import { isScheduleChange } from './quiz.ts'
 import { questionCandidate } from './readers/ask-back.ts'
 
 /** The clauses that say something and aren't used, as a sentence. */
-export function leftOutText({ text }: Message, isUsed: (clause: TextRange) => boolean): string {
+function leftOutText({ text }: Message, isUsed: (clause: TextRange) => boolean): string {
   const { used, unused = [] } = Object.groupBy(
     clausesIn(text.replace(LINK, (link) => 'x'.repeat(link.length))),
     (clause) => (isUsed(clause) ? 'used' : 'unused'),
@@ -104,7 +104,7 @@ async function offerLog(call: Call, readerContext: ReaderContext): Promise<Offer
 }
 
 /** Beside the likeliest reading. */
-export const MOST_ALTERNATIVES = 5
+const MOST_ALTERNATIVES = 5
 
 async function offerOf(call: Call, readerContext: ReaderContext): Promise<Offer> {
   const { context } = readerContext

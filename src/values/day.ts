@@ -279,7 +279,7 @@ export function weekdayNear(text: string, day: Day, back: number, clock: Clock):
 }
 
 /** In days. Dates that are this close belong to one incident. */
-export const SAME_INCIDENT = 7
+const SAME_INCIDENT = 7
 
 /**
  * Gives a date without a year the one that puts it near a known day: "1 Jan" beside 31 December 2025 is "1 Jan 2026". Undefined if

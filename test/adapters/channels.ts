@@ -31,7 +31,7 @@ export interface Workspace extends AsyncDisposable {
   reads(): number
 }
 
-export const INCIDENT_CHANNEL = 'inc-2026-12-21-checkout'
+const INCIDENT_CHANNEL = 'inc-2026-12-21-checkout'
 
 async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean): Promise<[Workspace, Route]> {
   const program = await run('socket', async () => bot, store)

@@ -35,10 +35,10 @@ import {
 export const CHAT_WEIGHTS = join(REVIEW_TRAINING, 'chat/weights.bin')
 
 /** The models in the order of their file. */
-export const MODELS = ['signs', 'start', 'end', 'share', 'outage', 'phases', 'heading'] as const
+const MODELS = ['signs', 'start', 'end', 'share', 'outage', 'phases', 'heading'] as const
 export type Models = Readonly<Record<(typeof MODELS)[number], LinearModel>>
 
-export const namedModels = (models: readonly LinearModel[]): Models =>
+const namedModels = (models: readonly LinearModel[]): Models =>
   Object.fromEntries(MODELS.map((name, at) => [name, models[at]])) as Models
 
 export const readThread = (all: readonly JudgedItem[], zone: string): ReadThread => ({

@@ -51,7 +51,7 @@ export function asksToExplain({ unquotedText, mood }: Message): boolean {
   return isExplanation.includes(aspect) || (aspect === 'how' && mood !== 'hypothetical' && !/\d/.test(unquotedText))
 }
 
-export const ORDINALS = [
+const ORDINALS = [
   ['first', '1st'],
   ['second', '2nd'],
   ['third', '3rd'],

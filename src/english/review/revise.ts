@@ -51,7 +51,7 @@ export function changeOptions(
 }
 
 /** The options that say which incident. They're empty if the subcommand has to ask, and undefined if there's none. */
-export async function whichIncident(
+async function whichIncident(
   message: Message,
   change: OutageChange,
   readerContext: ReaderContext,

@@ -18,7 +18,7 @@ export interface Focus {
 const FILLERS = ['one', 'ones', 'question', 'questions', 'level', 'please']
 
 /** Throws a Refusal for a name that the library doesn't have. */
-export function readFocus(text: string, library: Services['library']): Focus {
+function readFocus(text: string, library: Services['library']): Focus {
   const names: string[] = []
   let level: Level | undefined
   let count: string | undefined

@@ -25,7 +25,7 @@ export async function ownPolicyText(context: Context): Promise<string | undefine
   return stored === DEFAULT ? undefined : `Your policy: ${stored}`
 }
 
-export const policyText = async (context: Context): Promise<string> => (await ownPolicyText(context)) ?? EXAMPLE_POLICY
+const policyText = async (context: Context): Promise<string> => (await ownPolicyText(context)) ?? EXAMPLE_POLICY
 
 const loadPolicy = async (context: Context): Promise<string> =>
   (await withStore(context, ({ slos }) => slos.policy(context.asker.workspace, placeOf(context.asker)))) ?? DEFAULT

@@ -36,7 +36,7 @@ export const toldIn = ({ subject }: Thread): Outage[] => [
 ]
 
 /** The same, followed by those that wait for a yes. */
-export const knownOutages = (thread: Thread): Outage[] => [
+const knownOutages = (thread: Thread): Outage[] => [
   ...toldIn(thread),
   ...(thread.waiting ?? []).flatMap(({ proposal }) => proposal?.outages ?? []),
 ]

@@ -41,7 +41,7 @@ import type { ToldOutage } from './plan.ts'
 import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
 import { UNKNOWN_TIME, withSlots } from './slots.ts'
 
-export const doubtFields = z.strictObject({
+const doubtFields = z.strictObject({
   slot: z.string(),
   text: z.string(),
   /** What the outage would count if the doubt is right: its length, weighted by its share. */

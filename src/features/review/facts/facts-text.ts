@@ -19,7 +19,7 @@ import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 
-export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string =>
+const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string =>
   weekdayText(Temporal.PlainDate.from(date), todayOf(clock))
 
 function rangeText({ from, to }: PlacedSpell, isRunning: boolean, zone: string): string {

@@ -127,7 +127,7 @@ const withSpell = (facts: Facts, nth: number, set: Spell): Facts =>
     : { ...facts, relapses: facts.relapses?.map((each, at) => (at === nth - 1 ? { ...each, ...set } : each)) }
 
 /** The spell that a time ends, which is the last one to begin before it. */
-export function spellEndedBy(end: Moment | undefined, facts: Facts): number {
+function spellEndedBy(end: Moment | undefined, facts: Facts): number {
   const at = (end && placeMoment(end, facts)) ?? Number.POSITIVE_INFINITY
   const spells = placeSpells(facts)
   return Math.max(

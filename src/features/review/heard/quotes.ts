@@ -22,7 +22,7 @@ const LONGEST_QUOTE = 160
 export const quotedWords = ({ text }: Item, most = LONGEST_QUOTE): string => shortened(oneLine(maskSecrets(text)), most)
 
 /** Such as: Ana, 14:11: “graphs say since 14:05”. */
-export function quote(item: Item, { clock }: Review): Text {
+function quote(item: Item, { clock }: Review): Text {
   const time = clockText(saidAt(item), clock.zone)
   return spans(item.author && `${item.author}, `, item.link ? link(time, item.link) : time, `: “${quotedWords(item)}”`)
 }

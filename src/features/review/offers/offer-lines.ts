@@ -34,7 +34,7 @@ export function offerSwaps(remark: string, { lines }: Review): Choice[] {
 }
 
 /** The zones that a remark names, apart from the review's own. */
-export const otherZones = (remark: string, { clock }: Review): Choice[] =>
+const otherZones = (remark: string, { clock }: Review): Choice[] =>
   (stampsIn(remark)[0] ? [] : zonesIn(remark))
     .flatMap((each) => zoneNamed(each) ?? [])
     .flatMap((zone) => (zone === clock.zone ? [] : zoneChoice(zone)))
@@ -53,7 +53,7 @@ export function ofParts(remark: string, review: Review, isRequest = false): Choi
   ]
 }
 
-export const keepAsChoice = (kind: LineKind, text: string): Choice => ({
+const keepAsChoice = (kind: LineKind, text: string): Choice => ({
   label: kind === 'timeline' ? 'Timeline only' : lineTitle(kind),
   call: sloCall('note', { text, kind }),
 })
