@@ -19,7 +19,7 @@ function rowsOf(path: string, source: string): string[] {
         .trim()
         .split(/(?<=\.) /)
       const about = sentence.replace('@deprecated', '*Deprecated.*')
-      return `| \`${name}\` | ${about} | [${path.slice(path.lastIndexOf('/') + 1)}](../../${path}) |`
+      return `| \`${name}\` | ${about} | \`${path}\` |`
     })
   })
 }
