@@ -52,6 +52,7 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and
   const kept = await team.press(cost, keep)
   expect(textOf(kept)).toMatch(/36 minutes.*33%.*A push cut the timeout for the bank/s)
   await team.press(withButton(kept, 'Keep all'), 'Keep all')
+  expect(withButton(team.screen(), 'Choose')).toBeUndefined()
 
   model.says(calls('slo write for=postmortem'), wrote('# Card declines\n\nThat used 11.9 minutes.'))
   const draft = await team.say('write the postmortem')

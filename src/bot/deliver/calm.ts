@@ -36,13 +36,16 @@ export const questionId = (question: Pick<OpenQuestion, 'waitsFor' | 'waitsUntil
 export async function withPlacing(answered: TurnResult, input: Input, asker: Asker, kept: Thread): Promise<Outcome> {
   const { outcome, event, writes, awaits } = answered
   const call = answered.pressed ?? answered.request?.call
+  // The thread's lines are offered under the receipt of an outage, which the card has too.
+  const offersLines = answered.request?.call.form === 'offer-lines'
   const isOffer =
+    offersLines ||
     event.code !== undefined ||
     awaits?.kind === 'choose' ||
     (OFFERS.has(outcome.reply.answer.type) && !answered.changes?.undo)
   const asks = outcome.to === 'place' && isOffer && buttonsOf(outcome.reply).length > 0
   // A message may be done in part, and ask about the rest. Replacing its reply would lose what was done.
-  const isQuestion = asks && !answered.hasAnswers
+  const isQuestion = asks && (offersLines || !answered.hasAnswers)
   const isPressed = 'press' in input || 'fill' in input
   const isSigned = writes && isPressed && !isQuestion && outcome.to === 'place' && !(await isDirectMessage(asker))
   const answers = questionId(answered.answered?.find((question) => call && (isNo(call) || isAnswerTo(question, call))))
