@@ -144,7 +144,10 @@ test('only an answer gets a long runbook whole, and is told to give commands', a
 })
 
 test.each([
-  [{}, /LAYOUT.*2025-03-12.*## Summary\n.*## Root cause\n.*## Resolution\n\nTHE TEAM'S DOC/s],
+  [
+    { 'postmortems/2025-03-12-checkout.md': FILES[CHECKOUT].replace('## Root', '### 14:05\n\nPaged.\n\n### Root') },
+    /LAYOUT.*2025-03-12.*## Summary\n  ## Root cause\n.*## Resolution\n\nTHE TEAM'S DOC/s,
+  ],
   [
     {
       'runbook-template.md': '# Runbook template\n\n## Symptoms\n\n## Steps',

@@ -6,7 +6,7 @@ import type { Citation } from '../../features/documents/citations.ts'
 import type { Document } from '../../features/documents/document.ts'
 import { frontMatterText } from '../../features/documents/front-matter.ts'
 import { isPostmortem, isPostmortemTemplate } from '../../features/documents/genre.ts'
-import { parseParagraphs, printParagraphs } from '../../features/documents/paragraphs.ts'
+import { parseParagraphs } from '../../features/documents/paragraphs.ts'
 import { type Passage, passagesOf } from '../../features/documents/passages.ts'
 import { parseQuery } from '../../features/documents/query.ts'
 import { MOST_HITS, rankPassages } from '../../features/documents/rank.ts'
@@ -92,8 +92,11 @@ function strongestFirst(hits: readonly DocumentHit[]): DocumentHit[] {
 const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ')
 const passageText = ({ number, text }: Passage): string => ` Part ${number}:\n${indented(text)}`
 
-const headingsOf = ({ text }: Document): string[] =>
-  parseParagraphs(text).flatMap((each) => (each.kind === 'heading' ? printParagraphs([each]) : []))
+/** The names of a document's sections. A heading with a digit is its title, or an entry of its timeline. */
+const headingsOf = (document: Document): string[] =>
+  parseParagraphs(document.text).flatMap(({ kind, text }) =>
+    kind === 'heading' && !/\d/.test(text) && text !== document.title ? `## ${text.replace(/^#+ |\*/g, '')}` : [],
+  )
 
 const latestFirst = (a: Document, b: Document): number => (b.date ?? '').localeCompare(a.date ?? '')
 
