@@ -13,6 +13,7 @@ const section = z.object({ type: z.literal('rich_text_section'), elements: z.arr
 /** The blocks that can be drawn. Any other throws, so the picture never shows less than Slack would. */
 const drawable = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rich_text'), elements: z.array(section) }),
+  z.object({ type: z.literal('context'), elements: z.array(z.object({ text: z.string() })) }),
   z.object({
     type: z.literal('actions'),
     elements: z.array(z.object({ type: z.literal('button'), text: z.object({ text: z.string() }) })),
@@ -92,6 +93,8 @@ export function threadPicture(messages: readonly (Said | Reply)[]): string {
     )
     for (const block of z.array(drawable).parse(render(reply).flatMap(({ blocks }) => blocks))) {
       if (block.type === 'actions') buttons(block.elements.map(({ text }) => text.text))
+      else if (block.type === 'context')
+        for (const { text } of block.elements) line(`<tspan font-size="12" fill="#616061">${escaped(text)}</tspan>`)
       else block.elements.flatMap(({ elements }) => wrap(elements)).forEach(line)
       y += BLOCK_GAP
     }

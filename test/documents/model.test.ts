@@ -146,7 +146,7 @@ test('only an answer gets a long runbook whole, and is told to give commands', a
 test.each([
   [
     { 'postmortems/2025-03-12-checkout.md': FILES[CHECKOUT].replace('## Root', '### 14:05\n\nPaged.\n\n### Root') },
-    /LAYOUT.*2025-03-12.*## Summary\n  ## Root cause\n.*## Resolution\n\nTHE TEAM'S DOC/s,
+    /LAYOUT.*2025-03-12.*## Summary\n {2}## Root cause\n.*## Resolution\n\nTHE TEAM'S DOC/s,
   ],
   [
     {
