@@ -1,0 +1,61 @@
+// With a language model too, a retro continues its review, and an incident's channel counts in that of its SLO.
+
+import { afterAll, expect, test } from 'vitest'
+import type { Asker } from '../../../src/declarations/context.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model.ts'
+import { remembering } from '../../support/world.ts'
+import { ELSEWHERE, OUTAGE, openThread, said } from './thread.ts'
+
+const model = await serveModel()
+afterAll(model.close)
+
+const PHASES = '14:05-14:41 33%'
+
+async function open() {
+  const parts = { ...remembering(), overhears: true, readsChannels: true }
+  const chat = await openThread(OUTAGE, (await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, parts)).bot)
+  function count(values: string, where: Partial<Asker> = {}) {
+    model.says(calls('slo ask'), calls(`slo outage ${values}`), wrote('That much.'))
+    return chat.say('what did this cost?', where)
+  }
+  async function keep({ labels, tokenOf }: Awaited<ReturnType<typeof count>>, where: Partial<Asker> = {}) {
+    model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+    await chat.press(tokenOf(labels[0] ?? ''), where)
+  }
+  const verdict = async () => (await chat.send({ command: '/slo deploy' }, ELSEWHERE)).text
+  return { ...chat, count, keep, verdict }
+}
+
+test("a retro's answer is written from the live thread's review", async () => {
+  const chat = await open()
+  await chat.keep(await chat.count(`phases="${PHASES}"`))
+  const retro = { conversation: { id: 'retro' }, recent: async () => ({ messages: said('16:00 Ana retro time, add your thoughts') }) }
+  model.says(calls('slo ask'), wrote('A timeout broke charges.'))
+  const { text, row } = await chat.say('what happened?', retro)
+
+  expect(model.requests.at(-1)?.join('\n')).toMatch(/14:05.*14:41/s)
+  expect([text, row]).toEqual([expect.stringContaining('I take this thread to be about'), expect.arrayContaining(['Different incident'])])
+})
+
+test('a relapse that the model has counted stops a yes in other threads, and Update ends that doubt', async () => {
+  const chat = await open()
+  await chat.keep(await chat.count(`phases="${PHASES}"`))
+  chat.thread.messages.push(...said('15:55 Raj everything was down again from 15:05 to 15:52'))
+  const relapse = await chat.count(`phases="${PHASES}; 15:05-15:52 100%"`)
+  expect(await chat.verdict()).toMatch(/^That depends.*written more/s)
+
+  await chat.keep(relapse)
+  expect(await chat.verdict()).toMatch(/^(?!.*written more).*With it, checkout is over budget/s)
+})
+
+test("an incident's channel says that its SLO's channel will count it, and that does", async () => {
+  const chat = await open()
+  await chat.send({ command: '/slo set checkout 99.9 30d shared=open' }, ELSEWHERE)
+  const describe = async () => ({ name: 'inc-7', isPrivate: false })
+  const inc = { place: 'C7', channelReader: { isTopLevel: true, describe, read: async () => ({ messages: said(OUTAGE) }) } }
+  const answer = await chat.count(`phases="${PHASES}" name=checkout`, inc)
+  await chat.keep(answer, inc)
+
+  expect(answer.text).toContain('the channel that has checkout counts it too')
+  expect(await chat.verdict()).toMatch(/an outage from another channel.*36 minutes/s)
+})
