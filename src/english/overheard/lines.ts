@@ -1,5 +1,6 @@
 // Sorts a thread's messages into causes, fixes, actions and quotes for the timeline, and finds the actions' owners and due days.
 
+import { setImmediate as turn } from 'node:timers/promises'
 import type { HeardLine, Item } from '../../features/review/transcripts.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -128,15 +129,17 @@ const isOutvoted = ({ signs, values }: JudgedItem, at: Ms | null, { start, end }
   signs.start + signs.end >= 0.3 && values.some(({ value }) => value.kind === 'time') && at !== start && at !== end
 
 /** @param edges the messages that the start, the first report and the end come from, which are never left out */
-export function linesOf(
+export async function linesOf(
   model: LinearModel,
   thread: ReadThread,
   span: Span,
   edges: readonly Item[],
   zone: string,
-): HeardLine[] {
+): Promise<HeardLine[]> {
   const { all } = thread
-  const chances = headingFeatures(thread, span).map((features) => chancesOf(model, features))
+  // In a long channel, each of the two steps would hold up other commands for a while.
+  const features = await turn(headingFeatures(thread, span))
+  const chances = await turn(features.map((each) => chancesOf(model, each)))
   const kinds = all
     .map((message, nth) => headingOf(chances[nth] ?? [], message, span))
     .map((kind, nth, each) =>

@@ -72,8 +72,8 @@ function bestTimes(candidates: readonly TimeCandidate[], chances: readonly numbe
   return best.map(({ at, nth, isTyped, chance }) => ({ at, isTyped, chance, source: (all[nth] as JudgedItem).item }))
 }
 
-function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Ends {
-  const candidates = endCandidates(thread, start)
+async function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Promise<Ends> {
+  const candidates = await turn(endCandidates(thread, start))
   const [none = 1, ...chances] = rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
 }
@@ -123,11 +123,12 @@ async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: M
   const people = thread.all.filter(({ item }) => !isAlert(item))
   const [first, last] = [spells[0], spells.at(-1)]
   const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
+  await turn()
   const ranked = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
   const starts = first ? withAlertStart(ranked, first, people) : ranked
   const start = toldStart ?? starts[0]?.at ?? 0
   await turn()
-  const picked = pickEnds(models.end, thread, start)
+  const picked = await pickEnds(models.end, thread, start)
   const { ends, hasEnd } = last ? withAlertEnd(picked, last, people) : picked
   const end = hasEnd ? ends[0]?.at : undefined
   return { starts, ends, hasEnd, span: { start, end } }
@@ -144,7 +145,7 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   const { starts, ends, hasEnd, span } = await pickTimes(thread, spells, models, toldStart)
   await turn()
   const edges = compact([starts[0]?.source, hasEnd && ends[0]?.source, all.find(reportsTrouble)?.item])
-  const lines = linesOf(models.heading, thread, span, edges, zone)
+  const lines = await linesOf(models.heading, thread, span, edges, zone)
   await turn()
   const fired = firings.find(({ from }) => from)?.items[0]
   const phases = spells.length > MOST_PHASES ? fired : spells[1] ? undefined : phasesIn(models.phases, thread)
