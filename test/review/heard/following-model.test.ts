@@ -13,7 +13,10 @@ const PHASES = '14:05-14:41 33%'
 
 async function open() {
   const parts = { ...remembering(), overhears: true, readsChannels: true }
-  const chat = await openThread(OUTAGE, (await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, parts)).bot)
+  const chat = await openThread(
+    OUTAGE,
+    (await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, parts)).bot,
+  )
   function count(values: string, where: Partial<Asker> = {}) {
     model.says(calls('slo ask'), calls(`slo outage ${values}`), wrote('That much.'))
     return chat.say('what did this cost?', where)
@@ -29,12 +32,18 @@ async function open() {
 test("a retro's answer is written from the live thread's review", async () => {
   const chat = await open()
   await chat.keep(await chat.count(`phases="${PHASES}"`))
-  const retro = { conversation: { id: 'retro' }, recent: async () => ({ messages: said('16:00 Ana retro time, add your thoughts') }) }
+  const retro = {
+    conversation: { id: 'retro' },
+    recent: async () => ({ messages: said('16:00 Ana retro time, add your thoughts') }),
+  }
   model.says(calls('slo ask'), wrote('A timeout broke charges.'))
   const { text, row } = await chat.say('what happened?', retro)
 
   expect(model.requests.at(-1)?.join('\n')).toMatch(/14:05.*14:41/s)
-  expect([text, row]).toEqual([expect.stringContaining('I take this thread to be about'), expect.arrayContaining(['Different incident'])])
+  expect([text, row]).toEqual([
+    expect.stringContaining('I take this thread to be about'),
+    expect.arrayContaining(['Different incident']),
+  ])
 })
 
 test('a relapse that the model has counted stops a yes in other threads, and Update ends that doubt', async () => {
@@ -52,7 +61,10 @@ test("an incident's channel says that its SLO's channel will count it, and that 
   const chat = await open()
   await chat.send({ command: '/slo set checkout 99.9 30d shared=open' }, ELSEWHERE)
   const describe = async () => ({ name: 'inc-7', isPrivate: false })
-  const inc = { place: 'C7', channelReader: { isTopLevel: true, describe, read: async () => ({ messages: said(OUTAGE) }) } }
+  const inc = {
+    place: 'C7',
+    channelReader: { isTopLevel: true, describe, read: async () => ({ messages: said(OUTAGE) }) },
+  }
   const answer = await chat.count(`phases="${PHASES}" name=checkout`, inc)
   await chat.keep(answer, inc)
 
