@@ -1,0 +1,68 @@
+// Writes the types of JSON answers as one line each, with a name for the fields that many of them share.
+
+import { z } from 'zod'
+import { documentsField } from '../src/features/documents/document.ts'
+import { costFields } from '../src/features/review/cost/cost.ts'
+import { figuresAnswer } from '../src/features/review/history/figures.ts'
+import { lineFields } from '../src/features/review/record/json.ts'
+import { eventsAnswer } from '../src/features/slo/amounts.ts'
+import { incidentFields } from '../src/features/slo/incident.ts'
+import { secondsAnswer } from '../src/features/slo/status.ts'
+
+interface Schema {
+  readonly anyOf?: readonly Schema[]
+  readonly oneOf?: readonly Schema[]
+  readonly type?: string | readonly string[]
+  readonly const?: unknown
+  readonly enum?: readonly unknown[]
+  readonly items?: Schema
+  readonly prefixItems?: readonly Schema[]
+  readonly properties?: Readonly<Record<string, Schema>>
+  readonly required?: readonly string[]
+}
+
+/** A shape comes before those that it contains. */
+const NAMED = Object.entries({
+  Incident: incidentFields,
+  Line: lineFields,
+  Cost: costFields,
+  Figures: figuresAnswer,
+  Document: documentsField.element,
+  Budget: secondsAnswer,
+  Events: eventsAnswer,
+}).map(([name, type]) => ({ name, fields: fieldsOf(z.toJSONSchema(type) as Schema, []) }))
+
+type Named = readonly { readonly name: string; readonly fields: readonly string[] }[]
+
+function fieldsOf({ properties = {}, required }: Schema, named: Named): string[] {
+  return Object.entries(properties).map(([name, field]) => {
+    const type = shape(field, named)
+    return `${name}${required?.includes(name) ? '' : '?'}${type === 'number' ? '' : `: ${type}`}`
+  })
+}
+
+function objectShape(fields: readonly string[], named: Named): string {
+  const shared = named.find((each) => each.fields.every((field) => fields.includes(field)))
+  if (!shared) return `{ ${fields.join(', ')} }`
+  const own = fields.filter((field) => !shared.fields.includes(field))
+  return own[0] ? objectShape([...own, `...${shared.name}`], named) : shared.name
+}
+
+function shape(schema: Schema, named: Named): string {
+  if (schema.const !== undefined) return JSON.stringify(schema.const)
+  if (schema.enum) return schema.enum.map((each) => JSON.stringify(each)).join(' or ')
+  const either = schema.oneOf ?? schema.anyOf
+  if (either) return either.map((each) => shape(each, named)).join(' or ')
+  if (schema.prefixItems) return `[${schema.prefixItems.map((each) => shape(each, named)).join(', ')}]`
+  if (schema.items) return schema.items.enum ? `(${shape(schema.items, named)})[]` : `${shape(schema.items, named)}[]`
+  if (!schema.properties) return [schema.type ?? 'anything'].flat().join(' or ')
+  return objectShape(fieldsOf(schema, named), named)
+}
+
+export const namedShapes = (): string[] =>
+  NAMED.map(({ name, fields }, index) => `\`${name}\` is \`${objectShape(fields, NAMED.slice(index + 1))}\``)
+
+export function variants(type: z.ZodType): string[] {
+  const schema = z.toJSONSchema(type) as Schema
+  return (schema.oneOf ?? schema.anyOf ?? [schema]).map((each) => `\`${shape(each, NAMED)}\``)
+}

@@ -1,0 +1,3 @@
+// Escapes text for a cell of a Markdown table.
+
+export const cell = (text: string): string => text.replaceAll('|', '\\|')
