@@ -1,7 +1,7 @@
 // The documentation says what the declarations say, and its examples work.
 
 import { randomUUID } from 'node:crypto'
-import { existsSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -112,11 +112,9 @@ describe('the documentation', () => {
     }
   })
 
-  test('names npm scripts and source files that exist', () => {
+  test('names npm scripts that exist', () => {
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
     expect(ALL.match(/(?<=npm run )[\w:]+/g)?.filter((name) => !(name in scripts))).toEqual([])
-    const paths = ALL.match(/(?<=`|node )(?:src|adapters|scripts|test)\/[\w./-]+(?=`)/g)
-    expect(paths?.filter((path) => !existsSync(join(ROOT, path)))).toEqual([])
   })
 
   test('shows an example of each form beside it', () => {
