@@ -1,6 +1,7 @@
 // What people ask about an alert that they paste, or in a question under it.
 
 import type { Message } from '../declarations/message.ts'
+import { parseQuestion } from '../features/concepts/question.ts'
 import { isSubject } from '../features/documents/query.ts'
 import { hasAnyOf, termsOf } from '../features/documents/terms.ts'
 
@@ -48,6 +49,9 @@ export const mayMeanAlert = ({ text, asks, values, speech }: Message): boolean =
   values.length === 0 &&
   !addressesBot(text) &&
   hasOnly([...FILLERS, ...TRIAGE], text)
+
+export const asksForCause = (message: Message): boolean =>
+  mayMeanAlert(message) && parseQuestion(message.text).aspect === 'cause'
 
 /** The rule that marks a reading as a weak guess. Its name stands here, so that a typed command needn't load the reader's rules. */
 export const WEAK_GUESS = 'a weak guess gets no card'

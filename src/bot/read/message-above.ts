@@ -5,6 +5,7 @@ import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import {
+  asksForCause,
   asksForRunbook,
   asksOfOldFix,
   asksOfPast,
@@ -71,6 +72,14 @@ export function callForMessageAbove(words: string, context: Context): Call | und
   return callForAlert(words, isOfPast, context) ?? callForOtherMessage(words, context)
 }
 
+/** Whether people have named a cause in the thread, or may have. A language model finds that out by itself. */
+async function hasHeardCause(context: Context): Promise<boolean> {
+  if (!context.overhears || context.model) return false
+  const { overhearing } = context.commands.find((command) => command.overhearing) ?? {}
+  const there = context.heardReview ? context : (await overhearing?.hear(context, false))?.context
+  return there?.heardReview?.lines.some(({ kind }) => kind === 'cause') ?? false
+}
+
 /**
  * People ask about an alert in more ways than a list holds. So a question is about it too if it names nothing, and the reader could
  * only guess at it. The message above is only fetched then, since a platform may allow one request a minute.
@@ -78,6 +87,9 @@ export function callForMessageAbove(words: string, context: Context): Call | und
 export async function orAboutAlert(request: CallRequest, context: Context): Promise<CallRequest> {
   const { call, message, steps = [], translation } = request
   const { asker, thread, overhears } = context
+  // The thread's own cause is worth more than a runbook, or than saying that Nines can't see the logs.
+  if (message && (call.form === 'no-cause' || asksForCause(message)) && (await hasHeardCause(context)))
+    return { act: 'call', call: sloCall('review', { part: 'cause' }), message }
   if (!message || isReview(thread) || candidatesOf(request)[1] || call.form === 'quiet') return request
   // A model that can't see the alert only guesses too.
   const isGuess = translation

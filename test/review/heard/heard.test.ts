@@ -102,7 +102,7 @@ describe('an answer from the thread', () => {
       09:40 Mia rollback in progress, it now works for 90% of users
       09:52 Ana recovered, errors are gone`)
 
-    expect((await chat.say('what did that cost us?')).text).toContain('changed along the way')
+    expect((await chat.say('what did that cost us?')).text).toContain('change along the way')
   })
 
   test('has its reading and its quotes once, for two questions', async () => {
@@ -121,7 +121,7 @@ describe('an answer from the thread', () => {
   ])('has no figure without an end, also within the hour: %s', async (question) => {
     const { text, answer, row } = await (await openThread()).askAt('14:20', question)
 
-    expect(text).toMatch(/^It seems to have begun at 14:05\. .*When was it back\?/)
+    expect(text).toMatch(/^Did it start at 14:05\? .*When was it back\?/)
     expect(text).not.toMatch(/minutes|so far|working to restore/)
     expect(answer.spentSeconds).toBeUndefined()
     expect(row).toContain('Still down')
@@ -172,7 +172,7 @@ describe('an answer from the thread', () => {
     const chat = await openThread('09:00 Ana checkout was down last night, errors started at 23:10\n09:02 Raj oh no')
     const { text, answer } = await chat.askAt('09:05', 'what did that cost us?')
 
-    expect(text).toMatch(/begun at 23:10 on 19 Nov.*When was it back\?/)
+    expect(text).toMatch(/start at 23:10 on 19 Nov.*When was it back\?/)
     expect(answer.spentSeconds).toBeUndefined()
   })
 

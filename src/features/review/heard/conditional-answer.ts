@@ -33,7 +33,8 @@ import {
 const CONDITION = "That's if I've read this thread right."
 /** An end with less of a chance isn't worth a button. */
 const MAY_BE_END = 0.04
-const MOST_ENDS = 2
+/** Beside **Still down** and **Change**, a row has room for this many times. */
+const MOST_TIMES = 2
 
 /** The answer to a question back is stored like any told value. The question is then answered again. */
 const tellAndAsk = (label: string, told: Record<string, string>, call: Call): Choice => ({
@@ -55,17 +56,23 @@ function lacksEnd({ review }: Copy): boolean {
   return from !== undefined && to === undefined && !facts.isRunning
 }
 
+const withoutEnd = (copy: Copy, call: Call): Choice[] => [
+  tellAndAsk('Still down', { end: RUNNING }, call),
+  ...runnerUp(copy, call),
+]
+
 function endQuestion(copy: Copy, call: Call): Question {
   const { heard, review } = copy
   const { from = 0 } = placeSpells(toldOutageOf(review).facts).at(-1) ?? {}
-  const likely = heard.ends.filter(({ at, chance }) => at > from && chance >= MAY_BE_END).slice(0, MOST_ENDS)
+  const room = MOST_TIMES - runnerUp(copy, call).length
+  const likely = heard.ends.filter(({ at, chance }) => at > from && chance >= MAY_BE_END).slice(0, room)
   const ends = likely.map(({ at }) =>
     tellAndAsk(`Back at ${timeText(at, review)}`, { end: instantText(at, review) }, call),
   )
   return {
     sentence: "I can't find its end. When was it back?",
-    quotes: likely.map(({ source }) => source),
-    choices: [...ends, tellAndAsk('Still down', { end: RUNNING }, call), ...(ends[0] ? [] : runnerUp(copy, call))],
+    quotes: [...heard.relapses.slice(-1), ...likely].map(({ source }) => source),
+    choices: [...ends, ...withoutEnd(copy, call)],
   }
 }
 
@@ -92,10 +99,9 @@ function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | u
         }
   if (heard.phases && !isDealtWith(heard.phases, copy, thread))
     return {
-      sentence:
-        "It sounds like it came back or changed along the way, and I can't work that out. Press Change and give me its phases.",
+      sentence: 'Did it come back or change along the way? If so, press Change and give me its phases.',
       quotes: [heard.phases],
-      choices: [],
+      choices: lacksEnd(copy) ? withoutEnd(copy, call) : [],
     }
   const onsets = [...heard.starts.slice(0, 1), ...heard.relapses]
   const later = onsets.findLast(({ at }) => at > (to ?? Number.NaN) && heard.report)
@@ -199,16 +205,15 @@ const toldDoubts = ({ review, record }: Copy): string[] =>
   (toldOutageOf(record).facts.doubts ?? []).flatMap((raw) => doubtOfValue(raw, toldOutageOf(review))?.text ?? [])
 
 /** A reply's blocks as what follows from the reading: "Then it took 28% of the budget." */
-function asConsequence({ blocks, restsOn, answer }: Reply, { form, raw }: Call, { model }: Context): Reply['blocks'] {
+function asConsequence({ blocks, restsOn, answer }: Reply, { form, raw }: Call): Reply['blocks'] {
   const [first, ...rest] = blocks
-  const isDocument =
-    form === 'write' || (form === 'postmortem' && model) || ['timeline', 'customers'].includes(raw.part ?? '')
-  if (first?.kind !== 'text' || isDocument) return [text('Then here it is.'), ...blocks]
+  const isDocument = ['write', 'postmortem'].includes(form) || ['timeline', 'customers'].includes(raw.part ?? '')
+  if (first?.kind !== 'text' || isDocument) return [text("I've assumed so."), ...blocks]
   return [text(...opened('Then', first.text, restsOn?.status, answer.hypothetical)), ...rest]
 }
 
 /** Puts the reading before a reply's first line, and its quotes after the reply. */
-function withReading(reply: Reply, call: Call, question: Question | undefined, copy: Copy, context: Context): Reply {
+function withReading(reply: Reply, call: Call, question: Question | undefined, copy: Copy): Reply {
   const { what = '', part } = call.raw
   const told = toldDoubts(copy)
   const whole = doubted(copy.record.slo ? withLedgerFigures(reply) : reply, [CONDITION, ...told])
@@ -224,7 +229,7 @@ function withReading(reply: Reply, call: Call, question: Question | undefined, c
   const isStory = part === 'summary' || what === 'state' || what === 'extent'
   const needsShare = !isStory && !OF_TIMES.includes(what) && call.form !== 'recall'
   return withParts(
-    isStory ? whole : { ...whole, blocks: asConsequence(reply, call, context) },
+    isStory ? whole : { ...whole, blocks: asConsequence(reply, call) },
     premise(isStory ? 'Is this what happened?' : readingText(copy)),
     caveat(needsShare && shareDoubtText(copy)),
     caveat(compact([question?.sentence, ...told]).join(' ')),
@@ -251,7 +256,7 @@ export async function answerFromCopy(
   const reply = await run(isHeard)
   const choices = [...(question?.choices ?? []), ...(context.model || question?.choices[0] ? [] : runnerUp(copy, call))]
   if (isHeard && statesFigures(call))
-    return withButtons(withReading(reply, call, question, copy, context), choices, copy, context)
+    return withButtons(withReading(reply, call, question, copy), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const talk = talkText(context.asker)

@@ -77,7 +77,8 @@ export async function copyOf(found: Findings, real: Review, context: Context): P
   const origins = { ...facts.origins, ...Object.fromEntries(filled.map((slot) => [slot, 'derived'])) }
   const guesses = new Set(offer.proposals.flatMap(({ isGuess, text }) => (isGuess ? text : [])))
   const guessed = kept.lines.flatMap(({ id, text }) => (id < 0 && guesses.has(text) ? id : []))
-  const review = { ...applyEdits(kept, editsForFacts(outage, { ...facts, origins })), guessed }
+  const hasGuessedTimes = filled.some((slot) => slot !== 'share')
+  const review = { ...applyEdits(kept, editsForFacts(outage, { ...facts, origins })), guessed, hasGuessedTimes }
   return { ...found, offer, record, review, filled, hasNews: edits.length > 0 }
 }
 

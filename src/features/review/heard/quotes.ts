@@ -75,12 +75,13 @@ function whenText(at: Ms, beside: Ms, { clock: { zone } }: Review): string {
 /** A message's own time is only near the time of what it reports. */
 const about = (time: { readonly isTyped: boolean } | undefined): string => (time?.isTyped === false ? 'about ' : '')
 
-/** Says when an outage began whose end isn't known. Empty if that isn't known either. */
+/** When an outage without an end began, as a question if that's a guess. Empty if there's no start either. */
 export function beginningText(copy: Copy): string {
   const { review } = copy
   const { from, start } = sourcesOf(copy)
-  const verb = copy.filled.includes('start') ? 'seems to have begun' : 'began'
-  return from ? `It ${verb} at ${about(start)}${whenText(from, review.clock.now.epochMilliseconds, review)}.` : ''
+  if (!from) return ''
+  const time = `${about(start)}${whenText(from, review.clock.now.epochMilliseconds, review)}`
+  return copy.filled.includes('start') ? `Did it start at ${time}?` : `It began at ${time}.`
 }
 
 /** The reading of the thread, such as "Was it down from 14:05 to 14:41, for 30% of requests?" Empty without an outage. */

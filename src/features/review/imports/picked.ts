@@ -48,7 +48,7 @@ export function likeliestOutage(heard: Heard, review: Review): IncidentFact {
 }
 
 function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone: string): Proposal[] {
-  const isGuess = kind === 'cause' || kind === 'fix'
+  const isGuess = kind === 'cause' || kind === 'fix' || kind === 'action'
   const proposal = { ...itemToProposal(source, kind, zone), happenedAt, ...(isGuess && { isGuess }) }
   if (!actions) return [proposal]
   return actions.map(({ text, owner = null, due = null }) => ({

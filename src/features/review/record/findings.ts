@@ -13,7 +13,7 @@ export const namedLines = (review: Lines, kind: LineKind): readonly ReviewLine[]
 
 export const isGuessed = ({ id }: ReviewLine, { guessed }: Review): boolean => guessed?.includes(id) ?? false
 
-export const guessTitle = (kind: LineKind): string => `This may be the ${kind}`
+export const guessTitle = (kind: LineKind): string => `This may be ${kind === 'action' ? 'an' : 'the'} ${kind}`
 
 /** What a line is called. A guess says that it's one. */
 export const titleOfLine = (line: ReviewLine, review: Review): string =>

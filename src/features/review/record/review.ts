@@ -66,8 +66,10 @@ export interface Review extends ReviewFields {
   readonly isUnsaved?: boolean | undefined
   /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */
   readonly waiting: readonly string[]
-  /** In a copy with what was overheard: the ids of the causes and fixes that nobody has labelled or kept. */
+  /** In a copy with what was overheard: the ids of the causes, fixes and actions that nobody has labelled or kept. */
   readonly guessed?: readonly number[]
+  /** In such a copy: nobody has told or kept its start, or its end. */
+  readonly hasGuessedTimes?: boolean
   /** The current time, and the zone that the review is shown in. */
   readonly clock: Clock
 }

@@ -24,14 +24,7 @@ import { toldOutageOf } from '../facts/plan.ts'
 import { isGuessed, likeliestLine, namedLines, titleOfLine } from '../record/findings.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
-import {
-  byService,
-  hasSeveralServices,
-  incidentNotes,
-  linesOfKind,
-  openActions,
-  type Review,
-} from '../record/review.ts'
+import { byService, hasSeveralServices, incidentNotes, linesOfKind, type Review } from '../record/review.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
 import type { Similar } from '../search/similar.ts'
 import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
@@ -195,7 +188,8 @@ const suspicionItems = (review: Review): Span[][] =>
 
 function summaryBlock({ review, costs, repeats }: Postmortem): Block {
   const [cost] = knownCosts(costs)
-  const [actions, open] = [linesOfKind(review, 'action').length, openActions(review).length]
+  const agreed = linesOfKind(review, 'action').filter((line) => !isGuessed(line, review))
+  const [actions, open] = [agreed.length, agreed.filter(({ done }) => !done).length]
   const [impact] = linesOfKind(review, 'impact')
   const sentence = (words: string | undefined): Span[] => (words ? toFormattedSpans(` ${words}`) : [])
   return text(
@@ -241,8 +235,9 @@ const WORDED_NOTE = `Lines with a ${WORDED_MARK} were worded by a language model
 const UNSETTLED_NOTE = "Some of these figures aren't confirmed yet."
 
 /** The file travels without the reply that it came with, so it says itself what it assumes. */
-function conditionBlocks({ incidents, clock, subject }: Review): Block[] {
-  if (subject.isHeard) return [text("This was sorted from the team's chat, and nobody has checked it yet.")]
+function conditionBlocks({ incidents, clock, subject, hasGuessedTimes }: Review): Block[] {
+  const guess = hasGuessedTimes && ' Its times are a guess, and so is every figure that follows from them.'
+  if (subject.isHeard) return [text("This was sorted from the team's chat, and nobody has checked it yet.", guess)]
   const proposed = incidents.filter((each) => each.proposed)
   return proposed[0] ? [text(`This only holds if ${conditionText(proposed, clock)}, which nobody has confirmed.`)] : []
 }
@@ -274,7 +269,8 @@ export function buildDocument(postmortem: Postmortem): string {
     ...section('Actions', actionTable(review, lineText)),
     ...section('Logs and code', logs),
     ...earlierSection(postmortem),
-    ...section('For customers', [text(customerText(review))]),
+    // A text for customers gets copied out alone, without the note above.
+    ...section('For customers', review.hasGuessedTimes ? [] : [text(customerText(review))]),
     ...section('Loose ends', bullets(looseEnds(review))),
   ])
 }

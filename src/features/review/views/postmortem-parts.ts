@@ -37,7 +37,7 @@ import { isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
-import { namedLines } from '../record/findings.ts'
+import { isGuessed, namedLines } from '../record/findings.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
   affectedService,
@@ -96,7 +96,7 @@ export function headline(review: Review): string {
   // Somebody's whole message is no title, and neither is a link or code.
   const cause = line?.author ? '' : (line?.text ?? incidentNotes(review))
   const why = cause && cause.length <= 60 && !/`|:\/\/|\?/.test(cause) ? ` (${cause.replace(/\.$/, '')})` : ''
-  return `${reviewTitle(review)}${review.title ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
+  return `${reviewTitle(review)}${review.title || review.hasGuessedTimes ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
 }
 
 export function factsLine(review: Review): Block {
@@ -227,7 +227,9 @@ export function actionTable(review: Review, wording: (action: ReviewLine) => Tex
   const rows = actions.map((line, at) => [
     spans(String(at + 1)),
     wording(line),
-    ...[line.owner ?? '', line.due ?? '', line.done ? 'Done' : 'Open'].map((cell) => spans(cell)),
+    ...[line.owner ?? '', line.due ?? '', line.done ? 'Done' : isGuessed(line, review) ? 'Unconfirmed' : 'Open'].map(
+      (cell) => spans(cell),
+    ),
     ...(hasTickets ? [toFormattedSpans(line.ticket ?? '')] : []),
   ])
   const head = ['No.', 'Action', 'Owner', 'Due', 'Status', ...(hasTickets ? ['Ticket'] : [])]

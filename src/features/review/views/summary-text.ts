@@ -1,11 +1,12 @@
 // The sentences that sum up a review's detection, cause and actions.
 
+import { compact } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized, oneLine, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, kindOfLabel, type LineKind, SUSPECTS } from '../../../values/review/kinds.ts'
-import { isGuessed, namedLines, titleOfLine } from '../record/findings.ts'
+import { guessTitle, isGuessed, namedLines, titleOfLine } from '../record/findings.ts'
 import {
   hasSeveralServices,
   incidentNotes,
@@ -71,13 +72,24 @@ export function causeText(review: Review, most: number): string {
 }
 
 export function actionsText(review: Review): string {
-  const open = openActions(review)
-  if (open.length === 0)
-    return linesOfKind(review, 'action').length > 0
-      ? 'All actions are done.'
-      : hiddenText(review) || 'There are no actions yet.'
-  return `${plural(open.length, 'action is', 'actions are')} open${open.length > 3 ? ', such as' : ':'} ${joinedText(
-    open.slice(0, 3).map((line) => ({ text: actionText(line, review.clock) })),
-    260,
-  )}`
+  const { open = [], guessed = [] } = Object.groupBy(openActions(review), (line) =>
+    isGuessed(line, review) ? 'guessed' : 'open',
+  )
+  const listed = (lines: readonly ReviewLine[]): string =>
+    joinedText(
+      lines.slice(0, 3).map((line) => ({ text: actionText(line, review.clock) })),
+      260,
+    )
+  const sentences = compact([
+    open[0] && `${actionsLead(open, review)}${open.length > 3 ? ', such as' : ':'} ${listed(open)}`,
+    guessed[0] && `${actionsLead(guessed, review)}: ${listed(guessed)}`,
+  ])
+  if (sentences[0]) return sentences.join('\n')
+  return linesOfKind(review, 'action')[0] ? 'All actions are done.' : hiddenText(review) || 'There are no actions yet.'
+}
+
+/** Calls actions open, unless any of them is only a guess. */
+export function actionsLead(open: readonly ReviewLine[], review: Review): string {
+  if (!open.some((line) => isGuessed(line, review))) return `${plural(open.length, 'action is', 'actions are')} open`
+  return open[1] ? 'These may be actions' : guessTitle('action')
 }

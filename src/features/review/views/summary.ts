@@ -63,7 +63,7 @@ import { assumedText, hiddenText } from '../wording/caveats.ts'
 import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
 import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
 import { noCauseText } from './no-cause.ts'
-import { actionsText, causeText, detectionText, lineWords, progressText } from './summary-text.ts'
+import { actionsLead, actionsText, causeText, detectionText, lineWords, progressText } from './summary-text.ts'
 
 const PARTS = [
   'summary',
@@ -197,10 +197,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
     const done = linesOfKind(review, 'action').length - open.length
     if (open.length === 0) return [text(actionsText(review))]
     return [
-      text(
-        bold(`${plural(open.length, 'action is', 'actions are')} open`),
-        done > 0 ? `, and ${plural(done, 'is', 'are')} done.` : '.',
-      ),
+      text(bold(actionsLead(open, review)), done > 0 ? `, and ${plural(done, 'is', 'are')} done.` : '.'),
       listOrFile(
         'actions',
         open.map((line) => `Action ${line.number}: ${actionText(line, review.clock)}`),
