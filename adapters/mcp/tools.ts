@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { budgetCall, conceptCall, type ForeignCall, homeCall, sloCall } from '../../src/declarations/call.ts'
-import { type Commands, isAskable } from '../../src/declarations/command.ts'
+import type { Commands } from '../../src/declarations/command.ts'
 
 /** A tool is only listed where it can answer. */
 export type Need = 'documents' | 'channel'
@@ -31,7 +31,7 @@ const calculations = (commands: Commands) =>
       .filter(({ calculates }) => calculates)
       .flatMap(({ name: command, subcommands }) =>
         Object.entries(subcommands)
-          .filter(([, each]) => isAskable(each) && !each.hidden && Object.keys(each.options).length > 0)
+          .filter(([, each]) => !each.hidden && Object.keys(each.options).length > 0)
           .map(
             ([form, each]) => [command === 'calc' ? form : `${command} ${form}`, { command, form, ...each }] as const,
           ),

@@ -52,6 +52,23 @@ export interface Subcommand<O extends Options = Options> {
    * press, and so does a correction in a message with a paste or a quote.
    */
   readonly stakes?: 'adds' | 'corrects'
+  /** Its reply is a file, a form or buttons for a person. A language model neither looks it up nor puts it into words. */
+  readonly offers?: true
+  /**
+   * What it is to a language model that writes an answer. By default the model may look it up if it's askable and only reads, but the
+   * prompt only names it.
+   * - `lookup`: the model often needs it, so the prompt describes it. It may be plumbing.
+   * - `proposal`: the model may propose it beside its text, to wait for a yes.
+   * - `never`: the model can't look it up, because it has better material or the reply is personal.
+   */
+  readonly forModel?: 'lookup' | 'proposal' | 'never'
+  /**
+   * What it has to do with an outage that people only told each other of in the thread. By default, nothing.
+   * - `assumes-outage`: whoever asks for it has said that there was one.
+   * - `uses-outage`: it makes sense in any thread, and uses the outage if there is one.
+   * - `needs-review`: it needs a stored review, so the outage has to be kept first.
+   */
+  readonly inThread?: 'assumes-outage' | 'uses-outage' | 'needs-review'
   /** The reply depends on neither the time nor the store, so it needs no time limit. */
   readonly timeless?: true
   /** Returns another call to make instead if this one came from a sentence, and not from a command or a button. */
@@ -164,7 +181,7 @@ export interface Overhearing {
   /** Whether the thread may change a call's answer. */
   concerns(call: Call, context: Context): boolean
   /** Whether a call only makes sense if there was an incident. */
-  isOfIncident(call: Call): boolean
+  isOfIncident(call: Call, context: Context): boolean
   /**
    * Reads the thread, if the operator allows that. Undefined if nobody is likely to have talked there.
    * @param isInsisted a press has said that there was an outage
@@ -266,6 +283,8 @@ export interface Command {
   readonly picks?: string
   /** Its answers need no store, and their working waits behind a button. */
   readonly calculates?: true
+  /** It stands beside the team's work, as help and the quiz do. A language model neither looks it up nor puts it into words. */
+  readonly isAside?: true
   readonly answer: z.ZodType<Answer>
 }
 

@@ -47,7 +47,8 @@ export type CalculationSubcommand<O extends Options = Options> = Subcommand<O> &
   readonly answers: readonly z.ZodType<Answer>[]
 }
 
-export interface CalculationSpec<O extends Options, A> extends Pick<Subcommand, 'about' | 'hidden' | 'lacks'> {
+export interface CalculationSpec<O extends Options, A>
+  extends Pick<Subcommand, 'about' | 'hidden' | 'lacks' | 'forModel'> {
   readonly explains: string
   readonly options: O
   run(args: Args<O>, context: Context, raw: Raw): Result<A> | Promise<Result<A>>

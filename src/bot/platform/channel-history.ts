@@ -2,7 +2,7 @@
 
 import { MOST_MESSAGES, mergeMessages, type Recent, type ThreadMessage } from '../../declarations/history.ts'
 
-export const MOST_THREADS = 20
+const MOST_THREADS = 20
 
 /** A page of a channel's top level. Both platforms give the latest first. */
 export interface ChannelPage {

@@ -86,7 +86,7 @@ export async function readOverheard(
   if (!overhearing || !mayHaveTalk(context)) return { request }
   const mayReread = read && message && !isAnswer
   // The button of a typed command's answer stays with the ledger, as that answer did.
-  const isMeant = !isPressed || context.thread.wasHeard || overhearing.isOfIncident(call)
+  const isMeant = !isPressed || context.thread.wasHeard || overhearing.isOfIncident(call, context)
   const isNeeded = mayReread
     ? mayNeedThread(call, message, overhearing, context)
     : isMeant && overhearing.concerns(call, context)
@@ -94,7 +94,7 @@ export async function readOverheard(
   if (!hearing || standsAsItIs(call, hearing)) return { request, hearing }
   // The ledger's question about a period would lose that period if it were read as one on the incident.
   const isOfPeriod =
-    message?.period && call.command === 'slo' && !overhearing.isOfIncident(call) && call.form !== 'would'
+    message?.period && call.command === 'slo' && !overhearing.isOfIncident(call, context) && call.form !== 'would'
   const reread = mayReread && !isOfPeriod && hearing.context !== context ? await read(hearing.context) : undefined
   for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
     const meant = hearing.meant(each.call)
@@ -102,7 +102,7 @@ export async function readOverheard(
     const { next, ask, carried, ...rest } = each
     if (!meant) continue
     // "What did that cost checkout?" says which service was down, but "what has search got left?" doesn't.
-    const isOpen = overhearing.isOfIncident(meant) && !hearing.context.thread.subject?.slo
+    const isOpen = overhearing.isOfIncident(meant, context) && !hearing.context.thread.subject?.slo
     const named = isOpen && (meant.raw.name ?? message?.names[0])
     const onSlo = named && (await overhearing.hear(context, isPressed, named))
     return { request: { ...rest, call: meant }, hearing: onSlo || hearing, isOfCopy: true }

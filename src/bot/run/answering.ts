@@ -1,7 +1,7 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
-import { type Candidate, findSubcommand, isCalculation } from '../../declarations/command.ts'
+import { type Candidate, findCommand, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { formOf, hasFile } from '../../declarations/reply.ts'
@@ -37,7 +37,7 @@ const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, { commands }: Context): boolean {
   const subcommand = request && findSubcommand(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
-  const offersChange = awaits !== undefined && event.code === undefined
+  const isOffer = (awaits !== undefined || subcommand?.offers) && event.code === undefined
   const isWords = !formOf(reply) && !hasFile(reply) && request?.call.raw.part !== 'card'
   return (
     isWords &&
@@ -45,7 +45,7 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, {
     !subcommand.changes &&
     !subcommand.waits &&
     !isPersonal &&
-    !offersChange &&
+    !isOffer &&
     event.outcome !== 'bug'
   )
 }
@@ -62,9 +62,8 @@ const hasOverheard = async (context: Context): Promise<boolean> =>
 
 /** Whether a call asks for a figure, a verdict, a list, a term or a summary, as opposed to help, the quiz or a fixed reply. */
 function asksForWords(call: Call, { commands }: Context): boolean {
-  const { changes, waits, hidden } = findSubcommand(commands, call) ?? { hidden: 'fixed' }
-  const isOfTeam = ['slo', 'concept'].includes(call.command) || isCalculation(commands, call)
-  return isOfTeam && !changes && !waits && hidden !== 'fixed'
+  const { changes, waits, offers, hidden } = findSubcommand(commands, call) ?? { hidden: 'fixed' }
+  return !findCommand(commands, call.command)?.isAside && !changes && !waits && !offers && hidden !== 'fixed'
 }
 
 /**

@@ -56,6 +56,7 @@ export const concept = command({
     show: subcommand({
       timeless: true,
       about: 'A term, two with "vs" between, or a symptom. Lists the topics by default',
+      forModel: 'never',
       options: {
         term: { ...optional(term, 'A term, "a vs b", or what you are seeing'), none: 'topics' },
         part: otherwise(
@@ -73,6 +74,7 @@ export const concept = command({
     }),
     answer: subcommand({
       about: "Answers a question about one term or two, by default the thread's last",
+      forModel: 'never',
       hidden: 'askable',
       timeless: true,
       options: {

@@ -64,6 +64,7 @@ async function openTerm(name: string, { asker, store }: Context) {
 export const termSubcommands = {
   'term-list': subcommand({
     about: "Lists the team's terms",
+    forModel: 'never',
     hidden: 'askable',
     options: {},
     run: (_, context) => listTerms(context),

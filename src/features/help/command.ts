@@ -49,6 +49,7 @@ const FOR_OLD_BUTTONS = {
 
 export const nines = command({
   name: 'nines',
+  isAside: true,
   about: 'What you can ask, your time zone, and the terms in a message',
   usual: 'help',
   subcommands: {

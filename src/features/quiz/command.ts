@@ -37,6 +37,7 @@ const help = subcommand({
 
 export const quiz = command({
   name: 'quiz',
+  isAside: true,
   about: 'A daily question for your channel, private practice and a scoreboard',
   usual: 'show',
   subcommands: {

@@ -205,6 +205,7 @@ const MOST_SHOWN = 10
 
 export const discover = subcommand({
   about: 'Find the SLOs of Sloth and Pyrra',
+  offers: true,
   options: { name: optional(toolsName, 'A part of the name') },
   example: '/slo discover',
   async run({ name }, context): Promise<Reply<z.infer<typeof discoveredAnswer>>> {

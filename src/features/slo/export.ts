@@ -228,6 +228,7 @@ function csvPage(rows: readonly Cells[], skip: number, raw: Raw, context: Contex
 
 export const exported = subcommand({
   about: 'SLOs as OpenSLO, incidents as CSV, or alert rules for Prometheus',
+  offers: true,
   options: {
     as: optional(fileFormat, 'Which format'),
     name: optional(sloName, 'Which SLO'),

@@ -158,6 +158,8 @@ function reviewedText(status: SloStatus, { thread: { subject } }: Context): stri
 
 export const show = subcommand({
   about: "What's left of a budget, or of all",
+  forModel: 'lookup',
+  inThread: 'uses-outage',
   options: {
     name: optional(sloName, 'Which SLO'),
     period: optional(periodKind, 'Another window, such as October or "1 Nov to 10 Dec"'),
@@ -255,7 +257,8 @@ const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
 const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS> =>
   subcommand({
     about: `Whether the budgets ${isFreeze ? 'call for a freeze' : 'allow a deploy'}, by your policy`,
-    ...(isFreeze && { hidden: 'askable' }),
+    ...(isFreeze ? { hidden: 'askable' } : { forModel: 'lookup' }),
+    inThread: 'uses-outage',
     options: VERDICT_OPTIONS,
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {

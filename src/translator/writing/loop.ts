@@ -9,7 +9,7 @@ import { notSearchedText } from '../../features/documents/readable.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { ANSWER_TIMEOUTS } from '../config.ts'
 import { type Conversation, forAllReaders } from '../conversation.ts'
-import { callName, parseProposals } from '../proposals.ts'
+import { parseProposals } from '../proposals.ts'
 import { estimateLinesTokens } from '../size.ts'
 import { callText } from '../state.ts'
 import { checkRound, LONGEST_NOTE } from './check.ts'
@@ -129,7 +129,7 @@ async function research(dialogue: Dialogue, model: Model): Promise<Round | undef
   const { task, context, material, fitted, results } = dialogue
   let reply = await dialogue.ask()
   for (let round = 1; reply; round++) {
-    const calls = parseProposals(reply).filter((call) => !mayBeProposed(callName(call)))
+    const calls = parseProposals(reply).filter((call) => !mayBeProposed(call, context.commands))
     if (calls.length === 0 || reply.text.trim() !== '') break
     const made = calls.slice(0, MOST.calls)
     for (const call of made) model.explain(`looks up: ${callText(call)}`)
@@ -181,7 +181,9 @@ async function checkModelReply(reply: Round, { task, material, context, fitted, 
   // Nines' own question about a change is the more exact one, and a reply only asks one.
   const hasAsked = context.exchange?.results.some((result) => result.reply.answer.code === 'confirm')
   const wanted =
-    task.kind === 'answer' && !hasAsked ? parseProposals(reply).filter((call) => mayBeProposed(callName(call))) : []
+    task.kind === 'answer' && !hasAsked
+      ? parseProposals(reply).filter((call) => mayBeProposed(call, context.commands))
+      : []
   const proposed = await checkProposals(wanted, material, { ...fitted, facts }, context)
   const quoted = [...material.results, ...results].flatMap(({ entries = [] }) => entries)
   const citations = archive?.cited(reply.entries, reply.text, facts) ?? []

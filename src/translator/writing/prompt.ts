@@ -3,7 +3,8 @@
 // The prompt is short on purpose: with the whole thread in sight, each further rule makes a model's writing worse.
 
 import { z } from 'zod'
-import type { Commands, Subcommand } from '../../declarations/command.ts'
+import type { Call } from '../../declarations/call.ts'
+import { type Command, type Commands, findSubcommand, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { CALLS, describeSubcommand } from '../prompt.ts'
 
 const INSTRUCTIONS = `You are Nines, a senior SRE helping in a software team's chat. Do the TASK from the material in the INPUT.
@@ -21,53 +22,44 @@ Values are written like 2026-11-16, 19:02, 1h30m, 30% and 99.9. * is needed.`
 
 const PROPOSING = `An answer may also propose these beside its text, if somebody asked for the change. They wait for a Yes, so never say that you've done them. Word each line so that it makes sense alone, one fact a line. "said" quotes the words that its owner or day comes from.`
 
-/** Forms that only read, but whose replies are files, forms or offers to a person. */
-const NOT_FOR_MODEL =
-  /^(?:quiz|nines|concept) |^slo (?:export|discover|start-review|remark|postmortem|prevent|my-actions)$/
-/** A request has room to describe these subcommands. The others are only named, unless the task seems to be about them. */
-const COMMON = [
-  'slo outage',
-  'slo show',
-  'slo deploy',
-  'slo incidents',
-  'slo what-if',
-  'slo review',
-  'slo similar',
-  'slo measure',
-  'slo actions',
-  'budget left',
-]
-const PROPOSALS = ['slo set', 'slo log', 'slo tell', 'slo edit', 'slo end', 'slo note', 'slo line', 'slo write']
-
 /**
  * The call that searches the library. It's answered with whole entries, since the model can find the answer in them better
  * than our ranking can.
  */
 export const SEARCH = 'library search'
 
-export const isReading = (id: string, { changes, waits, readsFiles, hidden }: Subcommand): boolean =>
-  id === 'slo outage' ||
-  (!changes && !waits && !readsFiles && (hidden ?? 'askable') === 'askable' && !NOT_FOR_MODEL.test(id))
+export function mayBeLookedUp({ isAside }: Command, subcommand: Subcommand): boolean {
+  const { forModel, changes, waits, readsFiles, offers } = subcommand
+  if (forModel) return forModel === 'lookup'
+  return isAskable(subcommand) && !(isAside || changes || waits || readsFiles || offers)
+}
 
-export const mayBeProposed = (id: string): boolean => PROPOSALS.includes(id)
+export const mayBeProposed = (call: Call, commands: Commands): boolean =>
+  findSubcommand(commands, call)?.forModel === 'proposal'
 
 const prompts = new WeakMap<Commands, string>()
 
 export function systemPrompt(commands: Commands): string {
   const known = prompts.get(commands)
   if (known) return known
-  const subcommands = commands.flatMap((command) =>
-    Object.entries(command.subcommands).map(([name, each]) => [`${command.name} ${name}`, each] as const),
+  const all = commands.flatMap((command) =>
+    Object.entries(command.subcommands).map(([name, subcommand]) => ({
+      id: `${command.name} ${name}`,
+      command,
+      subcommand,
+    })),
   )
-  const reading = subcommands.filter(([id, subcommand]) => isReading(id, subcommand))
   const seen = new Set<string>()
+  const described = (as: Subcommand['forModel']): string[] =>
+    all.flatMap(({ id, subcommand }) => (subcommand.forModel === as ? describeSubcommand(id, subcommand, seen) : []))
+  const named = all.filter(({ command, subcommand }) => !subcommand.forModel && mayBeLookedUp(command, subcommand))
   const prompt = [
     INSTRUCTIONS,
     `${SEARCH}: Entries on a term or a symptom, from a library with sources. query*`,
-    ...reading.flatMap(([id, subcommand]) => (COMMON.includes(id) ? describeSubcommand(id, subcommand, seen) : [])),
-    `More: ${reading.flatMap(([id]) => (COMMON.includes(id) ? [] : id)).join(', ')}`,
+    ...described('lookup'),
+    `More: ${named.map(({ id }) => id).join(', ')}`,
     PROPOSING,
-    ...subcommands.flatMap(([id, subcommand]) => (mayBeProposed(id) ? describeSubcommand(id, subcommand, seen) : [])),
+    ...described('proposal'),
   ].join('\n')
   prompts.set(commands, prompt)
   return prompt

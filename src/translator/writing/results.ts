@@ -1,7 +1,7 @@
 // Makes the calls that only read for the model while it writes, and prints a call's reply with its exact figures.
 
 import type { Call } from '../../declarations/call.ts'
-import { findSubcommand } from '../../declarations/command.ts'
+import { findCommand, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -19,7 +19,7 @@ import { dateTimeText } from '../../values/time.ts'
 import { describeSubcommand } from '../prompt.ts'
 import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
-import { isReading, SEARCH } from './prompt.ts'
+import { mayBeLookedUp, SEARCH } from './prompt.ts'
 
 /** Length limits in characters. */
 const LONGEST = { call: 200, reply: 8000, figures: 1500, query: 240, echo: 20 }
@@ -159,7 +159,9 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
   const subcommand = findSubcommand(context.commands, call)
-  if (!subcommand || !isReading(id, subcommand)) return failedResult(call, "You can't make that call.")
+  const command = findCommand(context.commands, call.command)
+  if (!command || !subcommand || !mayBeLookedUp(command, subcommand))
+    return failedResult(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {
     ...context,

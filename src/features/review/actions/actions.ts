@@ -225,6 +225,7 @@ async function filteredReply(
 
 export const actionsSubcommand = subcommand({
   about: 'Who owns which action, and when it is due',
+  forModel: 'lookup',
   options: OPTIONS,
   example: '/slo actions csv',
   async run(args, context, raw): Promise<Reply> {
@@ -294,6 +295,7 @@ async function readable(actions: readonly ReviewLine[], { asker }: Context): Pro
 /** This subcommand has no options. On a platform without private replies, a private reply to a call with options would be posted for all to see. */
 export const myActionsSubcommand = subcommand({
   about: "The asker's own open actions, from all channels that they are in",
+  forModel: 'never',
   hidden: 'askable',
   options: {},
   async run(_, context) {

@@ -108,6 +108,7 @@ export const asItHappened = (review: Review): WhatIf => ({
 
 export const balanceSubcommand = subcommand({
   about: "What's left of a target that isn't saved, after a review's outages",
+  inThread: 'uses-outage',
   hidden: 'plumbing',
   options: {
     target: needed(targetKind('target'), 'The target'),

@@ -248,6 +248,8 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
 
 export const editLine: Subcommand<typeof OPTIONS> = subcommand({
   about: "Reword, move, split or drop a line of a review, or set an action's owner, day, ticket or state",
+  forModel: 'proposal',
+  inThread: 'needs-review',
   changes: true,
   stakes: 'corrects',
   options: OPTIONS,

@@ -216,6 +216,7 @@ async function moveIncident(
 
 export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
+  forModel: 'proposal',
   changes: true,
   stakes: 'corrects',
   options: OPTIONS,

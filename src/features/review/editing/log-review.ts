@@ -216,6 +216,8 @@ const noSlo = (review: Review, context: Context): Refusal =>
 export const logOutage: typeof log = {
   ...log,
   about: "Log an incident. Without a time, the outage of this thread's review",
+  forModel: 'proposal',
+  inThread: 'needs-review',
   async call(raw, context) {
     const { subject } = context.thread
     const review = !raw.when && !raw.phases && subject && hasOutage(subject) && (await loadReview(subject, context))
@@ -234,6 +236,7 @@ export const logOutage: typeof log = {
 
 export const logReview = subcommand({
   about: "Log a pasted timeline's outage with its lines",
+  inThread: 'needs-review',
   hidden: 'plumbing',
   changes: true,
   options: { ...CARRIED, share: VALUES.share },

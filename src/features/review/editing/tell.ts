@@ -103,6 +103,7 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
 
 export const tell = subcommand({
   about: "Add an outage that happened to this thread's review without logging it, or the SLO to count against",
+  forModel: 'proposal',
   hidden: 'askable',
   changes: true,
   stakes: 'adds',

@@ -1,7 +1,7 @@
 // Decides which calls are answered from what people wrote to each other in a thread, and what the others have to say about it.
 
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
-import { findSubcommand, type Hearing, type Overhearing } from '../../../declarations/command.ts'
+import { findSubcommand, type Hearing, type Overhearing, type Subcommand } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { isAtTopLevel, isJoinedLate } from '../../../declarations/history.ts'
 import { withParts } from '../../../declarations/parts.ts'
@@ -14,6 +14,7 @@ import { nameKey } from '../../../values/slo-names.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { mayBeOutage } from '../imports/picked.ts'
+import { isGeneralMeasure } from '../questions/measure.ts'
 import { dateOf, placeSpells } from '../record/facts.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
@@ -27,51 +28,22 @@ import { findRetro } from './retro.ts'
 import { countingNote, leaveLaterTrace, leaveTrace } from './trace.ts'
 import { type Unseen, unseenIncident, withUnreadNews, withUnseen } from './unseen.ts'
 
-/** Whoever asks one of these has said that there was an incident. */
-const OF_THE_INCIDENT = ['measure', 'what-if', 'review', 'postmortem', 'write', 'working', 'recall', 'name-it']
-/** These make sense in any thread, and only use one that tells of an outage. */
-const GENERAL = [
-  'show',
-  'deploy',
-  'freeze',
-  'would',
-  'balance',
-  'why',
-  'ask',
-  'prevent',
-  'similar',
-  'remark',
-  'cannot',
-  'suggestion',
-]
-const GENERAL_MEASURES = [
-  'left',
-  'used',
-  'deploy',
-  'freeze',
-  'recovery',
-  'fits',
-  'availability',
-  'breach',
-  'met',
-  'verdict',
-]
-/** These need a review that is stored. */
-const AFTER_KEEPING = ['log', 'log-review', 'line']
+const inThread = (call: Call, { commands }: Context): Subcommand['inThread'] => findSubcommand(commands, call)?.inThread
 
-const isOfIncident = ({ form, raw }: Call): boolean =>
-  OF_THE_INCIDENT.includes(form) && !GENERAL_MEASURES.includes(raw.what ?? '') && raw.part !== 'actions' && !raw.another
+function isOfIncident(call: Call, context: Context): boolean {
+  const { what, part, another } = call.raw
+  return inThread(call, context) === 'assumes-outage' && !isGeneralMeasure(what) && part !== 'actions' && !another
+}
 
-const needsKeeping = ({ form, raw }: Call): boolean => AFTER_KEEPING.includes(form) && !(raw.when ?? raw.phases)
+const needsKeeping = (call: Call, context: Context): boolean =>
+  inThread(call, context) === 'needs-review' && !(call.raw.when ?? call.raw.phases)
 
-function concerns(call: Call, { thread }: Context): boolean {
-  const { incident = thread.subject?.incidents.join(), part, unsure, count } = call.raw
-  const isOwn = [NEW, thread.subject?.incidents.join()].includes(incident) && part !== 'card' && !unsure && !count
-  return (
-    call.command === 'slo' &&
-    isOwn &&
-    (OF_THE_INCIDENT.includes(call.form) || GENERAL.includes(call.form) || needsKeeping(call))
-  )
+function concerns(call: Call, context: Context): boolean {
+  const own = context.thread.subject?.incidents.join()
+  const { incident = own, part, unsure, count } = call.raw
+  const isOwn = [NEW, own].includes(incident) && part !== 'card' && !unsure && !count
+  const use = inThread(call, context)
+  return isOwn && (use === 'needs-review' ? needsKeeping(call, context) : use !== undefined)
 }
 
 /** The ledger's own calls would leave out an outage that isn't logged. */
@@ -97,7 +69,7 @@ function withoutOwnDay(call: Call, { incidents: [first], clock }: Review): Call 
 /** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
 function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, context: Context): Hearing {
   const isKnown = isUnderReview(record, context.thread) || record.incidents.length > 0
-  const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call)
+  const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call, context)
   const facts = [{ ...toldOutageOf(record).facts, service: '' }]
   // At the top level, "the outage" may be the channel's latest, as it is where nothing is read.
   const isLastResort = isAtTopLevel(context.asker) && (why === 'none' || why === 'top')
@@ -148,9 +120,9 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
   function takes(call: Call): boolean {
     const { name = record.slo?.name } = call.raw
     if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
-    if (needsKeeping(call))
+    if (needsKeeping(call, context))
       return isOutage && copy.hasNews && (call.form === 'line' ? !record.lines[0] : copy.filled.length > 0)
-    return isOutage || (isOfIncident(call) && (isInsisted || mayBeOutage(heard)))
+    return isOutage || (isOfIncident(call, context) && (isInsisted || mayBeOutage(heard)))
   }
   /** A button that changes the review or opens its form would find none of this in the record. */
   const isOffered = (call: Call): boolean =>
@@ -170,7 +142,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     },
     async answer(call, known, run) {
       if (!takes(call)) return isOutage ? run(known, false) : otherwise.answer(call, known, run)
-      if (needsKeeping(call)) return askToKeepFirst(call, copy, context)
+      if (needsKeeping(call, context)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
       const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
       const doubt = later[0] && { hasLaterTalk: true }

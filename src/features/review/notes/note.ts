@@ -78,6 +78,7 @@ const LONGEST_QUOTE = 600
 
 export const noteSubcommand = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
+  forModel: 'proposal',
   changes: true,
   stakes: 'adds',
   options: {

@@ -34,6 +34,7 @@ export const cannotAnswer = z.strictObject({ type: z.literal('cannot') })
 
 export const cannot = subcommand({
   about: "Says that a request in a review can't be met",
+  inThread: 'uses-outage',
   hidden: 'fixed',
   options: {
     what: needed(oneOf('verb', ['know', 'advise', 'place', 'steps', 'guess', 'part', 'do']), "What it can't"),

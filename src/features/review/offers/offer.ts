@@ -70,6 +70,8 @@ function offerChanges(remark: Remark, hasHint: boolean, context: Context): Reply
 
 export const offerLine = subcommand({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
+  forModel: 'never',
+  inThread: 'uses-outage',
   hidden: 'askable',
   options: {
     text: needed(prose, 'The remark, word for word'),

@@ -88,6 +88,8 @@ async function questionForColleague(name: string, context: Context): Promise<str
 
 export const writeSubcommand = subcommand({
   about: 'Draft the postmortem, or a short update or status text for some reader',
+  forModel: 'proposal',
+  inThread: 'assumes-outage',
   hidden: 'askable',
   waits: true,
   options: {
@@ -151,6 +153,7 @@ export const writeSubcommand = subcommand({
 
 export const workingSubcommand = subcommand({
   about: "The working behind the cost in a postmortem's draft",
+  inThread: 'assumes-outage',
   hidden: 'plumbing',
   options: POINTER,
   async run(pointer, context): Promise<Reply> {

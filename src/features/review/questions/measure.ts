@@ -76,6 +76,22 @@ const MEASURES = [
   ...BY_CALCULATOR,
 ] as const
 
+/** These are about the budget as a whole, so they make sense without an incident too. */
+const GENERAL_MEASURES: readonly (typeof MEASURES)[number][] = [
+  'left',
+  'used',
+  'deploy',
+  'freeze',
+  'recovery',
+  'fits',
+  'availability',
+  'breach',
+  'met',
+  'verdict',
+]
+
+export const isGeneralMeasure = (what: string | undefined): boolean => GENERAL_MEASURES.some((each) => each === what)
+
 /** Descriptions of the measures whose name doesn't explain them. */
 const MEANINGS: Partial<Record<(typeof MEASURES)[number], string>> = {
   extent: 'how bad',
@@ -235,6 +251,8 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
 
 export const measureSubcommand = subcommand({
   about: "A number of this thread's incident, logged or not",
+  forModel: 'lookup',
+  inThread: 'assumes-outage',
   hidden: 'askable',
   options: OPTIONS,
   async run(args, context, raw): Promise<Reply> {

@@ -51,6 +51,8 @@ async function guessedReply(
 
 export const prevent = subcommand({
   about: "How to prevent this review's incident",
+  forModel: 'never',
+  inThread: 'uses-outage',
   hidden: 'askable',
   options: { text: optional(freeText, 'The question, which may say what kind of failure it was') },
   async run({ text: question = '' }, context): Promise<Reply> {
@@ -82,6 +84,7 @@ export const prevent = subcommand({
 
 export const nameIt = subcommand({
   about: 'The failures that are nearest to a description',
+  inThread: 'assumes-outage',
   hidden: 'plumbing',
   options: {
     text: needed(freeText, 'The description'),

@@ -240,6 +240,7 @@ function recalled(what: string, question: string, review: Review): Recalled {
 
 export const recall = subcommand({
   about: 'Answer a question from what the review was told',
+  inThread: 'assumes-outage',
   hidden: 'plumbing',
   options: {
     question: needed(prose, 'The question'),

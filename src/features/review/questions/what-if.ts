@@ -215,6 +215,8 @@ function followUp(supposed: Supposed, whole: FoundOutage, reply: Reply, context:
 
 export const whatIf = subcommand({
   about: 'The budget with one more outage, if an incident had gone differently, or the SLO were another',
+  forModel: 'lookup',
+  inThread: 'assumes-outage',
   hidden: 'askable',
   fields: ['length', 'share', 'another', 'target', 'period'],
   options: OPTIONS,

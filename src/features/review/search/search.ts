@@ -167,6 +167,8 @@ const nothingSimilar = (review: Review, { slos, within, corpus }: Scope & { read
 
 export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
+  forModel: 'lookup',
+  inThread: 'uses-outage',
   options: {
     text: optional(freeText, "What to look for; this review's cause by default"),
     period: optional(period, 'Only within this period'),

@@ -116,6 +116,8 @@ export async function loadPostmortem(
 
 export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
+  forModel: 'never',
+  inThread: 'assumes-outage',
   options: WHICH,
   example: '/slo postmortem checkout',
   inWords: (raw, context): Call | undefined => draftCall(POSTMORTEM, raw, context),

@@ -9,6 +9,7 @@ import { loadSlos } from '../../slo/command-context.ts'
 
 export const startReview = subcommand({
   about: 'A form to start an incident review',
+  offers: true,
   hidden: 'askable',
   options: {},
   async run(_, context): Promise<Reply> {

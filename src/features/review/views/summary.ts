@@ -253,6 +253,8 @@ export const buildReviewAnswer = (
 
 export const reviewSubcommand = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
+  forModel: 'lookup',
+  inThread: 'assumes-outage',
   options: { part: optional(oneOf('part', PARTS), 'What to show'), ...WHICH },
   example: '/slo review summary',
   inWords: (raw, context): Call | undefined =>
