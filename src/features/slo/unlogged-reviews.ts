@@ -72,6 +72,7 @@ export interface UnloggedOutage {
   /** Undefined while its length is unknown. */
   readonly incident: Incident | undefined
   readonly startsAt: Ms
+  readonly changedAt: Ms
   /** Somebody has pressed "Don't count it", or has removed its outage. */
   readonly isDismissed: boolean
   readonly toldBy: ListedOutage['toldBy']
@@ -80,7 +81,7 @@ export interface UnloggedOutage {
   readonly doubt: string | undefined
   /** It's only a trace: nobody has kept or confirmed it, so it has no review. */
   readonly overheard?: Pick<Listing, 'link' | 'zone' | 'besides' | 'during' | 'isLater' | 'reported'> | undefined
-  /** It's of an incident's own channel, so nothing here leads to it. */
+  /** It's of another channel, so nothing here leads to it. */
   readonly isElsewhere?: true
 }
 
@@ -121,6 +122,7 @@ function toOutage(row: ListedOutage, slos: readonly SloRow[], place: string, now
     slo,
     incident,
     startsAt: incident?.startsAt ?? about,
+    changedAt: row.changedAt,
     isDismissed: !row.isCounted || isWithdrawn,
     toldBy: row.toldBy,
     isJoined: joined !== undefined,
@@ -181,24 +183,49 @@ function withoutWords({ incident, overheard, ...outage }: UnloggedOutage): Unlog
   }
 }
 
-/** The same as `readUnloggedOutages`, with what the channels of incidents have on the SLOs that are open to them. */
-export async function readBudgetOutages(store: Store, channel: InPlace, now: Ms): Promise<UnloggedOutage[]> {
+/** What the channels of these SLOs have on them. */
+async function readOwnersOutages(store: Store, slos: readonly SloRow[], now: Ms): Promise<UnloggedOutage[]> {
+  const found = await Promise.all(
+    [...Map.groupBy(slos, ({ place }) => place)].map(async ([place, owned]) => {
+      const all = await readUnloggedOutages(store, { workspace: (owned[0] as SloRow).workspace, place }, now)
+      return all.filter((outage) => owned.some((slo) => isOnSlo(outage, slo)))
+    }),
+  )
+  return found.flat()
+}
+
+/**
+ * The same as `readUnloggedOutages`, with what the channels of incidents have on the SLOs that are open to them.
+ * @param isOfIncident it's an incident's channel, which also gets what those SLOs' own channels have
+ */
+export async function readBudgetOutages(
+  store: Store,
+  channel: InPlace,
+  now: Ms,
+  isOfIncident = false,
+): Promise<UnloggedOutage[]> {
   const { workspace, place } = channel
   const own = await readUnloggedOutages(store, channel, now)
   const open = readable(await store.slos.list(workspace, place), place).filter(({ shared }) => shared === OPEN)
   const rows = open[0] ? await store.channelReviews.outagesElsewhere(channel, now) : []
-  const others = rows.flatMap((row) => {
+  const ofIncidents = rows.map((row) => {
     const { countsIn = '' }: Listing = JSON.parse(row.subject)
-    const outage = toOutage(
+    return toOutage(
       row,
       open.filter((slo) => slo.place === countsIn),
       countsIn,
       now,
     )
-    return outage.slo && !outage.isJoined ? withoutWords(outage) : []
   })
-  return others[0] ? withoutEndedTraces([...own, ...others]) : own
+  const borrowed = isOfIncident ? open.filter((slo) => slo.place !== place) : []
+  const others = [...ofIncidents, ...(await readOwnersOutages(store, borrowed, now))]
+    .filter(({ slo, isJoined }) => slo && !isJoined)
+    .map(withoutWords)
+  return others[0] ? withoutEndedTraces([...own, ...others].sort((a, b) => b.changedAt - a.changedAt)) : own
 }
+
+const isOnlyForBudget = ({ isJoined, overheard }: UnloggedOutage): boolean =>
+  Boolean(isJoined || overheard?.isLater || overheard?.reported)
 
 /**
  * Those that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
@@ -212,18 +239,26 @@ export async function loadUnloggedOutages(context: Context, isForBudget = false)
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
     return []
   const channel = placeKey(asker)
-  const read = isForBudget && !earlier ? readBudgetOutages : readUnloggedOutages
-  const listed = await withStore(context, (store) => read(store, channel, asker.now.epochMilliseconds, earlier))
+  const now = asker.now.epochMilliseconds
+  const listed = await withStore(context, (store) =>
+    isForBudget && !earlier
+      ? readBudgetOutages(store, channel, now, asker.incidentChannel !== undefined)
+      : readUnloggedOutages(store, channel, now, earlier),
+  )
   // An overheard thread's own answers come from reading it, or say that they couldn't.
   const all = listed.filter(
-    ({ overheard, thread, isJoined }) =>
-      (isForBudget || !(isJoined || overheard?.isLater || overheard?.reported)) &&
-      (!overheard || thread !== asker.conversation?.id || !context.isInWords),
+    (each) =>
+      (isForBudget || !isOnlyForBudget(each)) &&
+      (!each.overheard || each.thread !== asker.conversation?.id || !context.isInWords),
   )
   if (!asker.isOutsider) return all
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
   return all.filter(({ review }) => !barred.some((each) => each.review === review))
 }
+
+/** The channel's own, and the times and shares of those that other channels have on an open SLO. */
+export const loadWithOtherChannels = async (context: Context): Promise<UnloggedOutage[]> =>
+  (await loadUnloggedOutages(context, true)).filter((each) => !isOnlyForBudget(each))
 
 export const isOnSlo = ({ slo }: UnloggedOutage, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key

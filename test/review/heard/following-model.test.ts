@@ -71,3 +71,18 @@ test("an incident's channel says that its SLO's channel will count it, and that 
   expect(answer.text).toContain('the channel that has checkout counts it too')
   expect(await chat.verdict()).toMatch(/an outage from another channel.*36 minutes/s)
 })
+
+test("the receipt of Keep names what an incident's channel has kept", async () => {
+  const chat = await open()
+  await chat.send({ command: '/slo set checkout 99.9 30d shared=open' }, ELSEWHERE)
+  const describe = async () => ({ name: 'inc-7', isPrivate: false })
+  const read = async () => ({ messages: said('09:25 Ana checkout was down for everybody from 09:00 to 09:20') })
+  const inc = { place: 'C7', channelReader: { isTopLevel: true, describe, read } }
+  await chat.keep(await chat.count('phases="09:00-09:20 100%" name=checkout', inc), inc)
+  const { labels, tokenOf } = await chat.count(`phases="${PHASES}"`)
+  model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+
+  expect((await chat.press(tokenOf(labels[0] ?? ''))).text).toMatch(
+    /leaves out an outage from another channel.*20 min/s,
+  )
+})

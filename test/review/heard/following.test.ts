@@ -140,6 +140,18 @@ describe('after Keep', () => {
     }
   })
 
+  test('telling Nines of the relapse ends the doubt in other threads, and telling it something else does not', async () => {
+    const team = await openTeam()
+    await team.keep('team/live')
+    team.talk('team/live', RELAPSE)
+    await team.ask('team/live', '16:00', 'actually it was half')
+    expect((await team.verdict('16:01')).text).toContain('written more')
+
+    await team.ask('team/live', '16:02', 'actually it was 40%')
+    await team.ask('team/live', '16:03', 'it was down again from 15:05 to 15:52, all requests')
+    expect((await team.verdict('16:04')).text).toMatch(/^(?!.*written more).*58(?:\.2)? spent/s)
+  })
+
   test('keeping further lines settles no relapse', async () => {
     const team = await openTeam()
     await team.keep('team/live')
@@ -352,6 +364,108 @@ describe("an incident's channel", () => {
     expect(rows).toHaveLength(1)
     expect(JSON.stringify(rows)).not.toMatch(/v412|5xx|Raj|percent/)
     expect((await team.verdict()).text).toMatch(/^That depends.*an outage from another channel/s)
+  })
+})
+
+describe("an SLO's own channel and those of its incidents", () => {
+  const MORNING = '09:04 checkout is down since 09:00, every request fails\n09:22 checkout is back as of 09:20'
+  const open = () => openTeam('channels', 'checkout 99.9 30d shared=open')
+
+  test.each([
+    ['team/live', 'inc-7'],
+    ['inc-6', 'inc-7'],
+    ['inc-6', 'team/live'],
+  ])('what was kept in %s is in the answer, the receipt and the postmortem in %s', async (first, second) => {
+    const team = await open()
+    await team.keep(first, MORNING, '09:30')
+    team.talk(second, OUTAGE)
+    const answer = await team.ask(second, '14:40', 'what did this cost?')
+    const leftOut =
+      /leaves out an outage from another channel.*20 minutes.*With it, checkout has at least 12 minutes left/s
+
+    expect(answer.text).toMatch(/12 minutes left.*counts an outage from another channel/s)
+    expect((await answer.press('Keep this review')).text).toMatch(leftOut)
+    expect((await team.ask(second, '14:50', 'write the postmortem')).text).toMatch(leftOut)
+  })
+
+  test("an incident's channel learns nothing of an SLO that isn't open, and other channels nothing at all", async () => {
+    const team = await open()
+    await team.keep('team/live', MORNING, '09:30')
+    await team.ask('team/setup', '10:00', '/slo set billing 99.9 30d shared')
+    await team.keep('team/other', OUTAGE.replace('checkout', 'billing'))
+
+    expect((await team.ask('inc-7', '15:00', '/slo billing')).text).toMatch(/43 minutes left(?!.*outage)/s)
+    expect((await team.ask('sales/one', '15:00', '/slo checkout')).text).toMatch(/43 minutes left(?!.*outage)/s)
+  })
+
+  test.each(['can we deploy?', 'what was the root cause?', 'what are the action items?'])(
+    'a relapse that Nines has seen with "%s" stops a yes in both',
+    async (question) => {
+      const team = await open()
+      await team.keep('inc-7')
+      team.talk('inc-7', RELAPSE)
+      await team.ask('inc-7', '16:00', question)
+
+      for (const { text } of [await team.verdict(), await team.ask('inc-8', '16:10', 'can we deploy checkout?')])
+        expect(text).toMatch(/^That depends.*written more in another channel/s)
+    },
+  )
+
+  test('the list of incidents has the times and the share, once, and no button that leads there', async () => {
+    const team = await open()
+    await team.keep('inc-7')
+    const list = await team.ask('team/list', '15:00', '/slo incidents')
+
+    expect(list.text).toMatch(/Not logged, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected\n/)
+    expect(list.labels).toEqual(['This month', 'This year'])
+    await team.ask('inc-7', '15:10', '/slo log')
+    expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toContain('Not logged')
+  })
+
+  async function nextDay(lines = RETRO) {
+    const team = await open()
+    await team.keep('inc-7')
+    team.talk('team/retro', lines)
+    return { team, cost: await team.ask('team/retro', '29/10:10', 'what did this cost?') }
+  }
+
+  test("a retro gets the outage's times and none of its lines, and it counts once everywhere", async () => {
+    const { team, cost } = await nextDay()
+    await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).press('Keep this review')
+
+    expect(cost.text).toMatch(/^It took 26%.*an earlier outage \(checkout, 28 minutes.*another channel/s)
+    expect((await team.ask('team/retro', '29/10:20', 'write the postmortem')).text).toMatch(
+      /^(?!.*v412)(?!.*(?:leaves out|haven't counted)).*14:03 to 14:31.*pool saturation/s,
+    )
+    for (const where of ['team/retro', 'inc-7', 'team/other'])
+      expect((await team.ask(where, '29/10:30', 'can we deploy?')).text).toMatch(
+        /^Yes(?!.*haven't counted).*11\.2 spent/s,
+      )
+    expect((await team.ask('team/list', '29/10:40', '/slo incidents')).text.match(/Not logged/g)).toHaveLength(1)
+  })
+
+  test('the later correction counts, in whichever channel it was made', async () => {
+    const { team } = await nextDay()
+    await team.ask('team/retro', '29/10:20', '/slo edit share=50%')
+    expect((await team.verdict('29/10:25')).text).toMatch(/\b14 spent/)
+
+    await team.ask('inc-7', '29/10:30', '/slo edit share=100%')
+    expect((await team.verdict()).text).toMatch(/\b28 spent/)
+  })
+
+  test('a retro that tells of a relapse is still about that outage, and the relapse is a doubt', async () => {
+    const { cost } = await nextDay(`${RETRO}\n29/10:08 checkout was down again from 15:05 to 15:52`)
+
+    expect(cost.text).toMatch(/26%.*15:05 to 15:52/s)
+    expect(cost.row).toContain('Change')
+  })
+
+  test('Different incident takes the times back, and leaves the outage counted', async () => {
+    const { team, cost } = await nextDay()
+    await cost.press('Different incident')
+
+    expect((await team.verdict('29/10:11')).text).toMatch(/^Yes.*11\.2 spent.*another channel/s)
+    expect((await team.ask('team/retro', '29/10:12', 'what did this cost?')).text).not.toContain('26%')
   })
 })
 

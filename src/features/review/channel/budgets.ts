@@ -10,7 +10,7 @@ import { timeText } from '../../slo/incident-time.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadUnloggedOutages, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { loadUnloggedOutages, loadWithOtherChannels, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
 import { onePerReview, settlingButtons } from '../record/channel.ts'
 
 type Run = (context: Context) => Promise<Reply>
@@ -24,7 +24,7 @@ export const statesBudget = ({ form, raw }: Call): boolean =>
   STATING.includes(form) && (raw.part ?? 'summary') === 'summary'
 
 async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
-  const all = await loadUnloggedOutages(context, COUNTING.includes(form))
+  const all = await (COUNTING.includes(form) ? loadUnloggedOutages(context, true) : loadWithOtherChannels(context))
   return OF_LEDGER.includes(form) ? all : all.filter(({ review, isElsewhere }) => isElsewhere || review !== own?.review)
 }
 

@@ -44,6 +44,7 @@ import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
+import { takeFromOtherChannel } from './other-channels.ts'
 import { writeInOwnThread } from './other-threads.ts'
 import { listingOf } from './remember.ts'
 
@@ -187,6 +188,8 @@ export const continueIncident = subcommand({
   changes: true,
   options: OPTIONS,
   async run({ name, match }, context, raw): Promise<Reply> {
+    const taken = await takeFromOtherChannel(raw, context)
+    if (taken) return taken
     const [own, known] = await Promise.all([threadReview(context), loadKnown(raw, context)])
     if (loggedIncidents(own)[0] || own.incidents[1] || own.key.review === known.review.key.review) throw changedSince()
     const what = knownText(known, name)

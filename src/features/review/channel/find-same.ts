@@ -24,17 +24,21 @@ export interface Known {
   readonly slo: SloRow
   readonly incident: Incident
   readonly review?: string | undefined
+  /** That review is in an incident's own channel. */
+  readonly isElsewhere?: true | undefined
 }
 
 /** The latest comes first. A guest's figures don't become a member's by being continued. */
-export async function loadKnown(own: Review, from: Ms, context: Context): Promise<Known[]> {
+export async function loadKnown(own: Review, from: Ms, context: Context, hasElsewhere = false): Promise<Known[]> {
   const slos = own.slo ? [own.slo] : usualSlos(await loadSlos(context), placeOf(context.asker))
   const logged = await loadUnplannedIncidents(slos, from, own.clock.now.epochMilliseconds + 1, context)
-  const unlogged = (await loadUnloggedHistory(context)).flatMap((each) => {
-    const { review, incident, isDismissed, toldBy } = each
+  const unlogged = (await loadUnloggedHistory(context, undefined, hasElsewhere)).flatMap((each) => {
+    const { review, incident, isDismissed, toldBy, isElsewhere } = each
     const slo = slos.find((one) => isOnSlo(each, one))
     const isOpen = review !== own.key.review && !isDismissed && toldBy === 'members'
-    return slo && incident && isOpen && incident.startsAt >= from ? { slo, incident, review } : []
+    // A copy of one that is still running would never end.
+    if (isElsewhere && !(incident?.clocked && incident.endsAt)) return []
+    return slo && incident && isOpen && incident.startsAt >= from ? { slo, incident, review, isElsewhere } : []
   })
   return [...logged, ...unlogged].sort((a, b) => b.incident.startsAt - a.incident.startsAt)
 }

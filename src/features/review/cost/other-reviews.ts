@@ -2,12 +2,12 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
+import { loadWithOtherChannels } from '../../slo/unlogged-reviews.ts'
 import type { Review } from '../record/review.ts'
 import { type Costs, knownCosts } from './cost.ts'
 
 export async function leavesOutOthers({ key }: Review, costs: Costs, context: Context): Promise<boolean> {
   if (costs.length === 0) return false
-  const others = (await loadUnloggedOutages(context)).filter(({ review }) => review !== key.review)
+  const others = (await loadWithOtherChannels(context)).filter(({ review }) => review !== key.review)
   return unloggedText(knownCosts(costs).map(({ window }) => unloggedEffect(window, others))) !== ''
 }

@@ -2,6 +2,7 @@
 //
 // The built-in reader can't tell a relapse from a remark, so it only quotes them. The record waits for a press.
 
+import { isDeepStrictEqual } from 'node:util'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed } from '../../../declarations/option.ts'
@@ -26,6 +27,7 @@ import type { Review, ReviewedIncident } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 import { changeCall } from './keep-outage.ts'
 import { quoteLines, sourceItems } from './quotes.ts'
+import { endLaterTrace, leaveLaterTrace } from './trace.ts'
 
 const MOST_QUOTED = 3
 const LONGEST_READ = 600
@@ -83,6 +85,19 @@ export async function findLaterTalk(copy: Copy, context: Context): Promise<Item[
   // Reading every value of a long channel would hold up other commands.
   for (const item of later) if (found.length < MOST_QUOTED && isDoubt(item)) found.push(item)
   return report && !found.includes(report) ? [...found.slice(0, -1), report] : found
+}
+
+/** Whatever was asked or told here, other threads' verdicts learn whether the record now lacks something. */
+export async function traceLaterTalk({ receipts, thread }: Reply, copy: Copy, context: Context): Promise<void> {
+  const { before, after } = receipts?.at(-1) ?? {}
+  const record = { ...copy.record, ...after }
+  if (!record.incidents[0]) return
+  const now = after ? { ...copy, record, review: record } : copy
+  const [later] = await findLaterTalk(now, { ...context, thread: { ...context.thread, ...thread } })
+  if (later) return leaveLaterTrace(record, context)
+  // A language model may have seen more in the talk than these rules do.
+  const mayEnd = !context.model || !isDeepStrictEqual(before?.incidents, after?.incidents)
+  if (mayEnd && !copy.isPart) await endLaterTrace(context)
 }
 
 const SENTENCE = 'That leaves out what people have written since it was kept:'

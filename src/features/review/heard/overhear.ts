@@ -21,11 +21,11 @@ import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
 import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
-import { findLaterTalk, withLaterTalk } from './later-talk.ts'
+import { findLaterTalk, traceLaterTalk, withLaterTalk } from './later-talk.ts'
 import { type Findings, listen, withModelReading } from './listen.ts'
 import { hearForModel } from './model-hearing.ts'
 import { findRetro } from './retro.ts'
-import { countingNote, leaveLaterTrace, leaveTrace } from './trace.ts'
+import { countingNote, leaveTrace } from './trace.ts'
 import { type Unseen, unseenIncident, withUnreadNews, withUnseen } from './unseen.ts'
 
 const inThread = (call: Call, { commands }: Context): Subcommand['inThread'] => findSubcommand(commands, call)?.inThread
@@ -103,12 +103,9 @@ const withoutRelapses = (copy: Copy): Copy =>
     : copy
 
 /** Adds what the record may lack, and who else would count it. */
-async function withNews(reply: Reply, later: readonly Item[], copy: Copy, context: Context): Promise<Reply> {
+function withNews(reply: Reply, later: readonly Item[], copy: Copy, context: Context): Reply {
   const { record, review, isPart } = copy
-  if (later[0]) {
-    await leaveLaterTrace(record, context)
-    return withLaterTalk(reply, later, copy, context)
-  }
+  if (later[0]) return withLaterTalk(reply, later, copy, context)
   if (isPart && wasKept(record, context) && !isRunning(record)) return withUnreadNews(reply, 'part', context)
   return withParts(reply, copy.filled[0] && !record.incidents[0] && countingNote(review, context))
 }
@@ -157,7 +154,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       const answered = await answerFromCopy(call, isSettled ? withoutRelapses(copy) : copy, context, (bare) =>
         run({ ...within, ...doubt }, bare),
       )
-      const reply = await withNews(answered, later, copy, context)
+      const reply = withNews(answered, later, copy, context)
       if (isPlain && context.thread.subject?.review) return reply
       if (isOutage || isInsisted || reply.restsOn?.status) await leaveTrace(copy, context)
       return { ...reply, thread: withoutHeard(reply.thread ?? {}, copy, context.thread) }
@@ -196,7 +193,19 @@ async function hear(context: Context, isInsisted: boolean, named?: string): Prom
   const key = `${start} ${named} ${!context.model}`
   const found = findingsOf(asker).get(key) ?? find()
   findingsOf(asker).set(key, found)
-  return withOutage(await copyOf(await found, record, context), isInsisted, context)
+  const copy = await copyOf(await found, record, context)
+  const hearing = withOutage(copy, isInsisted, context)
+  return {
+    ...hearing,
+    async answer(call, known, run) {
+      const reply = await hearing.answer(call, known, run)
+      // A change is stored by now, so a failure here mustn't hide its reply.
+      await traceLaterTalk(reply, copy, context).catch((error: unknown) => {
+        if (!(error instanceof Refusal)) throw error
+      })
+      return reply
+    },
+  }
 }
 
 export const overhearing: Overhearing = {

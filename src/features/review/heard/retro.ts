@@ -32,6 +32,8 @@ const OPENING = 10
 const LONGEST_READ = 600
 /** A retro tells of what led up to the outage too. */
 const LEEWAY_MS = 2 * HOUR_MS
+/** Trouble that begins this soon after the end may be a relapse. */
+const RELAPSE_MS = 4 * HOUR_MS
 
 const saysRetro = ({ text }: Said): boolean => words(text).some((word) => NAMES_OF_A_RETRO.includes(word))
 
@@ -52,6 +54,7 @@ export async function loadRecentIncidents(own: Review, context: Context): Promis
     { ...own, slo: undefined },
     own.clock.now.epochMilliseconds - RECENT_DAYS * DAY_MS,
     context,
+    true,
   )
   return all.filter(({ review }, nth) => !review || all.findIndex((each) => each.review === review) === nth)
 }
@@ -85,7 +88,7 @@ function tellsOwnOutage(heard: Heard, { incident }: Known, first: Said, { clock 
   if (start.isTyped && from <= start.at && start.at <= to) return false
   if (!saysRetro(first)) return true
   // Without its day, a retold time is read as one of the retro's own day.
-  const isRetold = !incident.clocked || (start.at - from) % DAY_MS <= to - from
+  const isRetold = !incident.clocked || (start.at - from) % DAY_MS <= to - from + RELAPSE_MS
   return start.isTyped && heard.hasEnd && end?.isTyped === true && !isRetold
 }
 
@@ -104,9 +107,12 @@ export async function findRetro(question: string, context: Context): Promise<Ret
   const meant = said[1] && !hasAlert && (await findMeant(all, said, own, context))
   if (!meant || tellsOwnOutage(await pickFor(itemsOf(talk), own, context), meant, said[1] as Said, own))
     return undefined
-  const { slo, incident } = meant
+  const { slo, incident, isElsewhere } = meant
+  const outcome = isElsewhere
+    ? "Its review is in another channel, so I've only taken its times and share. It counts once."
+    : 'What you keep here joins its review.'
   return {
     call: continueCall(meant, 'same'),
-    sentence: `I take this thread to be about an earlier outage (${slo.name}, ${incidentText(incident, own.clock)}). What you keep here joins its review.`,
+    sentence: `I take this thread to be about an earlier outage (${slo.name}, ${incidentText(incident, own.clock)}). ${outcome}`,
   }
 }

@@ -66,6 +66,14 @@ export async function leaveLaterTrace({ slo, incidents, clock }: Review, context
   if (await mayLeaveTrace(context)) await putTrace(keyOf('later', context).review, trace, slo, context)
 }
 
+export async function endLaterTrace(context: Context): Promise<void> {
+  const key = keyOf('later', context)
+  // Most questions find none, and then write nothing.
+  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  if (listed && (await mayLeaveTrace(context)))
+    await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+}
+
 const roundedDown = (at: Ms): Ms => at - (at % ROUGHLY_MS)
 
 export async function leaveTrace({ record, review, items }: Copy, context: Context): Promise<void> {

@@ -351,7 +351,7 @@ export const incidents = subcommand({
     const { period: asked, ...narrowing } = isStandout(args.figure) ? { ...args, figure: undefined } : args
     const isByPeriod = Object.values(narrowing).every((value) => value === undefined)
     const lacksSlo = isByPeriod && (await loadSlos(context)).length === 0
-    const reviewed = await loadUnloggedHistory(context, args.name)
+    const reviewed = await loadUnloggedHistory(context, args.name, true)
     const ofDocuments = lacksSlo && (await postmortemsReply(asked ?? 'all', context))
     const withoutSlo = await listWithoutSlo(reviewed, args, ofDocuments || undefined, context)
     if (withoutSlo) return withoutSlo

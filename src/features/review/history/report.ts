@@ -26,7 +26,7 @@ import { period as periodKind, sloName } from '../../slo/options.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
+import { loadWithOtherChannels } from '../../slo/unlogged-reviews.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
@@ -195,7 +195,7 @@ export const report = subcommand({
       ...causes,
       ...overdue.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
-    const outages = await loadUnloggedOutages(context)
+    const outages = await loadWithOtherChannels(context)
     const unlogged = unloggedText(budgetStatuses.map((status) => unloggedEffect(status, outages)))
     const markdown = reportPage(gathered, charts, named, unlogged)
     const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)

@@ -21,7 +21,9 @@ const MOST = { lines: 5, inMenu: 25 }
 export function unloggedAmong(all: readonly PastOutage[], period: Period, filter: Filter): PastOutage[] {
   // A filter only looks at the lines, the details and the end.
   const asIncident = ({ incident, lines }: PastOutage) => ({ ...incident, lines }) as unknown as PastIncident
-  return all.filter((each) => isInPeriod(each, period) && passes(asIncident(each), filter))
+  // Another channel's details are unknown here, and not missing.
+  const mayPass = ({ isElsewhere }: PastOutage): boolean => !(isElsewhere && filter.missing)
+  return all.filter((each) => isInPeriod(each, period) && mayPass(each) && passes(asIncident(each), filter))
 }
 
 /**
@@ -34,15 +36,15 @@ export function withUnloggedList<R extends Reply>(
   { clock, leads }: { readonly clock: Clock; readonly leads: boolean },
   context: Context,
 ): R {
-  const reviews = onePerReview(outages)
+  const reviews = onePerReview(outages.filter(({ isElsewhere }) => !isElsewhere))
   const [first, second] = reviews
-  if (!first) return reply
+  if (!outages[0]) return reply
   const lines = outages.slice(0, MOST.lines).map((each) => pastOutageLine(each, clock))
   if (outages.length > MOST.lines) lines.push(`I've left out ${plural(outages.length - MOST.lines, 'earlier one')}.`)
   const opening = reviews.slice(0, MOST.inMenu).map((each) => openButton(each, outageText(each, clock), context))
   const row = second
     ? { ...ranked('extra', ...opening), menu: 'Open or log one' }
-    : ranked('first', openButton(first, 'Its summary', context), ...settlingButtons(first, context))
+    : first && ranked('first', openButton(first, 'Its summary', context), ...settlingButtons(first, context))
   const marked = { ...reply, hasOtherReviews: true }
   if (!leads) return withParts(marked, caveat(lines.join('\n')), row)
   const [head, ...rest] = reply.blocks
@@ -51,7 +53,7 @@ export function withUnloggedList<R extends Reply>(
       ? [text(`${lines.join('\n')}\n`, ...head.text), ...rest]
       : [text(lines.join('\n')), ...reply.blocks]
   const listed = reviews.slice(0, MOST.lines).map((each) => ({ incident: referenceTo(each) }))
-  const thread = { ...reply.thread, listed, shown: second ? undefined : listed[0] }
+  const thread = { ...reply.thread, listed, shown: second || outages[0].isElsewhere ? undefined : listed[0] }
   return withParts({ ...marked, blocks, thread }, row)
 }
 

@@ -10,7 +10,7 @@ import { cut, shortened } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { CAUSES, FIELDS } from '../../../values/review/kinds.ts'
-import { findName, nameKey } from '../../../values/slo-names.ts'
+import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
@@ -19,6 +19,7 @@ import {
   isOnSlo,
   isOverheardAgain,
   loadUnloggedOutages,
+  loadWithOtherChannels,
   outageText,
   type UnloggedOutage,
 } from '../../slo/unlogged-reviews.ts'
@@ -30,16 +31,29 @@ export interface PastOutage extends UnloggedOutage {
   readonly lines: readonly ReviewLine[]
 }
 
-/** The unlogged outages of one service or of all, the latest first. One that somebody has logged separately is left out. */
-export async function loadUnloggedHistory(context: Context, name?: string): Promise<PastOutage[]> {
-  const all = await loadUnloggedOutages(context)
+/**
+ * The unlogged outages of one service or of all, the latest first. One that somebody has logged separately is left out.
+ * @param hasElsewhere adds the times and shares that incidents' channels have on this channel's SLOs, unless it has them too
+ */
+export async function loadUnloggedHistory(
+  context: Context,
+  name?: string,
+  hasElsewhere = false,
+): Promise<PastOutage[]> {
+  const all = (await (hasElsewhere ? loadWithOtherChannels : loadUnloggedOutages)(context)).filter(
+    ({ isElsewhere, slo }) => !isElsewhere || slo?.place === placeOf(context.asker),
+  )
   if (all.length === 0) return []
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const from = Math.min(...all.map(({ startsAt }) => startsAt)) - DAY_MS
   const hit = slos.filter((slo) => all.some((each) => isOnSlo(each, slo)))
   const logged = await loadUnplannedIncidents(hit, from, clock.now.epochMilliseconds + 1, context)
-  const isLogged = (outage: UnloggedOutage): boolean => {
-    const others = logged.flatMap(({ slo, incident }) => (isOnSlo(outage, slo) ? incident : []))
+  const here = all.flatMap(({ slo, incident, isElsewhere }) =>
+    slo && incident && !isElsewhere ? { slo, incident } : [],
+  )
+  const isRepeat = (outage: UnloggedOutage): boolean => {
+    const known = outage.isElsewhere ? [...logged, ...here] : logged
+    const others = known.flatMap(({ slo, incident }) => (isOnSlo(outage, slo) ? incident : []))
     return outage.incident ? !uncoveredPart(outage.incident, others, clock) : isOverheardAgain(outage, others)
   }
   const wanted = name && nameKey(findName(name, slos)?.name ?? name)
@@ -50,8 +64,8 @@ export async function loadUnloggedHistory(context: Context, name?: string): Prom
     ({ review }) => review,
   )
   return all
-    .filter((each) => (!wanted || each.name === '' || nameKey(each.name) === wanted) && !isLogged(each))
-    .map((each) => ({ ...each, lines: lines.get(each.review) ?? [] }))
+    .filter((each) => (!wanted || each.name === '' || nameKey(each.name) === wanted) && !isRepeat(each))
+    .map((each) => ({ ...each, lines: (!each.isElsewhere && lines.get(each.review)) || [] }))
     .sort((a, b) => b.startsAt - a.startsAt)
 }
 
@@ -86,7 +100,7 @@ export const referredKey = (incident: string | undefined): string | undefined =>
 export function pastOutageLine(outage: PastOutage, clock: Clock, quote?: string): string {
   const why = quote ?? outage.lines.find(({ kind }) => CAUSES.includes(kind))?.text
   const mark = outage.isDismissed ? 'Not logged or counted' : 'Not logged'
-  return `${mark}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
+  return `${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
 }
 
 /** An outage that was only overheard has no record to open. */
