@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import type { Context } from './context.ts'
 import type { ThreadMessage } from './history.ts'
+import type { Reply } from './reply.ts'
 import { isReview } from './thread.ts'
 
 declare module './thread.ts' {
@@ -37,6 +38,12 @@ export const lastChange = (talk: readonly ThreadMessage[]): number =>
 export async function hasNewTalk(context: InThread): Promise<boolean> {
   const { settledAt = 0, caughtUp = 0 } = context.thread
   return lastChange(await loadTalk(context)) > Math.max(settledAt, caughtUp)
+}
+
+/** For an Undo of an outage's figures, after which the record lacks what the talk says again. */
+export function withTalkUnsettled(reply: Reply, { thread }: InThread): Reply {
+  if (!thread.settledAt && !thread.caughtUp) return reply
+  return { ...reply, thread: { ...reply.thread, settledAt: 0, caughtUp: 0 } }
 }
 
 const RESTS_ON_TALK = 'Rests on the thread: '

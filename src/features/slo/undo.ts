@@ -7,6 +7,7 @@ import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, compact, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import { withTalkUnsettled } from '../../declarations/team-thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { withRedo } from '../../replies/redo.ts'
@@ -57,7 +58,12 @@ export const undo = subcommand({
         return (await withStore(context, ({ reviews }) => reviews.commit({ incidents }))) ? undone : undefined
       })
       const reply = await (kept === undefined ? undoneReply(all, '', context) : backInReview(all, kept, context))
-      return withRedo(reply, await redoIncidents(all, context), context)
+      const isOfThread = all.some(({ next }) => context.thread.subject?.incidents.includes(next.number))
+      return withRedo(
+        isOfThread ? withTalkUnsettled(reply, context) : reply,
+        await redoIncidents(all, context),
+        context,
+      )
     }
     const channelSlos = await withStore(context, (store) => loadChannelSlos(store, context.asker))
     const slo = channelSlos.find((each) => each.name === name)

@@ -226,7 +226,7 @@ describe('slo outage', () => {
     model.says(reading())
     await chat.press(tokenOf(labels[0] ?? ''))
 
-    expect(labels).toEqual([`${KEEP}; 15:30–15:40, 100%`])
+    expect(labels).toEqual([`${KEEP} on checkout; 15:30–15:40, 100% on search`])
     expect((await chat.record()).incidents).toMatchObject([{ name: 'checkout' }, { name: 'search', seconds: 600 }])
   })
 })

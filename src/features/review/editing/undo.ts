@@ -8,6 +8,7 @@ import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { withTalkUnsettled } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { withRedo } from '../../../replies/redo.ts'
@@ -228,7 +229,9 @@ export const undoLines = subcommand({
     // A button of an earlier release carries the outages themselves.
     if (subject && (values.after ?? values.told))
       await saveOutages(subject, context.thread.subject?.told ?? [], context)
-    const reply = await undoReply({ subject, lines, logged, unlogged, isUnlogging }, values, context)
+    const undone = await undoReply({ subject, lines, logged, unlogged, isUnlogging }, values, context)
+    const hasFigures = subject && !isUnlogging && logged.length + unlogged.length > 0
+    const reply = hasFigures ? withTalkUnsettled(undone, context) : undone
     return withRedo(reply, [...(await redoIncidents(logged, context)), ...redoLines(lines, unlogged)], context)
   },
 })

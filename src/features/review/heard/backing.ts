@@ -4,6 +4,8 @@
 
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import type { Outage } from '../../../declarations/outage.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
@@ -12,6 +14,7 @@ import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { inDays, readWindow } from '../../slo/set.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { dateOf, placeSpells } from '../record/facts.ts'
 import type { Review } from '../record/review.ts'
@@ -24,6 +27,11 @@ const LONGEST_SCANNED = 2000
 const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
 const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))
 const isSameMinute = (a: Ms, b: Ms): boolean => Math.abs(a - b) < MINUTE_MS
+
+interface Objective {
+  readonly target?: string | number | undefined
+  readonly window?: string | undefined
+}
 
 interface Source {
   readonly message: ThreadMessage
@@ -42,13 +50,41 @@ function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean 
   })
 }
 
-/** The day on which a time without one is meant: the last such time before the first message that has it. */
-export function dayInThread(at: Ms, talk: readonly ThreadMessage[], zone: string): string | undefined {
-  const time = clockText(at, zone)
-  const first = talk.find(
-    (message) => clockText(message.at, zone) === time || isTyped(at, { message, values: valuesOf(message) }, [zone]),
-  )
-  return first && `${dateOf(at - DAY_MS * Math.ceil((at - first.at - 5 * MINUTE_MS) / DAY_MS), zone)}`
+/**
+ * The days on which the thread may mean a time without one: for each message that has it, the last such time before that message.
+ * A message that names a day may mean any, and gives undefined.
+ * @param zones the first is that of the days
+ */
+export function daysInThread(at: Ms, talk: readonly ThreadMessage[], zones: readonly [string, string]) {
+  const [zone] = zones
+  const days = talk.flatMap((message) => {
+    const values = valuesOf(message)
+    const isWritten = isTyped(at, { message, values }, zones)
+    if (isWritten && values.some(({ kind }) => kind === 'day')) return [undefined]
+    if (!isWritten && clockText(message.at, zone) !== clockText(at, zone)) return []
+    return [`${dateOf(at - DAY_MS * Math.ceil((at - message.at - 5 * MINUTE_MS) / DAY_MS), zone)}`]
+  })
+  return [...new Set(days)]
+}
+
+const NINES = /\b(?:two|three|four|five|half|\d)[ -]nines/i
+const WINDOW = /\d+ ?(?:d|days?|w|weeks?|months?)\b|week|month|quarter|year/gi
+
+/** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
+const roughWindow = (window: string): string | undefined =>
+  unlessRefused(() => readWindow(inDays(window).replace(/calendar|this/i, '')))
+
+/** Names a target or a window that neither the thread nor one of the known objectives has. */
+export function findUnbackedObjective(given: Objective, known: readonly Objective[], talk: readonly ThreadMessage[]) {
+  const words = talk.map(wordsOf).join('\n')
+  const numbers = words.replaceAll(',', '.').match(/\d+(?:\.\d+)?/g) ?? []
+  const targets = [...numbers, ...known.map(({ target }) => target)].map(Number)
+  const windows = ['30d', ...(words.match(WINDOW) ?? []), ...known.flatMap(({ window }) => window ?? [])]
+  const { target, window } = given
+  return compact([
+    target !== undefined && !targets.includes(Number(target)) && !NINES.test(words) && `${target}%`,
+    window && ![...new Set(windows)].some((each) => roughWindow(each) === roughWindow(window)) && window,
+  ])
 }
 
 /**
@@ -86,9 +122,10 @@ export function findUnbacked(
     [...typedLengths, ...known.map(({ startsAt, endsAt }) => ((endsAt ?? 0) - startsAt) / 1000)].includes(seconds)
 
   const everything = talk.map(wordsOf).join('\n').replaceAll(',', '')
+  const numbers = new Set(everything.match(/\d+(?:\.\d+)?/g))
   const quotients = written.split(';').filter((part) => {
     const counts = /([\d.]+)(?:\/| of )([\d.]+)/.exec(part.replaceAll(',', ''))?.slice(1)
-    return counts?.every((count) => everything.includes(count))
+    return counts?.every((count) => numbers.has(count))
   })
   const shares = [
     1,

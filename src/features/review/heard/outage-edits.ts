@@ -10,7 +10,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
-import { HOUR_MS } from '../../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
 import { readIncidents } from '../../slo/log-incident.ts'
@@ -39,6 +39,7 @@ export type OutageArguments = Args<typeof OUTAGE_OPTIONS>
 
 /** Within this time of an outage, more downtime is a relapse. */
 const RELAPSE_MS = 4 * HOUR_MS
+const FULL = '1/1'
 export const UNKNOWN_END = '-?'
 
 export interface Given {
@@ -58,15 +59,18 @@ export function parseGiven(text: string, { clock }: Review): Given {
 const endOf = ({ endsAt }: Phase): number => endsAt ?? Number.POSITIVE_INFINITY
 const overlap = (a: Phase, b: Phase, margin = 0): boolean =>
   a.startsAt < endOf(b) + margin && b.startsAt < endOf(a) + margin
+const isSameDay = (a: Phase, b: Phase, zone: string): boolean =>
+  dateOf(a.startsAt, zone).equals(dateOf(b.startsAt, zone))
+const isAlike = (a: Phase, b: Phase, zone: string): boolean =>
+  isSameDay(a, b, zone) && endOf(a) - a.startsAt === endOf(b) - b.startsAt
 const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ percent }) => percent !== undefined)
 
 /** The review's incidents that are this outage. One that it overlaps always is, so that keeping it twice counts it once. */
 function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, zone: string) {
-  const length = ({ startsAt, endsAt }: Incident): number => (endsAt ?? 0) - startsAt
-  const ofDay = own.filter(({ startsAt }) => dateOf(startsAt, zone).equals(dateOf(given.startsAt, zone)))
+  const ofDay = own.filter((each) => isSameDay(each, given, zone))
   const sure = given.clocked
     ? own.filter((each) => each.clocked && overlap(each, given))
-    : ofDay.filter((each) => length(each) === length(given)).slice(-1)
+    : own.filter((each) => isAlike(each, given, zone)).slice(-1)
   if (sure[0] || another === 'yes') return sure
   if (another === 'no') return own.slice(-1)
   const near = own.filter((each) =>
@@ -81,26 +85,35 @@ function changeEdits(given: ReportedIncident, same: readonly ReviewedIncident[],
   const old = same.flatMap(splitIntoPhases)
   if (kept.clocked && !given.clocked)
     throw new Refusal('bad-when', "A length can't replace the times that I have. Give its times.", '/slo review')
-  const phases = splitIntoPhases(given).map((phase): Phase => {
-    const before = old.find((each) => overlap(each, phase)) ?? (old.at(-1) as Phase)
-    const { share, shareOf } = hasShare(given) && before.share !== phase.share ? phase : before
-    return { startsAt: phase.startsAt, endsAt: phase.endsAt, clocked: phase.clocked, share, shareOf }
+  // New times for the same outage keep its share, but a relapse has its own.
+  const moved = !hasShare(given) && (replacesAll || !kept.clocked) ? old.at(-1) : undefined
+  const read = splitIntoPhases(given).map((phase, at) => {
+    const [before, isTold] = [old.find((each) => overlap(each, phase)), given.reported[at]?.percent !== undefined]
+    const usual = before ?? moved ?? phase
+    const { share, shareOf } = isTold && usual.share !== phase.share ? phase : usual
+    const isOpen = !isTold && share === FULL && (kept.openShare !== undefined || (!before && kept.clocked === 1))
+    return { isOpen, phase: { startsAt: phase.startsAt, endsAt: phase.endsAt, clocked: phase.clocked, share, shareOf } }
   })
+  const phases = read.map(({ phase }): Phase => phase)
   const others = replacesAll ? [] : old.filter((each) => each.clocked && !phases.some((one) => overlap(each, one)))
   const all = [...others, ...phases].sort((a, b) => a.startsAt - b.startsAt)
   const values = (list: readonly Phase[]): string => list.map((it) => [it.startsAt, it.endsAt, it.share]).join()
   const isNew = values(all) !== values(old)
+  const wasOpen = kept.openShare !== undefined
+  const isOpen = read.some((each) => each.isOpen) || (wasOpen && others.some(({ share }) => share === FULL))
   return compact<Edit>([
     isNew && same.length > 1 && { op: 'join-incidents', ids: same.map(({ id }) => id) },
     isNew && { op: 'set-phases', id: kept.id, phases: all },
-    hasShare(given) && kept.openShare && { op: 'change-incident', id: kept.id, set: { openShare: undefined } },
+    isOpen !== wasOpen && { op: 'change-incident', id: kept.id, set: { openShare: isOpen ? {} : undefined } },
   ])
 }
 
 function addEdit(given: ReportedIncident, service: Service | undefined): Edit {
-  if (hasShare(given)) return { op: 'add-incident', incident: { ...given, service }, hasShare: true }
+  if (given.reported.every(({ percent }) => percent !== undefined))
+    return { op: 'add-incident', incident: { ...given, service }, hasShare: true }
   const reported = given.reported.map((each, at) => (at > 0 ? each : { ...each, openShare: {} }))
-  return { op: 'add-incident', incident: { ...given, service, reported, openShare: {} } }
+  const incident = { ...given, service, reported, openShare: {} }
+  return { op: 'add-incident', incident, ...(hasShare(given) && { hasShare: true }) }
 }
 
 /** A start without an end makes no incident, and only fills the slots of a review that has none. */
@@ -124,23 +137,53 @@ function namedSlo({ name, target }: OutageArguments, slos: readonly SloRow[], { 
   throw new Refusal('which', `Which SLO was it on: ${listText(names, 'or')}?`, '/slo', names, 'name')
 }
 
+/** The logged incidents that are one of these outages: they overlap, or have its day and length if one has no times. */
+async function loadTwins(
+  slo: SloRow,
+  outages: readonly Incident[],
+  args: OutageArguments,
+  context: Context,
+  zone: string,
+) {
+  const found = outages.map(async (outage) => {
+    const [from, to] = [outage.startsAt - DAY_MS, (outage.endsAt ?? context.asker.now.epochMilliseconds) + DAY_MS]
+    const logged = outage.planned ? [] : await loadUnplannedIncidents([slo], from, to, context)
+    const isTwin = (each: Incident): boolean =>
+      each.clocked && outage.clocked ? overlap(each, outage) : args.another !== 'yes' && isAlike(each, outage, zone)
+    return logged.flatMap(({ incident }) => (isTwin(incident) ? incident.number : []))
+  })
+  return [...new Set((await Promise.all(found)).flat())]
+}
+
 /** The thread's review on the outage's SLO or target, with the logged incidents that are the same outage. */
-async function reviewOn(slo: SloRow | undefined, args: OutageArguments, given: Given, context: Context) {
-  const review = await threadReview(context)
+async function reviewOn(
+  review: Review,
+  slo: SloRow | undefined,
+  args: OutageArguments,
+  given: Given,
+  context: Context,
+) {
   const { subject, incidents } = review
   if (review.slo && incidents[0]) return review
-  const own = slo ?? (args.target ? undefined : review.slo)
-  if (!own) {
-    const target = subject.target ?? (args.target && Number(targetToPercent(args.target)))
-    return loadReview({ ...subject, target, window: subject.window ?? args.window }, context)
-  }
-  const timed = incidents[0] ? [] : given.incidents.filter(({ clocked }) => clocked)
-  const now = review.clock.now.epochMilliseconds
-  const logged = await Promise.all(
-    timed.map(({ startsAt, endsAt }) => loadUnplannedIncidents([own], startsAt, endsAt ?? now, context)),
-  )
-  const twins = logged.flat().filter(({ incident }) => incident.clocked && timed.some((it) => overlap(it, incident)))
-  return loadReview({ ...subject, slo: own.name, incidents: twins.map(({ incident }) => incident.number) }, context)
+  const target = args.target && Number(targetToPercent(args.target))
+  const own = slo ?? (target && target !== Number(review.slo?.target) ? undefined : review.slo)
+  if (!own)
+    return loadReview({ ...subject, target: subject.target ?? target, window: subject.window ?? args.window }, context)
+  const twins = await loadTwins(own, incidents[0] ? [] : given.incidents, args, context, review.clock.zone)
+  return loadReview({ ...subject, slo: own.name, incidents: twins }, context)
+}
+
+/** Throws a Refusal if another review has logged an outage that would be added, since a copy would cost nothing. */
+async function checkNotLogged(
+  edits: readonly Edit[],
+  record: Review,
+  slo: SloRow,
+  args: OutageArguments,
+  context: Context,
+) {
+  const added = edits.flatMap((edit) => (edit.op === 'add-incident' ? edit.incident : []))
+  const [number] = await loadTwins(slo, added, args, context, record.clock.zone)
+  if (number) throw new Refusal('bad-when', `#${number} on ${slo.name} already has that time.`, '/slo incidents')
 }
 
 export interface OutagePlan {
@@ -149,12 +192,15 @@ export interface OutagePlan {
   readonly edits: readonly Edit[]
   /** The same after the edits. */
   readonly review: Review
+  /** What a stored outage was on, if `record` has it on another SLO or target. */
+  readonly oldObjective?: Pick<Review, 'service' | 'target'>
 }
 
 /** Changes nothing. Throws a Refusal if the outage doesn't fit the review. */
 export async function planOutage(given: Given, args: OutageArguments, context: Context): Promise<OutagePlan> {
   const slo = namedSlo(args, await loadSlos(context), context)
-  const record = await reviewOn(slo, args, given, context)
+  const stored = await threadReview(context)
+  const record = await reviewOn(stored, slo, args, given, context)
   const service = slo && slo.key !== record.slo?.key ? { name: slo.name, slo } : undefined
   const { name } = service ?? affectedService(record)
   const unmatched = new Set(record.incidents.filter((each) => affectedService(record, each).name === name))
@@ -168,5 +214,9 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
     const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock.zone)[0]
     return isRepeat ? [] : changeEdits(incident, same, args.another === 'no')
   })
-  return { record, edits, review: applyEdits(record, edits) }
+  const own = slo ?? record.slo
+  if (own) await checkNotLogged(edits, record, own, args, context)
+  const isMoved = stored.incidents[0] && (stored.slo?.key !== record.slo?.key || stored.target !== record.target)
+  const oldObjective = { service: stored.service, target: stored.target }
+  return { record, edits, review: applyEdits(record, edits), ...(isMoved && { oldObjective }) }
 }

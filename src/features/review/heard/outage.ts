@@ -9,7 +9,8 @@ import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import { placeOf } from '../../../values/slo-names.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
@@ -21,47 +22,58 @@ import { lengthLines, sentencesOf, standingLines } from '../cost/model-lines.ts'
 import { basisText } from '../facts/facts-text.ts'
 import { pendingFacts } from '../facts/plan.ts'
 import { threadReview } from '../record/load.ts'
-import { byService, hasSeveralServices, type Review } from '../record/review.ts'
+import { byService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
-import { dayInThread, findUnbacked } from './backing.ts'
+import { daysInThread, findUnbacked, findUnbackedObjective } from './backing.ts'
 import { contextOf } from './copy.ts'
 import { type Given, OUTAGE_OPTIONS, type OutageArguments, parseGiven, planOutage } from './outage-edits.ts'
 
-/** A thread may be days old, so a time without a day is on the day on which the thread has it. */
-function parseInThread(text: string, record: Review, talk: readonly ThreadMessage[]): Given {
+const AS_IF_RUNNING = "Its end isn't known, so that's the most that it can be, as if it were still down."
+
+/** A thread may be days old, so a time without a day is on the day on which the thread has it. Throws a Refusal if that's unclear. */
+function parseInThread(text: string, record: Review, talk: readonly ThreadMessage[], isImagined: boolean): Given {
   const given = parseGiven(text, record)
   const [first] = given.incidents
-  const isDated = !first?.clocked || valuesIn(text).some(namesDay)
-  const day = isDated ? undefined : dayInThread(first.startsAt, talk, record.clock.zone)
-  return day ? parseGiven(text.replace(/\d/, `${day} $&`), record) : given
+  const time = chatValuesIn(text).find((value) => value.kind === 'time')
+  if (!first?.clocked || !time || valuesIn(text).some(namesDay)) return given
+  const { zone } = record.clock
+  const named = chatValuesIn(text).flatMap((value) => (value.kind === 'time' && value.zone) || [])
+  const days = daysInThread(first.startsAt, talk, [named[0] ?? zone, zone])
+  if (!isImagined && (days.length > 1 || days.includes(undefined)))
+    throw new Refusal('bad-when', `Nothing was counted, because ${time.text} fits several days. Give its date.`)
+  return days[0] ? parseGiven(`${text.slice(0, time.from)}${days[0]} ${text.slice(time.from)}`, record) : given
 }
 
 /** Throws a Refusal that names the values which come from nowhere. */
-function checkBacked({ incidents }: Given, args: OutageArguments, record: Review, talk: readonly ThreadMessage[]) {
-  const target = args.target && targetToPercent(args.target)
-  const isTold = ({ text }: ThreadMessage): boolean =>
-    text.replaceAll(',', '.').includes(target ?? '') || text.includes('nines')
-  const isTargetKnown = !target || [record.target, record.slo?.target].includes(target) || talk.some(isTold)
+async function checkBacked({ incidents }: Given, args: OutageArguments, record: Review, context: Context) {
+  const { talk = [] } = context
+  const objective = { target: args.target && targetToPercent(args.target), window: args.window }
+  const known = compact([record.subject, findName(args.name ?? '', await loadSlos(context)) ?? record.slo])
   const phases = incidents.flatMap(({ reported }) => reported)
-  const unbacked = compact([...findUnbacked(phases, args.phases, talk, record), !isTargetKnown && `${target}%`])
+  const unbacked = [
+    ...findUnbacked(phases, args.phases, talk, record),
+    ...findUnbackedObjective(objective, known, talk),
+  ]
   if (unbacked.length === 0) return
   const hint = 'Use what people wrote, with a quotient as "120 of 400", or add what-if=yes and say what you assume.'
   throw new Refusal('not-known', `Nothing was counted, because nobody has given ${listText(unbacked)}. ${hint}`)
 }
 
 /** The cost and the balance of a review, as an answer and as lines for the model. */
-async function measure(review: Review, { target }: OutageArguments, inCopy: Context) {
-  const other = target && targetToPercent(target)
+async function measure(review: Review, { target, window }: OutageArguments, inCopy: Context) {
+  const period = review.slo || window === review.subject.window ? undefined : window
+  const other = { target: target && targetToPercent(target), period }
   if (!review.slo && !review.target) {
     const names = usualSlos(await loadSlos(inCopy), placeOf(inCopy.asker)).map((slo) => slo.name)
     const { answer } = await delegateTo(sloCall('measure', { what: 'length' }), inCopy)
     const lack = names[0] ? `the name of its SLO: ${listText(names, 'or')}` : 'a target, which nobody has given'
     return { answer, lines: [`For a budget I need ${lack}.`] }
   }
-  const cost = await delegateTo(sloCall('measure', { what: 'cost', target: other }), inCopy)
+  const cost = await delegateTo(sloCall('measure', { what: 'cost', ...other }), inCopy)
   const status = cost.restsOn?.status
-  const isOver = status && !status.met && review.slo && review.incidents.every(({ endsAt }) => endsAt !== null)
-  const recovery = isOver && (await delegateTo(sloCall('measure', { what: 'recovery', target: other }), inCopy))
+  const isCurrent = status && status.period.to >= review.clock.now.epochMilliseconds
+  const isOver = isCurrent && !status.met && review.slo && !isRunning(review)
+  const recovery = isOver && (await delegateTo(sloCall('measure', { what: 'recovery', ...other }), inCopy))
   const lines = [
     ...sentencesOf(cost),
     ...(status ? standingLines(status) : []),
@@ -82,30 +94,34 @@ export const outageLookup = subcommand({
     const addsUp = earlier && (args.another === 'yes' || (args.name && args.name !== earlier.review.slo?.name))
     const base = addsUp ? contextOf(earlier.review, earlier.record, context) : context
     const before = await threadReview(base)
-    const given = parseInThread(args.phases, before, talk)
-    if (!isImagined) checkBacked(given, args, before, talk)
+    const given = parseInThread(args.phases, before, talk, isImagined)
+    if (!isImagined) await checkBacked(given, args, before, context)
     const plan = await planOutage(given, args, base)
     const [{ review }, record] = [plan, addsUp ? earlier.record : plan.record]
-    const hasNews = plan.edits.length > 0 || Boolean(addsUp && earlier.hasNews)
+    const isMoved = plan.oldObjective !== undefined || Boolean(addsUp && earlier.isMoved)
+    const hasNews = plan.edits.length > 0 || isMoved || Boolean(addsUp && earlier.hasNews)
     const service = hasSeveralServices(review) && (serviceNamed(args.name, review) ?? byService(review)[0])
     const own = service ? onlyService(review, service) : review
     const inCopy = { ...contextOf(own, record, context), isInWords: true }
     const { answer, lines } = review.incidents[0]
       ? await measure(own, args, inCopy)
       : { answer: { type: 'review-measure', what: 'cost', ...pendingFacts(review) } as const, lines: [] }
+    const verb = isImagined ? 'Supposed' : 'Counted'
     const text = compact([
-      ...own.incidents.map((each) => `${isImagined ? 'Supposed' : 'Counted'}: ${basisText(each, review.clock)}.`),
+      ...own.incidents.map((each) => `${verb}: ${basisText(each, review.clock)}${each.planned ? ', planned' : ''}.`),
       ...lengthLines(own),
-      given.isEndUnknown && 'The time without a known end has no cost yet.',
+      given.isEndUnknown && (isRunning(own) ? AS_IF_RUNNING : 'The time without a known end has no cost yet.'),
       own.incidents.some(isShareOpen) && "Nobody has given a share, so that's the most that it can be.",
       ...lines,
-      own.incidents.some(({ share }) => share !== '1/1') && !own.slo?.indicator && 'That assumes even traffic.',
+      own.incidents.some(({ share, failed }) => share !== '1/1' && !failed) &&
+        !own.slo?.indicator &&
+        'That assumes even traffic.',
     ])
     return {
       blocks: [],
       forModel: text.join('\n'),
       answer: { ...answer, ...(isImagined && { hypothetical: true }) },
-      ...(!isImagined && { counted: { record, review, hasNews } }),
+      ...(!isImagined && { counted: { record, review, hasNews, isMoved } }),
     }
   },
 })

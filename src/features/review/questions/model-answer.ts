@@ -35,6 +35,8 @@ export interface Counted {
   readonly review: Review
   /** The two differ. */
   readonly hasNews: boolean
+  /** The lookup has put a stored outage on an SLO or a target, which `record` has already. */
+  readonly isMoved: boolean
 }
 
 declare module '../../../declarations/reply.ts' {
@@ -116,7 +118,12 @@ export async function answerInWords(
   )
   if (!written) return 'failed'
   const { blocks, proposed, gaps, citations, versions } = written
-  if (blocks.length + proposed.length === 0) return 'silent'
+  if (blocks.length + proposed.length === 0) {
+    if (!countedFor(written)) return 'silent'
+    // It had a cost to tell.
+    writer.overrule('silent')
+    return 'failed'
+  }
   const yes = proposed.length > 0 ? proposalCall(written) : undefined
   const proposal = proposalBlocks(written, await clockOf(context))
   const entries = written.entries.flatMap((id) => context.library.entry(id) ?? [])

@@ -1,0 +1,186 @@
+// What `slo outage` counts and its button keeps is what the thread says, whatever a language model leaves out or makes up.
+
+import { afterAll, describe, expect, test } from 'vitest'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import { remembering } from '../../support/world.ts'
+import { ELSEWHERE, OUTAGE, openThread, said, when } from './thread.ts'
+
+const model = await serveModel()
+afterAll(model.close)
+
+const COUNT = 'phases="14:05-14:41 33%"'
+const result = () => model.requests[2]?.at(-1) ?? ''
+
+async function open(lines = OUTAGE, ...commands: string[]) {
+  const env = { ...model.env, NINES_MODEL_CONTEXT: '32000' }
+  const chat = await openThread(lines, (await openModelBot(env, {}, { ...remembering(), overhears: true })).bot)
+  for (const typed of commands) await chat.say(`/slo ${typed}`, ELSEWHERE)
+  function ask(call: string, ...rounds: Script[]) {
+    model.says(calls(call), ...rounds)
+    return chat.say('what did that cost us?')
+  }
+  const count = (values = COUNT) => ask('slo ask', calls(`slo outage ${values}`), wrote('Words.'))
+  function pressFirst({ labels, tokenOf }: Awaited<ReturnType<typeof count>>) {
+    model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+    return chat.press(tokenOf(labels[0] ?? ''))
+  }
+  const keep = async (values = COUNT) => pressFirst(await count(values))
+  const tell = (more: string) => chat.thread.messages.push(...said(more))
+  return { ...chat, ask, count, pressFirst, keep, tell }
+}
+
+describe('a time without a day', () => {
+  test.each([
+    '09:00 Ana the deploy is at 14:05\n14:45 Raj down from 14:05 to 14:41',
+    '15:00 Raj we were down yesterday from 14:05 to 14:41',
+  ])("isn't put on a day if the thread fits another: %s", async (lines) => {
+    const { answer } = await (await open(lines)).count('phases="14:05-14:41 100%"')
+
+    expect([answer.spentSeconds, result()]).toEqual([undefined, expect.stringContaining('Give its date')])
+  })
+
+  test('is on the day of the zone that it names', async () => {
+    const { labels } = await (await open('00:55 Raj down 23:05 to 23:41 UTC')).count('phases="100% 23:05-23:41 UTC"')
+
+    expect(labels[0]).toBe('Keep 00:05–00:41, 100%')
+  })
+})
+
+describe("a target that isn't saved", () => {
+  const TOLD = `${OUTAGE}\n14:50 Ana @nines search promises 99.95 a week`
+
+  test.each([
+    ['target=99', '99%'],
+    ['target=99.95 window=28d', '28d'],
+  ])('has to be one that somebody gave: %s', async (values, invented) => {
+    await (await open(TOLD)).count(`${COUNT} name=search ${values}`)
+
+    expect(result()).toContain(`nobody has given ${invented}`)
+  })
+
+  test('is on the button, and a corrected window counts', async () => {
+    const chat = await open(TOLD, 'set billing 99')
+    const reply = await chat.count(`${COUNT} target=99.95 window=7d`)
+    expect(reply.labels[0]).toBe('Keep 14:05–14:41, 33% (99.95% over 7d)')
+
+    await chat.pressFirst(reply)
+    chat.tell('15:00 Ana sorry, over 28 days')
+    await chat.count(`${COUNT} target=99.95 window=28d`)
+    expect(result()).toContain('99.95% over 28 days')
+  })
+})
+
+describe('with several SLOs', () => {
+  test('the button names the one that was counted, whose own target needs no backing', async () => {
+    const { labels } = await (await open(OUTAGE, 'set search 99.5')).count(`${COUNT} name=search target=99.5`)
+
+    expect(labels[0]).toBe('Keep 14:05–14:41, 33% on search')
+  })
+
+  test('an outage that was kept without one can be put on one', async () => {
+    const chat = await open(OUTAGE, 'set search 99.5')
+    await chat.keep()
+    const reply = await chat.count(`${COUNT} name=search`)
+    expect(reply.labels[0]).toBe('Update to 14:05–14:41, 33% on search')
+
+    expect((await chat.pressFirst(reply)).text).toContain('It now counts against search.')
+    expect((await chat.say('/slo deploy search', ELSEWHERE)).text).toContain('(search, 36 minutes')
+  })
+
+  test("a second service's logged outage isn't said to have cost nothing", async () => {
+    const chat = await open(OUTAGE, 'set search 99.5', 'log search 14:05-14:41')
+    await chat.keep(`${COUNT} name=checkout`)
+    await chat.count(`${COUNT} name=search`)
+
+    expect(result()).toContain('#1 on search already has that time')
+  })
+})
+
+describe('the cost', () => {
+  test.each([
+    ['log checkout 36m', COUNT, 712.8],
+    ['log checkout 36m', 'phases="36m"', 2160],
+    ['log checkout 14:05-14:41', 'phases="36m"', 2160],
+    ['log checkout 14:02-14:41', `${COUNT} target=99.9`, 712.8],
+  ])('counts a logged outage once: %s, then %s', async (logged, values, spent) => {
+    const { answer } = await (await open(`${OUTAGE}\n14:50 Ana 36 minutes in all`, logged)).count(values)
+
+    expect(answer.spentSeconds).toBe(spent)
+  })
+
+  test("takes no share for a relapse from the phase before, and says that it's the most", async () => {
+    const chat = await open()
+    await chat.keep()
+    chat.tell('15:25 Raj down again from 15:05 until now')
+    const reply = await chat.count('phases="15:05-15:25"')
+    await chat.pressFirst(reply)
+    const fields = { spentSeconds: 1912.8, upperBound: true }
+
+    expect(reply.labels[0]).toBe('Update to 14:05–14:41, 33%; 15:05–15:25')
+    expect([reply.answer, (await chat.count('phases="15:05-15:25"')).answer]).toMatchObject([fields, fields])
+  })
+
+  test('of a running outage whose end is unknown is the most that it can be', async () => {
+    const chat = await open()
+    await chat.keep('phases="since 14:05 33%"')
+    await chat.count('phases="14:05-? 33%"')
+
+    expect(result()).toContain('as if it were still down')
+    expect(result()).not.toContain('no cost yet')
+  })
+
+  test("in a month that is over says nothing of today's budget coming back", async () => {
+    const chat = await open('10:00 Raj down on 28 Oct from 10:00 to 11:00', 'set checkout 99.9 calendar month')
+    await chat.count('phases="2026-10-28 10:00-11:00 100%"')
+
+    expect(result()).toContain('October')
+    expect(result()).not.toContain('whole budget')
+  })
+
+  test('is read without the model if that counts it and then writes nothing', async () => {
+    const { text } = await (await open()).ask('slo ask', calls(`slo outage ${COUNT}`), wrote(''))
+
+    expect(text).toContain('14:05')
+  })
+})
+
+describe('Keep', () => {
+  test('stores planned work as planned', async () => {
+    const chat = await open()
+    const reply = await chat.count('phases="14:05-14:41 planned"')
+    await chat.pressFirst(reply)
+
+    expect(reply.labels[0]).toBe('Keep 14:05–14:41, 100%, planned')
+    expect(await chat.record()).toMatchObject({ incidents: [{ planned: true }] })
+  })
+
+  test("doesn't store an outage as running once the thread has long gone on", async () => {
+    const chat = await open('14:09 Raj down since 14:05\n14:41 Raj back')
+    model.says(calls('slo ask'), calls('slo outage phases="since 14:05 100%"'), wrote('Words.'))
+    const token = (await chat.askAt('14:10', 'so what about that?')).tokenOf('Keep since 14:05, 100%')
+
+    expect((await chat.pressAt('16:30', token)).text).toContain('Ask me again')
+    expect((await chat.say('/slo deploy', { ...ELSEWHERE, ...when('16:31') })).answer.spentSeconds).toBe(0)
+  })
+
+  test.each([[[]], [['log checkout 14:02-14:41']]])(
+    'leaves the talk unsettled once it is undone: %s',
+    async (typed) => {
+      const chat = await open(OUTAGE, ...typed)
+      await chat.press((await chat.keep()).tokenOf('Undo'))
+      const { labels } = await chat.ask('slo ask', wrote('Words.'))
+
+      expect(labels).toContain('Keep this review')
+      expect(model.requests[1]?.join()).toContain('without what is only in the thread')
+    },
+  )
+
+  test('and then Change corrects the outage, and adds no second phase', async () => {
+    const chat = await open()
+    const reply = await chat.count()
+    await chat.pressFirst(reply)
+    await chat.change(reply, { phases: '13:05-13:41 33%' })
+
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 2160 }], budget: { spentSeconds: 712.8 } })
+  })
+})
