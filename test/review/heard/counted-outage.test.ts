@@ -130,8 +130,11 @@ describe('the cost', () => {
   })
 
   test("in a month that is over says nothing of today's budget coming back", async () => {
-    const chat = await open('10:00 Raj down on 28 Oct from 10:00 to 11:00', 'set checkout 99.9 calendar month')
-    await chat.count('phases="2026-10-28 10:00-11:00 100%"')
+    const chat = await open(
+      '10:00 Raj down on 28 Oct from 10:00 to 11:00',
+      'set name=billing target=99.9 window="calendar month"',
+    )
+    await chat.count('phases="2026-10-28 10:00-11:00 100%" name=billing')
 
     expect(result()).toContain('October')
     expect(result()).not.toContain('whole budget')
@@ -142,6 +145,12 @@ describe('the cost', () => {
 
     expect(text).toContain('14:05')
   })
+})
+
+test.each(['managers', 'postmortem'])('an empty draft for %s comes from the thread without the model', async (name) => {
+  const { text } = await (await open()).ask(`slo write for=${name}`, wrote(''))
+
+  expect(text).toContain('14:05')
 })
 
 describe('Keep', () => {

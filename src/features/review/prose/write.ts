@@ -57,6 +57,8 @@ const WHY_NOT = {
 }
 
 async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which, context: Context): Promise<Reply> {
+  // An empty draft is a failure too, after which a team's thread is read without the model.
+  if (why === 'model') context.model?.overrule('silent')
   const call = callWithoutModel(name, which)
   const reply = await delegateTo(call, context)
   const [first, ...rest] = reply.blocks
