@@ -389,8 +389,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       channel: 'C1',
       isPrivateThread: true,
     })
-    for (const step of ['drop table channel_reviews', 'update nines_schema set version = 17'])
-      await direct(old.config, step)
+    for (const table of ['channel_reviews', 'tokens', 'trackers']) await direct(old.config, `drop table ${table}`)
+    await direct(old.config, 'update nines_schema set version = 17')
     const { chat } = await old.start()
     const aside = { conversation: { id: 'aside' } }
     expect((await chat.say('/slo incidents', aside)).text.match(/Not logged.*/g)).toEqual([
