@@ -20,7 +20,7 @@ import { scopesOf } from './manifest.ts'
 import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
 import { createWithClient, type WithClient } from './oauth/tokens.ts'
-import { createProfiles } from './profiles.ts'
+import { createProfiles, isListedIn } from './profiles.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { createRespond, post, postTo, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
@@ -137,14 +137,14 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     names: (workspace, people) => about(workspace, '', ({ names }) => names(people)),
     isIn: (workspace, place, person) => about(workspace, person, ({ isIn }) => isIn(place)),
     member: (workspace, place, person) =>
-      about(workspace, person, async ({ isIn, zone, names }, client) => {
-        // These two reject if Slack refuses our own token, which `isIn` would take for a no.
+      about(workspace, person, async ({ zone, names }, client) => {
+        // A no ends the person's tokens for good, and `isIn` takes any refusal of Slack's for one.
         const [{ channel }, { user }, isMember] = await Promise.all([
           client.conversations.info({ channel: place }),
           client.users.info({ user: person }),
-          isIn(place),
+          isListedIn(client, place, person),
         ])
-        if (isMember === undefined || !channel || !user) throw new Error("Slack didn't say who is in the channel")
+        if (!channel || !user) throw new Error("Slack didn't say who is in the channel")
         if (!isMember || user.deleted || user.is_restricted || user.is_ultra_restricted) return undefined
         return { zone, names, hasOutsiders: async () => isShared(channel) }
       }),

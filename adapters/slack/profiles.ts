@@ -88,17 +88,22 @@ async function isOutside(client: webApi.WebClient, channel: string): Promise<boo
   }
 }
 
+/** Rejects unless Slack lists the channel's members. */
+export async function isListedIn(client: webApi.WebClient, channel: string, person: string): Promise<boolean> {
+  for await (const page of client.paginate('conversations.members', { channel, limit: 1000 }))
+    if ((page as webApi.ConversationsMembersResponse).members?.includes(person)) return true
+  return false
+}
+
 /** Undefined for direct messages and group messages, whose members the app's scopes don't show. */
 async function isMember(client: webApi.WebClient, channel: string, person: string): Promise<boolean | undefined> {
   if (!/^[CG]/.test(channel)) return undefined
   try {
-    for await (const page of client.paginate('conversations.members', { channel, limit: 1000 }))
-      if ((page as webApi.ConversationsMembersResponse).members?.includes(person)) return true
+    return await isListedIn(client, channel, person)
   } catch (error) {
     if (!isRefused(error)) throw error
-    if (reasonOf(error) === 'missing_scope') return undefined
+    return reasonOf(error) === 'missing_scope' ? undefined : false
   }
-  return false
 }
 
 export const linkTo = async (client: webApi.WebClient, channel: string, ts: string): Promise<string | undefined> =>

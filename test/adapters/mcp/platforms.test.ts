@@ -46,10 +46,11 @@ test('on Slack, a token is ephemeral, outlasts a failure of Slack, and ends when
         for (const method of ['conversations.members', 'conversations.info'])
           slack.next(method, { body: { ok: false, error: 'invalid_auth' } })
       },
+      () => slack.next('conversations.members', { body: { ok: false, error: 'fetch_members_failed' } }),
       () => members(slack.people.ada),
       () => members(slack.people.bob),
     ]),
-  ).toEqual([200, 503, 200, 401])
+  ).toEqual([200, 503, 503, 200, 401])
 })
 
 test('on Discord, a token is ephemeral, outlasts a failure of Discord, and ends when its owner leaves', async () => {
