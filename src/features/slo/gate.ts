@@ -58,7 +58,7 @@ function decide(status: SloStatus, effect: UnloggedEffect, min: number | undefin
     return ['budget', min ? `No, less than ${min}% of the budget is left.` : 'No, the budget is spent.']
   if (dependsText(effect.without as SloStatus) || mayClose(status, effect, min))
     return ['unconfirmed', 'Not until somebody logs or dismisses a reported outage. `/slo incidents` lists it.']
-  return ['enough', min ? `Yes, at least ${min}% of the budget is left.` : "Yes, there's budget for it."]
+  return ['enough', min ? `Yes, at least ${min}% of the budget is left.` : "Yes, there's budget to deploy."]
 }
 
 /** A policy is free text, so only the team can say what share it means. */
@@ -82,6 +82,12 @@ export const gate = subcommand({
     const slo = await sloMeant(name, context)
     if (correctedNameText(name, slo))
       throw new Refusal('which-slo', `There's no SLO of that name here. Do you mean ${slo.name}?`, EXAMPLE)
+    if (slo.place !== placeKey(context.asker).place)
+      throw new Refusal(
+        'not-here',
+        `${slo.name} belongs to another channel, whose policy and unconfirmed outages I can't see from here. Use a token of that channel.`,
+        EXAMPLE,
+      )
     if (min === undefined) await checkNoPolicy(context)
     const status = await loadStatus(slo, context, await clockOf(context))
     const effect = unloggedEffect(status, await loadUnloggedOutages(context, true))
