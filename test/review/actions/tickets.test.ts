@@ -48,6 +48,17 @@ test.each([
   )
 })
 
+test("an action that came with no message links to its review's first one", async () => {
+  const chat = openChat()
+  const from = (id: string) => ({ link: async () => `https://chat.example/${id}` })
+  await chat.say(`/slo set checkout 99.9 || /slo tracker ${GITHUB}`)
+  await chat.say('/slo log checkout 09:00-09:10 || cause: an expired certificate', from('other'))
+  await chat.say('^/slo log checkout 14:02-14:49 || cause: the disk filled up', from('p1'))
+  const [link] = linksIn((await chat.say(`${ACTION} || /slo actions`)).text)
+
+  expect(link?.searchParams.get('body')).toMatch(/Review: https:\/\/chat.example\/p1$/)
+})
+
 test.each([
   'javascript:alert(1)//{title}',
   'file:///etc/passwd',

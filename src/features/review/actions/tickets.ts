@@ -4,10 +4,24 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { type Button, compact, link, type Span } from '../../../declarations/reply.ts'
+import { audienceOf, mayRead } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { ticketLink } from '../../../values/tracker.ts'
+import { withStore } from '../../slo/command-context.ts'
 import { loadTracker } from '../../slo/tracker.ts'
 import type { Which } from '../record/find.ts'
+
+/** The address of the action's message. A slash command has none, so the review's first message stands in. */
+async function loadAddress(action: ReviewLine, context: Context): Promise<string | undefined> {
+  const { link: own, incidentPlace: place, incident: number } = action
+  if (own) return own
+  const lines = await withStore(context, ({ reviews }) =>
+    reviews.lines(action, place && number ? [{ place, number }] : []),
+  )
+  const audience = audienceOf(context.asker)
+  const first = lines.find((line) => line.link && !line.removed && line.incident === number && mayRead(audience, line))
+  return first?.link ?? undefined
+}
 
 /** The link of each action that has no ticket yet. Undefined if the channel has no tracker. */
 export async function loadTicketLinks(
@@ -21,15 +35,16 @@ export async function loadTicketLinks(
     context.asker,
     lacking.flatMap(({ text, owner }) => [text, owner ?? '']),
   )
+  const addresses = await Promise.all(lacking.map((action) => loadAddress(action, context)))
   return new Map(
-    lacking.flatMap((action) => {
+    lacking.flatMap((action, at) => {
       const { text, owner, due, incident } = action
       const details = compact([
         owner && `Owner: ${named(owner).replace(/^@/, '')}`,
         due && `Due: ${due}`,
         incident ? `Incident: ${incident}` : '',
       ])
-      const url = ticketLink(tracker, { action: named(text), details, link: action.link ?? undefined })
+      const url = ticketLink(tracker, { action: named(text), details, link: addresses[at] })
       return url ? [[action, { ...link('Create ticket', url), hasNames: true }] as const] : []
     }),
   )
