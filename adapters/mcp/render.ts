@@ -23,11 +23,11 @@ function refusalText(reply: Reply): string {
   return code?.startsWith('which') && labels[0] ? `${message}\nOne of: ${labels.join('; ')}` : message
 }
 
-/** @param more a reply whose first block is added */
-export function render(reply: Reply, more: Reply | undefined, page: number): CallToolResult {
+/** @param verdict the reply on a deploy, whose first block is added */
+export function render(reply: Reply, verdict: Reply | undefined, page: number): CallToolResult {
   const { answer } = reply
   const isError = ERRORS.includes(answer.type)
-  const added = more?.blocks.slice(0, 1).map(plainBlock) ?? []
+  const added = verdict?.blocks.slice(0, 1).map((block) => `Can you deploy? ${plainBlock(block)}`) ?? []
   const text = isError ? refusalText(reply) : [plainReply(reply), ...added].join('\n\n')
   const json = JSON.stringify(answer)
   const pages = splitText(`${text}\n\n${json}`, PAGE_CHARACTERS, sizeOf)

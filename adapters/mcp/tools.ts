@@ -11,7 +11,7 @@ export interface Tool<Shape extends z.ZodRawShape = z.ZodRawShape> {
   readonly about: string
   readonly needs?: Need
   readonly input: Shape
-  /** The first call gives the answer, and a second one adds its first sentences. A text is the answer itself. */
+  /** The first call gives the answer, and a second one adds the verdict on a deploy. A text is the answer itself. */
   calls(args: z.infer<z.ZodObject<Shape>> & { page?: number }): readonly [ForeignCall, ForeignCall?] | string
 }
 
@@ -96,7 +96,8 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
       period ? [sloCall('show', { name, period })] : [sloCall('show', { name }), sloCall('deploy', { name })],
   }),
   list_incidents: tool({
-    about: 'The incidents of a period with their cost, and the times to detect and repair. It lists 200 at most.',
+    about:
+      "The incidents of a period with their cost (spentRatio is the share of their SLO's budget), and the times to detect and repair. It lists 200 at most.",
     needs: 'channel',
     input: {
       slo,

@@ -118,6 +118,12 @@ export function sources(entry: Concept, context: Context): Block[] {
 const sourceList = ({ sources }: Concept): Block =>
   list(sources.map((each) => spans(...citation(each), `: ${each.supports}`)))
 
+/** What a comparison rests on, for a copy of it. */
+export const pairSources = (pair: readonly Entry[]): Block[] =>
+  pair.flatMap((entry) =>
+    entry.type === 'concept' && entry.sources[0] ? [text(bold(`Sources for ${entry.title}`)), sourceList(entry)] : [],
+  )
+
 export function copy(entry: Concept, context: Context): Block[] {
   const cited = entry.sources.length > 0 ? [text(bold('Sources')), sourceList(entry)] : []
   const whole = [lead(entry), ...sentence(entry.why), ...core(entry), ...detail(entry), ...cited]

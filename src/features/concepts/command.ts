@@ -20,7 +20,7 @@ import { answer, type ConceptReply } from './answer-types.ts'
 import { askModel } from './ask-model.ts'
 import { ASPECTS, type AspectName } from './aspects.ts'
 import { entriesPage, topicPage, topicsPage } from './browse.ts'
-import { asMarkdown, card, comparisonPage, copy, halfPage, more, sources } from './cards.ts'
+import { asMarkdown, card, comparisonPage, copy, halfPage, more, pairSources, sources } from './cards.ts'
 import { isDiagnosis } from './diagnosis.ts'
 import type { LookupResult } from './lookup.ts'
 import { originalSpelling, otherTerm } from './other-term.ts'
@@ -271,7 +271,11 @@ const SHOW: {
   },
 
   pair: ({ pair }, part, context) => ({
-    blocks: pageBlocks(comparisonPage(pair, context), pair.map(({ title }) => title).join(' and '), part),
+    blocks: pageBlocks(
+      [...comparisonPage(pair, context), ...(part === 'copy' ? pairSources(pair) : [])],
+      pair.map(({ title }) => title).join(' and '),
+      part,
+    ),
     answer: { type: 'comparison', ids: [pair[0].id, pair[1].id] },
     again: pairCall(...pair, part),
   }),

@@ -5,13 +5,23 @@ import type { Call } from '../../declarations/call.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { aboutText, plural, shareText } from '../../format/numbers.ts'
-import { ratio, toNumber } from '../../math/rational.ts'
+import { div, ratio, sign, toNumber } from '../../math/rational.ts'
 import { DETAILS, type Detail, detailsOf, type Ms, type SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import { isShareOpen } from './assumptions.ts'
 import { dayText, isoText, timeText } from './incident-time.ts'
-import { incidentLength, leavesAt, meanShare, periodTraffic, spentAlone, windowAsTyped } from './ledger.ts'
+import {
+  budgetBalance,
+  incidentLength,
+  leavesAt,
+  meanShare,
+  objectiveUntil,
+  periodAt,
+  periodTraffic,
+  spentAlone,
+  windowAsTyped,
+} from './ledger.ts'
 import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
 /** The JSON answer lists only this many of the latest incidents. Its totals still cover all of them. */
@@ -79,6 +89,20 @@ export function incidentWithCostToJson(
     spentSeconds: toNumber(spentAlone(incident, period, now, periodTraffic(slo, period, now))),
     ...(leaves !== undefined && { leaves: isoText(leaves) }),
   }
+}
+
+/**
+ * What an incident cost, as a share of the budget of the window that it ended in. Undefined for a measured SLO, whose budget doesn't
+ * go by what was logged.
+ */
+export function budgetShare(incident: Incident, slo: SloRow, now: Ms): number | undefined {
+  if (slo.indicator) return undefined
+  const end = incident.endsAt ?? now
+  const window = periodAt(objectiveUntil(slo, end, now), Temporal.Instant.fromEpochMilliseconds(end))
+  const { target } = objectiveUntil(slo, window.to, now)
+  const spent = spentAlone(incident, { ...window, from: incident.startsAt }, now, periodTraffic(slo, window, now))
+  const { budget } = budgetBalance(target, ratio(window.to - window.from, 1000), spent)
+  return sign(budget) === 0 ? undefined : toNumber(div(spent, budget))
 }
 
 export const tookText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))

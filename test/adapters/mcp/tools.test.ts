@@ -168,6 +168,36 @@ test('the status names an outage that nobody has logged', async () => {
   expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('that nobody has logged')
 })
 
+test('the status says what its verdict is about', async () => {
+  const api = await openApi()
+  await api.chat.say('/slo set checkout 99.9 30d')
+
+  expect((await callTool(await api.connect(await api.token()), 'slo_status')).text).toContain('Can you deploy? Yes')
+})
+
+test("each incident has its share of its SLO's budget, and the worst has the largest", async () => {
+  const api = await openApi()
+  await api.chat.say(
+    '/slo set checkout 99.9 30d || /slo set search 99.5 30d || /slo log search yesterday 54m || ^/slo log checkout Monday 21m36s',
+  )
+  const { text, data } = await callTool(await api.connect(await api.token()), 'list_incidents')
+
+  expect(text).toContain('The worst was #2 on checkout')
+  expect(data).toMatchObject({
+    incidents: [
+      { name: 'checkout', spentRatio: 0.5 },
+      { name: 'search', spentRatio: 0.25 },
+    ],
+  })
+})
+
+test('a comparison comes with the sources of both terms', async () => {
+  const api = await openApi()
+  const { text } = await callTool(await api.connect(await api.token()), 'explain_term', { query: 'rto vs rpo' })
+
+  expect(text).toMatch(/Sources for RTO.*https:.*Sources for RPO.*https:/s)
+})
+
 test('no tool or route changes the store, and a call that would is refused', async () => {
   const team = await openTeam()
   const tables = Object.keys(await rowsIn(team.store))

@@ -18,6 +18,7 @@ import { CAUSES } from '../../../values/review/kinds.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { correctedNameText, loadSlos, slosMeant } from '../../slo/command-context.ts'
 import {
+  budgetShare,
   incidentLine,
   incidentWithCostToJson,
   listedAnswer,
@@ -25,7 +26,7 @@ import {
   threadAboutSlo,
   tookText,
 } from '../../slo/incident.ts'
-import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped } from '../../slo/ledger.ts'
+import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped, windowDays } from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
 import { oneOf } from '../record/options.ts'
@@ -66,7 +67,7 @@ export const incidentsAnswer = figuresAnswer.extend({
     .optional(),
   before: figuresAnswer.optional(),
   trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }).optional(),
-  incidents: z.array(listedAnswer),
+  incidents: z.array(listedAnswer.extend({ spentRatio: z.number().optional() })),
 })
 
 type Outage = readonly [PastIncident, ...PastIncident[]]
@@ -80,15 +81,17 @@ const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year'
 
 const incidentsText = (count: number): string => COUNTS[count] ?? `${countText(count)} incidents`
 
-/** The incidents by the budget that they spent, the worst first. */
+/** The incidents by the share of their SLO's budget that they spent, the worst first. */
 export function worstIncidents(incidents: readonly PastIncident[], now: Ms): PastIncident[] {
   const cost = (each: PastIncident): Ms => {
     const { failed, owner } = each
     if (failed && owner.traffic) return (1000 * Number(failed)) / toNumber(eventsPerSecond(owner.traffic))
     return incidentLength(each, now) * (each.share === '1/1' && !each.phases ? 1 : toNumber(meanShare(each, now)))
   }
+  // A target of 100% has no budget to divide by.
+  const budget = ({ target, window }: SloRow): number => Math.max(1e-9, 100 - Number(target)) * windowDays(window)
   return incidents
-    .map((each) => ({ each, cost: cost(each) }))
+    .map((each) => ({ each, cost: cost(each) / budget(each.owner) }))
     .sort((a, b) => b.cost - a.cost)
     .map(({ each }) => each)
 }
@@ -305,6 +308,7 @@ function listBlocks(listing: Listing, named: readonly string[]): Block[] {
 function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
   const { slos, only, clock, filter, filtered, among, rows, figures, before } = listing
   const { period } = figures
+  const now = clock.now.epochMilliseconds
   const windows = new Map(slos.map((slo) => [slo, periodAt(slo, clock.now)]))
   return {
     type: 'incident-list',
@@ -327,17 +331,13 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
         detect: compareSpreads(figures.detect, before.detect),
       },
     }),
-    incidents: rows
-      .slice(-MOST_LISTED)
-      .map((each) =>
-        incidentWithCostToJson(
-          each,
-          each.owner,
-          period,
-          windows.get(each.owner) ?? period,
-          clock.now.epochMilliseconds,
-        ),
-      ),
+    incidents: rows.slice(-MOST_LISTED).map((each) => {
+      const spentRatio = budgetShare(each, each.owner, now)
+      return {
+        ...incidentWithCostToJson(each, each.owner, period, windows.get(each.owner) ?? period, now),
+        ...(spentRatio !== undefined && { spentRatio }),
+      }
+    }),
   }
 }
 
