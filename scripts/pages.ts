@@ -3,7 +3,13 @@
 import { z } from 'zod'
 import type { LineKey } from '../adapters/console/receive.ts'
 import { createNotation } from '../src/bot/layout/notation.ts'
-import { type Command, type Commands, isAskable, shownSubcommands } from '../src/declarations/command.ts'
+import {
+  type Command,
+  type Commands,
+  isAskable,
+  overflowSubcommands,
+  shownSubcommands,
+} from '../src/declarations/command.ts'
 import type { Option } from '../src/declarations/option.ts'
 import type { Variables } from '../src/runtime/config.ts'
 import { readLine } from '../src/typed/command-line.ts'
@@ -58,7 +64,7 @@ function pickRow(command: Command): Row {
 
 function subcommandRows(command: Command, commands: Commands): Row[] {
   const subcommandOf = (line: string): string | undefined => readLine(line, commands, '')?.call.form
-  return shownSubcommands(command).map(([name, subcommand]) => {
+  return [...shownSubcommands(command), ...overflowSubcommands(command)].map(([name, subcommand]) => {
     const options = Object.entries(subcommand.options).map(([option, { needed }]) => (needed ? option : `[${option}]`))
     const typed = [`/${command.name}`, ...(name === command.usual ? [] : [name]), ...options].join(' ')
     const commandLine = `/${command.name}${name === command.usual ? '' : ` ${name}`}`
