@@ -53,6 +53,36 @@ test('an unconfirmed outage only closes it if it could change the answer', async
   expect(await ask('min=1')).toMatchObject({ status: 409, reason: 'unconfirmed' })
 })
 
+test.each([
+  ['yes', { status: 409, reason: 'budget' }],
+  ['no', { status: 200 }],
+])('a correction that could spend the budget closes it until somebody says %s', async (answer, after) => {
+  const { ask, chat } = await gateAfter('/slo log checkout yesterday 09:00-09:10')
+  await chat.say('actually it ended at 12:00')
+
+  expect(await ask('')).toMatchObject({ status: 409, reason: 'unconfirmed' })
+  await chat.say(answer)
+  expect(await ask('')).toMatchObject(after)
+})
+
+test("a correction that waits for a yes reaches another thread's verdict", async () => {
+  const { chat } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00')
+
+  expect((await chat.say('^/slo deploy')).text).toMatch(/^That depends/)
+})
+
+test('a small correction leaves it open', async () => {
+  const { ask } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 09:25')
+
+  expect((await ask('')).status).toBe(200)
+})
+
+test('a correction of the share closes it too', async () => {
+  const { ask } = await gateAfter('/slo log checkout yesterday 09:00-12:00 5% || actually 90% of requests failed')
+
+  expect((await ask('')).status).toBe(409)
+})
+
 test('an outage whose share nobody has given counts as a full one', async () => {
   const { ask } = await gateAfter('checkout was degraded yesterday from 01:00 to 04:00 || log it')
 

@@ -14,6 +14,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { findName } from '../../../values/slo-names.ts'
@@ -22,6 +23,7 @@ import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { proposals } from '../offers/proposals.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
@@ -30,7 +32,7 @@ import type { Copy } from './copy.ts'
 const ROUGHLY_MS = 10 * 60_000
 
 /** The traces that a thread has besides that of its outage. */
-const keyOf = (kind: 'later' | 'reported', { asker }: Context) => ({
+const keyOf = (kind: 'later' | 'reported' | 'corrected', { asker }: Context) => ({
   ...placeKey(asker),
   review: `${kind}/${asker.conversation?.id}`,
 })
@@ -136,6 +138,33 @@ const figuresOf = (outages: readonly Outage[] | undefined): Outage[] | undefined
       omitUndefined({ from, day, seconds, percent, running, continues }) as Outage,
   )
 
+const waitingCorrections = ({ waiting = [] }: Thread): Proposal[] =>
+  waiting.flatMap(({ proposal }) => (proposal && !proposal.outages ? proposal : []))
+
+/** Other threads weigh a correction by the minutes that it adds. Where those don't tell its cost, it's only a doubt. */
+function correctionTrace(corrected: Incident, zone: string): Trace {
+  const { startsAt, endsAt, proposed } = corrected
+  const isPlain = [corrected, ...(proposed?.instead ?? [])].every(
+    (each) => each.clocked && !each.planned && !each.phases && each.share === '1/1',
+  )
+  return isPlain && endsAt
+    ? { zone, reported: [{ from: startsAt, seconds: (endsAt - startsAt) / 1000 }] }
+    : { zone, about: startsAt, isLater: true }
+}
+
+/** A logged incident's correction is a trace for as long as it waits for a yes. */
+async function updateCorrection(thread: Thread, isPublic: boolean, context: Context): Promise<void> {
+  if (isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))) return
+  const key = keyOf('corrected', context)
+  const copy = await proposals.withProposals({ ...context, thread })
+  const [corrected] = copy.thread.subject?.corrected ?? []
+  if (!corrected) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+  else if (isPublic && (await mayLeaveTrace(context))) {
+    const slo = (await loadSlos(context)).find((each) => each.key === corrected.slo)
+    await putTrace(key.review, correctionTrace(corrected, (await clockOf(context)).zone), slo, context)
+  }
+}
+
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function updateTraces({ thread, isPublic, raw, writes }: SavedTurn, context: Context): Promise<void> {
   const before = context.thread
@@ -143,6 +172,7 @@ export async function updateTraces({ thread, isPublic, raw, writes }: SavedTurn,
     withStore(context, ({ channelReviews }) => channelReviews.remove(keyOf(kind, context)))
   const hasLeft = before.wasHeard && thread.subject?.review !== before.subject?.review
   if (thread.settledAt !== before.settledAt || hasLeft) await remove('later')
+  await updateCorrection(thread, isPublic, context)
   const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
   if (!mayReport(before) && !mayReport(thread)) return
   const clock = await clockOf(context)
