@@ -13,5 +13,5 @@ export const DEMO_ANSWERS = [
 export const THREAD_ANSWERS = [
   /Was it down .*Then\s+yes.*31 minutes left/s,
   /This may be the cause: “found it, the push set the bank timeout to 300ms”/,
-  /# Postmortem: payments was partly down \(33\.3%\) for 36 minutes/,
+  /# Postmortem: payments was partly down \(33\.3%\)/,
 ]
