@@ -140,7 +140,7 @@ export const sloWithReviews = command({
     'keep-quotes': keepQuotes,
     'keep-heard': keepHeard,
     'change-heard': changeHeard,
-    outage: { ...outageLookup, forModel: 'lookup' },
+    outage: outageLookup,
     'keep-outage': keepOutage,
     'settle-talk': settleTalk,
     'change-outage': changeOutage,

@@ -57,7 +57,10 @@ function decide(status: SloStatus, effect: UnloggedEffect, min: number | undefin
   if (!status.met || !hasEnough(status, min))
     return ['budget', min ? `No, less than ${min}% of the budget is left.` : 'No, the budget is spent.']
   if (dependsText(effect.without as SloStatus) || mayClose(status, effect, min))
-    return ['unconfirmed', 'Not until somebody logs or dismisses a reported outage. `/slo incidents` lists it.']
+    return [
+      'unconfirmed',
+      'Not until somebody confirms or dismisses a reported outage, in its thread or under `/slo incidents`.',
+    ]
   return ['enough', min ? `Yes, at least ${min}% of the budget is left.` : "Yes, there's budget to deploy."]
 }
 

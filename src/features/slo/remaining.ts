@@ -41,8 +41,8 @@ import { leftOut, withoutReply } from './without.ts'
 
 declare module '../../declarations/context.ts' {
   interface Context {
-    /** People have written something since the review was kept that may change its cost. */
-    readonly hasLaterTalk?: boolean
+    /** What the thread has that may change the outage's cost, and that no figure counts. It follows "That depends on". */
+    readonly uncounted?: string
   }
 }
 
@@ -204,7 +204,7 @@ function shareLeftText(all: readonly BudgetStatus[]): string {
 export function deployVerdict(
   all: readonly BudgetStatus[],
   isFreeze: boolean,
-  { omitsYesOrNo, hasLaterTalk }: Context,
+  { omitsYesOrNo, uncounted }: Context,
   policy: string | undefined,
 ): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
@@ -215,7 +215,7 @@ export function deployVerdict(
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
-  if (hasLaterTalk) return 'That depends on what people have written since.'
+  if (uncounted) return `That depends on ${uncounted}.`
   if (policy) return shareLeftText(all)
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."

@@ -71,6 +71,18 @@ test("a correction that waits for a yes reaches another thread's verdict", async
   expect((await chat.say('^/slo deploy')).text).toMatch(/^That depends/)
 })
 
+test.each(['told', 'dismissed'])('a relapse without times is no yes until it is %s', async (how) => {
+  const { ask, chat } = await gateAfter('/slo log checkout today 09:00-09:10')
+  const verdict = await chat.say('it is down again || can we deploy?')
+
+  expect(verdict.text).toContain("That depends on a part that isn't counted")
+  expect(await ask('')).toMatchObject({ status: 409, reason: 'unconfirmed' })
+  if (how === 'told') await chat.say('it failed again from 09:30 to 09:40 || yes')
+  else await chat.press(verdict.tokenOf("It's right as it is"))
+  expect((await chat.say('can we deploy?')).text).toMatch(/^Yes/)
+  expect((await ask('')).status).toBe(200)
+})
+
 test('a small correction leaves it open', async () => {
   const { ask } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 09:25')
 

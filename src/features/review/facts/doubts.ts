@@ -115,6 +115,12 @@ function tailsOf(facts: Facts): Raw[] {
   })
 }
 
+/** Whether people have told of more than the review's incident has, such as a relapse, but not its times. */
+export function hasUncountedPart(review: Review): boolean {
+  const { facts, incident } = toldOutageOf(review)
+  return Boolean(review.facts && incident) && missingSlots(facts).some((slot) => slot !== 'share')
+}
+
 export function doubtsOf(outage: ToldOutage): FactDoubt[] {
   const { facts, review, service, incident } = outage
   const known = describeSlots(facts, review.clock)

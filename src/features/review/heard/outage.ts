@@ -86,6 +86,7 @@ async function measure(review: Review, { target, window }: OutageArguments, inCo
 export const outageLookup = subcommand({
   about: "What the thread's outage cost, the balance with the other incidents, and the policy",
   hidden: 'plumbing',
+  forModel: 'lookup',
   options: { ...OUTAGE_OPTIONS, 'what-if': optional(yesOrNo, 'yes: the values are imagined, or your own estimate') },
   async run({ 'what-if': whatIf, ...args }, context): Promise<Reply> {
     const { talk = [], counted: earlier } = context

@@ -22,10 +22,11 @@ import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
+import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { proposals } from '../offers/proposals.ts'
 import { placeSpells } from '../record/facts.ts'
-import { loadUnplannedIncidents } from '../record/load.ts'
+import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 
@@ -152,27 +153,31 @@ function correctionTrace(corrected: Incident, zone: string): Trace {
     : { zone, about: startsAt, isLater: true }
 }
 
-/** A logged incident's correction is a trace for as long as it waits for a yes. */
-async function updateCorrection(thread: Thread, isPublic: boolean, context: Context): Promise<void> {
-  if (isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))) return
+/** A logged incident has a trace while its correction waits for a yes, or a part of it has no times. */
+async function updateCorrection({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
+  const isSame = isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))
+  if (isSame && !(writes && (thread.subject?.incidents[0] ?? context.thread.subject?.incidents[0]))) return
   const key = keyOf('corrected', context)
-  const copy = await proposals.withProposals({ ...context, thread })
-  const [corrected] = copy.thread.subject?.corrected ?? []
-  if (!corrected) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
-  else if (isPublic && (await mayLeaveTrace(context))) {
-    const slo = (await loadSlos(context)).find((each) => each.key === corrected.slo)
-    await putTrace(key.review, correctionTrace(corrected, (await clockOf(context)).zone), slo, context)
-  }
+  const after = { ...context, thread }
+  const review = await threadReview(after)
+  const { zone } = review.clock
+  const [corrected] = (await proposals.withProposals(after)).thread.subject?.corrected ?? []
+  const trace: Trace | undefined = hasUncountedPart(review)
+    ? { zone, about: review.incidents.at(-1)?.startsAt, isLater: true }
+    : corrected && correctionTrace(corrected, zone)
+  if (!trace) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+  else if (isPublic && (await mayLeaveTrace(context))) await putTrace(key.review, trace, review.slo, context)
 }
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
-export async function updateTraces({ thread, isPublic, raw, writes }: SavedTurn, context: Context): Promise<void> {
+export async function updateTraces(turn: SavedTurn, context: Context): Promise<void> {
+  const { thread, isPublic, raw, writes } = turn
   const before = context.thread
   const remove = (kind: 'later' | 'reported') =>
     withStore(context, ({ channelReviews }) => channelReviews.remove(keyOf(kind, context)))
   const hasLeft = before.wasHeard && thread.subject?.review !== before.subject?.review
   if (thread.settledAt !== before.settledAt || hasLeft) await remove('later')
-  await updateCorrection(thread, isPublic, context)
+  await updateCorrection(turn, context)
   const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
   if (!mayReport(before) && !mayReport(thread)) return
   const clock = await clockOf(context)
