@@ -58,6 +58,15 @@ describe("a target that isn't saved", () => {
     expect(result()).toContain(`nobody has given ${invented}`)
   })
 
+  test('may be in words, which back no other target', async () => {
+    const chat = await open(`${OUTAGE}\n14:50 Ana @nines search promises four nines each calendar month`)
+
+    await chat.count(`${COUNT} name=search target=99.5`)
+    expect(result()).toContain('nobody has given 99.5%')
+    await chat.count(`${COUNT} name=search target=99.99 window="calendar month"`)
+    expect(result()).not.toContain('nobody has given')
+  })
+
   test('is on the button, and a corrected window counts', async () => {
     const chat = await open(TOLD, 'set billing 99')
     const reply = await chat.count(`${COUNT} target=99.95 window=7d`)

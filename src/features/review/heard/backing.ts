@@ -9,6 +9,7 @@ import { compact } from '../../../declarations/reply.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
+import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
 import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
@@ -67,23 +68,31 @@ export function daysInThread(at: Ms, talk: readonly ThreadMessage[], zones: read
   return [...new Set(days)]
 }
 
-const NINES = /\b(?:two|three|four|five|half|\d)[ -]nines/i
-const WINDOW = /\d+ ?(?:d|days?|w|weeks?|months?)\b|week|month|quarter|year/gi
+const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
 
 /** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
-const roughWindow = (window: string): string | undefined =>
-  unlessRefused(() => readWindow(inDays(window).replace(/calendar|this/i, '')))
+const daysOf = (window: string): number =>
+  wholeDays(scan(unlessRefused(() => readWindow(inDays(window))) ?? '')[0]?.value ?? Number.NaN)
 
 /** Names a target or a window that neither the thread nor one of the known objectives has. */
 export function findUnbackedObjective(given: Objective, known: readonly Objective[], talk: readonly ThreadMessage[]) {
-  const words = talk.map(wordsOf).join('\n')
-  const numbers = words.replaceAll(',', '.').match(/\d+(?:\.\d+)?/g) ?? []
-  const targets = [...numbers, ...known.map(({ target }) => target)].map(Number)
-  const windows = ['30d', ...(words.match(WINDOW) ?? []), ...known.flatMap(({ window }) => window ?? [])]
+  const texts = talk.map(wordsOf)
+  const { nines = [], length = [] } = Object.groupBy(
+    texts.flatMap((text) => scan(text.slice(0, LONGEST_SCANNED))),
+    ({ kind }) => kind,
+  )
+  const numbers = texts.flatMap((text) => text.replaceAll(',', '.').match(/\d+(?:\.\d+)?/g) ?? [])
+  const inWords = nines.map(({ value }) => (100 * value).toPrecision(12))
+  const targets = [...numbers, ...inWords, ...known.map(({ target }) => target)].map(Number)
+  const windows = [
+    ...known.map(({ window }) => daysOf(window ?? '')),
+    ...length.map(({ value }) => wholeDays(value)),
+    30,
+  ]
   const { target, window } = given
   return compact([
-    target !== undefined && !targets.includes(Number(target)) && !NINES.test(words) && `${target}%`,
-    window && ![...new Set(windows)].some((each) => roughWindow(each) === roughWindow(window)) && window,
+    target !== undefined && !targets.includes(Number(target)) && `${target}%`,
+    window && !windows.includes(daysOf(window)) && window,
   ])
 }
 
