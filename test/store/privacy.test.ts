@@ -142,7 +142,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
       expect(await storedAfter(0)).toContain('practice/U0GRACE')
       await say(`${command} privacy delete`)
       // A review's zone is the team's, and names nobody.
-      const stored = (await storedAfter(0)).replace(/(?:firstZone|toldAt\W+\d+\W+zone)\W+Asia\/Tokyo/g, '')
+      const stored = (await storedAfter(0)).replace(/(?:firstZone|(?:toldAt\W+\d+|subject)\W+zone)\W+Asia\/Tokyo/g, '')
       expect(stored.match(/.{0,90}(?:U0GRACE|Tokyo)/g)).toBeNull()
       expect(stored).not.toContain(mention('U0GRACE'))
       expect(await storedAfter(0)).toContain('zebra')

@@ -131,7 +131,8 @@ describe('only a card that may change is redrawn', () => {
       })
       expect(world.texts()).toHaveLength(2 * older + 2)
       expect(world.texts().at(-2)).toContain('28 minutes left after it')
-      return statements.length
+      // The team's terms are read again every few seconds of real time.
+      return statements.filter((each) => !each.includes('"terms"')).length
     }
     expect(await statementsWith(8)).toBe(await statementsWith(1))
   })
