@@ -109,8 +109,14 @@ function backs(known: Figure, { unit, value, rounding, mayBeAfternoon }: Figure)
   return distance <= rounding + 1e-9 * Math.abs(value)
 }
 
+/** In "in 2025 $702", the scanner would give the sign to the number before it. */
+const BEFORE_MONEY = /(?<=\d) (?=[$€£¥]\d)/g
+
 const withoutNames = (text: string): string =>
-  text.replace(WITH_SLASHES, (day) => '_'.repeat(day.length)).replace(NAME, (name) => '_'.repeat(name.length))
+  text
+    .replace(WITH_SLASHES, (day) => '_'.repeat(day.length))
+    .replace(NAME, (name) => '_'.repeat(name.length))
+    .replace(BEFORE_MONEY, ';')
 
 /** A setting that counts in seconds without saying so, and its number. */
 const IN_SECONDS =
