@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
 import type { Outcome } from '../../src/bot/turn/outcome.ts'
+import { PROMPT_THREAD } from '../../src/declarations/adapter.ts'
 import { asCall } from '../../src/declarations/call.ts'
 import { findCommand } from '../../src/declarations/command.ts'
 import {
@@ -28,9 +29,6 @@ export const terminalOf = (out: NodeJS.WriteStream): Terminal => ({
   width: Math.min(100, out.isTTY === true ? out.columns || 100 : 100),
   isScreen: out.isTTY === true,
 })
-
-/** Every run goes on in the same thread. */
-export const PROMPT_THREAD = 'prompt'
 
 /** Silence suits a chat, but at a prompt it looks like a fault. */
 const NO_ANSWER = 'I have no answer to that. Type "help" to see what I can do.'

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { decodeFile } from '../../src/bot/turn/download.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
+import { TERMINAL } from '../../src/declarations/adapter.ts'
 import { type Raw, sloCall } from '../../src/declarations/call.ts'
 import { type Commands, findCommand, findSubcommand, isAskable } from '../../src/declarations/command.ts'
 import { type Asker, INSIDER } from '../../src/declarations/context.ts'
@@ -68,15 +69,12 @@ export const NAMELESS = 'you'
 
 /** The person at the console. */
 export const operator = (now: Temporal.Instant): Asker => ({
-  workspace: 'console',
+  ...TERMINAL,
   person: 'operator',
   name: NAMELESS,
-  place: 'console',
-  direct: true,
   ...INSIDER,
   manager: true,
   isDirect: async () => false,
-  zone: async () => Temporal.Now.timeZoneId(),
   now,
 })
 

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createMcpHandler, localhostAllowedOrigins } from '@modelcontextprotocol/server'
 import type { Bot } from '../../src/bot/bot.ts'
 import { createInFlight } from '../../src/bot/platform/in-flight.ts'
-import type { LogProblem } from '../../src/declarations/adapter.ts'
+import { type LogProblem, PROMPT_THREAD, TERMINAL } from '../../src/declarations/adapter.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { createHttp, HEALTHZ, type HttpOptions } from '../../src/ops/http.ts'
@@ -39,6 +39,12 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
   throw new HttpError(400, 'The body has to be one JSON-RPC message.')
 }
 
+/** The terminal is a direct chat, which no other thread hears of. So its gate has to stand in that chat. */
+const gateAsker = (asker: Asker): Asker =>
+  asker.workspace === TERMINAL.workspace && asker.place === TERMINAL.place
+    ? { ...asker, ...TERMINAL, conversation: { id: PROMPT_THREAD } }
+    : asker
+
 export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
   const authenticate = createAccess(access)
   const serverFor = createServers(bot, ['documents', 'channel'])
@@ -59,7 +65,7 @@ export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
       if (!['slo', 'min'].includes(name) || value.trim() === '' || searchParams.getAll(name).length > 1)
         throw new HttpError(400, 'I take slo and min, each once and with a value, as in ?slo=checkout&min=25.')
     const { slo, min } = Object.fromEntries(searchParams)
-    const { answer } = await bot.read(sloCall('gate', { slo, min }), asker)
+    const { answer } = await bot.read(sloCall('gate', { slo, min }), gateAsker(asker))
     if ('allowed' in answer) return Response.json(answer, { status: answer.allowed ? 200 : 409 })
     if (answer.type === 'bug') return Response.json(answer, { status: 500 })
     throw new HttpError(UNAVAILABLE.includes(answer.code ?? '') ? 503 : 400, answer.message ?? '')

@@ -1,6 +1,6 @@
 // The subcommands that need no chat platform: `ask`, the prompt, the demo, and JSON lines.
 
-import { PROMPT_THREAD, runPrompt, usualGreeting } from '../../adapters/console/app.ts'
+import { runPrompt, usualGreeting } from '../../adapters/console/app.ts'
 import { answerOnce, type Question } from '../../adapters/console/ask.ts'
 import { answerJsonLines } from '../../adapters/console/json-lines.ts'
 import { operator } from '../../adapters/console/receive.ts'
@@ -9,7 +9,7 @@ import type { Bot } from '../bot/bot.ts'
 import { threadKey } from '../bot/thread/conversation.ts'
 import { parseThread } from '../bot/thread/row.ts'
 import { describeFaults } from '../content/faults.ts'
-import { createPoster, type Event, type Poster, type Route } from '../declarations/adapter.ts'
+import { createPoster, type Event, type Poster, PROMPT_THREAD, type Route } from '../declarations/adapter.ts'
 import type { Block } from '../declarations/reply.ts'
 import { isReview } from '../declarations/thread.ts'
 import type { Log } from '../ops/log.ts'

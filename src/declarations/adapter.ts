@@ -4,6 +4,17 @@ import type { Asker } from './context.ts'
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 
+/** Where the person at the terminal asks. */
+export const TERMINAL = {
+  workspace: 'console',
+  place: 'console',
+  direct: true,
+  zone: async (): Promise<string> => Temporal.Now.timeZoneId(),
+}
+
+/** Every run of the terminal goes on in the same thread. */
+export const PROMPT_THREAD = 'prompt'
+
 export type PostOutcome =
   /** `reference` locates the message well enough to edit it later, from any replica. */
   | { readonly outcome: 'posted'; readonly reference: string }

@@ -7,6 +7,7 @@ import { parse } from 'yaml'
 import type { Bot } from '../../src/bot/bot.ts'
 import { checkPrometheus } from '../../src/cli/prometheus-doctor.ts'
 import { commands } from '../../src/commands.ts'
+import { sloCall } from '../../src/declarations/call.ts'
 import { createClient, LIMITS } from '../../src/prometheus/client.ts'
 import type { PrometheusConfig } from '../../src/prometheus/config.ts'
 import { openPrometheus } from '../../src/prometheus/prometheus.ts'
@@ -229,7 +230,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   })
 
   test('a gap is offered for logging, and then counts as an estimate', async () => {
-    const { say, press } = await connected('dead')
+    const { say, press, who } = await connected('dead')
+    const gate = await bot.read(sloCall('gate'), who)
+    expect(plainReply(gate)).toContain('Nothing was counted for 35 minutes')
     expect((await say('/slo checkout')).text).toContain('Nothing was counted for 35 minutes')
     await press('Log the gap')
     await say('/slo edit last yesterday 10:02-10:42')

@@ -10,12 +10,14 @@ import { compare, div, mul, ratio, sign, toNumber } from '../../math/rational.ts
 import { plainBlock } from '../../replies/plain-text.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { count } from '../../values/literals.ts'
-import { dependsText } from './assumptions.ts'
+import { dependsText, toldOn, withoutProposals } from './assumptions.ts'
 import { loadStatus } from './budget-status.ts'
 import { correctedNameText, placeKey, sloMeant, withStore } from './command-context.ts'
+import { statusWithIncidents } from './cost.ts'
+import { incidentsOfOutages } from './incident-time.ts'
 import type { SloStatus } from './ledger.ts'
 import { isMeasured, withIncidents } from './measured.ts'
-import { measuredTrouble } from './measured-text.ts'
+import { gapsText, measuredTrouble, unloggedGaps } from './measured-text.ts'
 import { sloName } from './options.ts'
 import { balanceInSeconds, secondsAnswer, statusLine } from './status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from './unlogged-budget.ts'
@@ -40,7 +42,9 @@ const hasEnough = ({ left, budget }: SloStatus, min: number | undefined): boolea
   min === undefined ? sign(left) > 0 : compare(left, mul(budget, ratio(min, 100))) >= 0
 
 /** Whether the gate would close if every report that nobody has logged were a further outage of this SLO. */
-function mayClose(status: SloStatus, { counted, named, assumed }: UnloggedEffect, min: number | undefined): boolean {
+function mayClose(status: SloStatus, effect: UnloggedEffect, min: number | undefined): boolean {
+  const { counted, named, assumed, without } = effect
+  if (dependsText(without as SloStatus)) return true
   const reported = [...counted, ...named, ...(assumed?.outages ?? [])].map(({ incident }) => incident)
   // One without a length or an end may have cost anything.
   if (reported.some((incident) => !incident?.endsAt)) return true
@@ -48,7 +52,15 @@ function mayClose(status: SloStatus, { counted, named, assumed }: UnloggedEffect
   return reported.length > 0 && !hasEnough(withIncidents(status, all), min)
 }
 
-function decide(status: SloStatus, effect: UnloggedEffect, min: number | undefined): [GateAnswer['reason'], string] {
+/** Whether what the gate's own conversation has told, or waits to have confirmed, would close it. Only the terminal's gate has one. */
+function mayCloseInThread(corrected: SloStatus, { thread, uncounted }: Context, min: number | undefined): boolean {
+  const told = incidentsOfOutages(toldOn(corrected.slo, thread.subject), corrected.clock)
+  const status = statusWithIncidents(corrected, told)
+  const isRunning = told.some(({ endsAt, planned }) => endsAt === null && !planned)
+  return uncounted !== undefined || isRunning || !status.met || !hasEnough(status, min)
+}
+
+function decide(status: SloStatus, isInDoubt: boolean, min: number | undefined): [GateAnswer['reason'], string] {
   const { name } = status.slo
   const running = status.incidents.find(({ endsAt, planned }) => endsAt === null && !planned)
   if (running) return ['running', `No, #${running.number} on ${name} is still running.`]
@@ -56,7 +68,7 @@ function decide(status: SloStatus, effect: UnloggedEffect, min: number | undefin
   if (trouble) return ['running', `No, ${name} ${trouble.verb} ${trouble.what}.`]
   if (!status.met || !hasEnough(status, min))
     return ['budget', min ? `No, less than ${min}% of the budget is left.` : 'No, the budget is spent.']
-  if (dependsText(effect.without as SloStatus) || mayClose(status, effect, min))
+  if (isInDoubt)
     return [
       'unconfirmed',
       'Not until somebody confirms or dismisses a reported outage, in its thread or under `/slo incidents`.',
@@ -92,10 +104,13 @@ export const gate = subcommand({
         EXAMPLE,
       )
     if (min === undefined) await checkNoPolicy(context)
-    const status = await loadStatus(slo, context, await clockOf(context))
+    const corrected = await loadStatus(slo, context, await clockOf(context))
+    const status = withoutProposals(corrected) ?? corrected
     const effect = unloggedEffect(status, await loadUnloggedOutages(context, true))
-    const [reason, verdict] = decide(status, effect, min)
-    const message = compact([verdict, plainBlock(text(...statusLine(status))), unloggedText([effect])]).join(' ')
+    const isInDoubt = mayClose(status, effect, min) || mayCloseInThread(corrected, context, min)
+    const [reason, verdict] = decide(status, isInDoubt, min)
+    const gaps = isMeasured(status) && gapsText(unloggedGaps(status), status)
+    const message = compact([verdict, plainBlock(text(...statusLine(status))), gaps, unloggedText([effect])]).join(' ')
     return {
       blocks: [text(message)],
       answer: {

@@ -145,7 +145,7 @@ const withoutEndedTraces = (all: readonly UnloggedOutage[]): UnloggedOutage[] =>
 
 /**
  * All that a channel's members see. The review that changed last comes first.
- * @param earlier in a direct chat, the keys of the reviews that it has moved on from, which are all that it sees
+ * @param earlier in a direct chat, the keys of its own reviews, which are all that it sees
  */
 export async function readUnloggedOutages(
   store: Store,
@@ -235,7 +235,10 @@ const isOnlyForBudget = ({ isJoined, overheard }: UnloggedOutage): boolean =>
  */
 export async function loadUnloggedOutages(context: Context, isForBudget = false): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
-  const earlier = asker.direct ? (thread.earlier ?? []).flatMap(({ call }) => call.raw.review ?? []) : undefined
+  const own = isForBudget && thread.subject?.review
+  const earlier = asker.direct
+    ? compact([own, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
+    : undefined
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
     return []
   const channel = placeKey(asker)

@@ -83,6 +83,38 @@ test.each(['told', 'dismissed'])('a relapse without times is no yes until it is 
   expect((await ask('')).status).toBe(200)
 })
 
+const AT_PROMPT = { workspace: 'console', place: 'console', direct: true, conversation: { id: 'prompt' } }
+
+test.each([
+  ['checkout was down yesterday from 09:00 to 12:00', 409],
+  ['checkout was down yesterday from 09:00 to 12:00 || /new', 409],
+  ['checkout was down for 3 hours', 409],
+  ['checkout fell over at 16:42', 409],
+  ['/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00', 409],
+  ['/slo log checkout today 09:00-09:10 || it is down again', 409],
+  ['/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00 || no', 200],
+  ['checkout was down yesterday from 09:00 to 09:30', 200],
+  ['checkout was down yesterday from 09:00 to 10:00 || log it', 200],
+])('a token of the terminal knows what was said there: %s', async (said, status) => {
+  const { chat, token, gate } = await openApi()
+  await chat.say(`${SAVED} || ${said}`, AT_PROMPT)
+
+  expect(await gate(await token(AT_PROMPT))).toMatchObject({
+    status,
+    reason: status === 200 ? 'enough' : expect.any(String),
+  })
+})
+
+test("a direct chat's typed verdict doesn't pass over the outage that it has just been told", async () => {
+  const { chat } = await openApi()
+  const { text } = await chat.say(
+    `${SAVED} || checkout was down yesterday from 09:00 to 12:00 || /slo deploy`,
+    AT_PROMPT,
+  )
+
+  expect(text).toMatch(/^That depends on an outage that nobody has logged/)
+})
+
 test('a small correction leaves it open', async () => {
   const { ask } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 09:25')
 

@@ -6,20 +6,25 @@ import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
+import { proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
 import { threadReview } from '../record/load.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
 import { undoInOwnThread } from './settle.ts'
 
+async function withUncounted(context: Context): Promise<Context> {
+  const isOpen = context.thread.subject?.review !== undefined && hasUncountedPart(await threadReview(context))
+  return isOpen ? { ...context, uncounted: "a part that isn't counted yet" } : context
+}
+
 async function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): Promise<Reply> {
   const run = (each: Context): Promise<Reply> => subcommand.call(call.raw, each)
   // If one subcommand calls another, the outer one says what's left out.
   if (context.budgets) return run(context)
   if (subcommand.changes) return withUnloggedBalances(call, context, run)
-  if (!statesBudget(call)) return run(context)
-  const isOpen = context.thread.subject?.review !== undefined && hasUncountedPart(await threadReview(context))
-  return withUnloggedBudgets(call, isOpen ? { ...context, uncounted: "a part that isn't counted yet" } : context, run)
+  if (call.form === 'gate') return run(await withUncounted(await proposals.withProposals(context)))
+  return statesBudget(call) ? withUnloggedBudgets(call, await withUncounted(context), run) : run(context)
 }
 
 async function runInChannel(subcommand: Subcommand, given: Call, context: Context): Promise<Reply> {
