@@ -15,6 +15,8 @@ export interface ListedOutage extends Omit<ChannelReviewRow, keyof InPlace> {
 }
 
 const isOfReview = sql`workspace = r.workspace and place = r.place and review = r.review`
+/** A mere length may be a sum. But not once it has been taken for another incident, or told apart from one. */
+const isCompared = sql`(r.subject like '%"joined":%' or r.subject like '%"isApart":true%')`
 const isPublicLine = sql<boolean>`incident is null and removed = 0 and private_to is null and kind <> 'unsorted'`
 
 export function storedChannelReviews(db: Db) {
@@ -29,6 +31,7 @@ export function storedChannelReviews(db: Db) {
       from channel_reviews r left join unlogged_incidents u
         on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
       where r.workspace = ${workspace} and ${test(place)} and r.told_by <> 'guests' and (u.outages like '%"from"%'
+        or (u.outages is not null and ${isCompared})
         or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
         or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
       order by r.changed_at desc, r.review, u.number desc`,

@@ -166,6 +166,33 @@ describe('two outages', () => {
   })
 
   test.each([
+    ['Same outage', 25],
+    ['Different incident', 55],
+  ])(
+    'a length that was taken for a logged outage is named in a verdict that it would turn: %s',
+    async (label, minutes) => {
+      const { thread, verdict, spent } = await open()
+      await thread('live', LIVE).say('/slo log checkout today 14:02-14:27')
+      expect((await thread('retro').say('checkout was down for 30 minutes yesterday')).text).toContain(
+        "I assume that's #1",
+      )
+
+      const asked = await verdict()
+      expect(asked.text).toMatch(/^That depends.*25 spent.*If it's another one, checkout is over budget by 12/s)
+      await thread('any').press(asked, label)
+      expect([(await verdict()).text.startsWith('Yes'), await spent()]).toEqual([minutes < 43, minutes])
+    },
+  )
+
+  test("a far greater length isn't taken for that day's outage", async () => {
+    const { thread, verdict } = await open()
+    await thread('live', LIVE).say('/slo log checkout today 14:02-14:12')
+
+    expect((await thread('retro').say('checkout was down for 4 hours yesterday')).text).toMatch(/^Over budget by 207/)
+    expect((await verdict()).text).toMatch(/^That depends/)
+  })
+
+  test.each([
     [REPORT, 'lesson: canary first', true],
     ['/slo log checkout today 14:02-14:27', 'yes', true],
     [REPORT, 'what did it cost?', false],

@@ -10,6 +10,7 @@ import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { haveSameClockTimes, isSameDay, LEEWAY_MS, type Sameness, sameness } from '../../slo/same-outage.ts'
 import { isOnSlo } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
@@ -50,8 +51,12 @@ type Match = Known & { readonly match: Sameness | 'offered' }
 function matchOfOutage(report: Incident, isDated: boolean, all: readonly Known[], { clock }: Review) {
   // A bare length could be of any day.
   if (!report.clocked && !isDated) return undefined
+  const now = clock.now.epochMilliseconds
+  // People round a length, but ten minutes don't become four hours.
+  const isFarLonger = (known: Incident): boolean =>
+    !report.clocked && known.endsAt !== null && incidentLength(report, now) > 2 * incidentLength(known, now)
   const matches = all.flatMap((each): Match | [] => {
-    const match = sameness(report, each.incident, clock)
+    const match = !isFarLonger(each.incident) && sameness(report, each.incident, clock)
     return match ? { ...each, match } : []
   })
   const sure = matches.filter(({ match }) => match === 'same')
