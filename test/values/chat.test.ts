@@ -71,6 +71,7 @@ const CASES = [
   ['overnight', 'night'],
   ['25m', '25m'],
   ['1h47', '107m'],
+  ['down for 3:30 minutes', '3.5m'],
   ['an hour and a half', '90m'],
   ['a quarter of an hour', '15m'],
   ['an hour and forty-six', '106m'],

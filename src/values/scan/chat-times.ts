@@ -145,16 +145,18 @@ function judgeFigures(groups: Groups, context: Context): Candidate['verdict'] {
   return !isYear && (minute ? isHourAndMinute : isHour)(groups, context) ? 'sure' : 'possible'
 }
 
-/** "It took 1:30", but not "planned for 1:30". */
-const isColonLength = ({ hours, second }: Groups, cue: string): boolean =>
-  cue === 'for' ? Boolean(hours ?? second) : cue !== 'after' && BEFORE_LENGTH.has(cue)
+/** "It took 1:30" and "for 3:12 minutes", but not "planned for 1:30". */
+const isColonLength = ({ hours, second }: Groups, { cue, next }: Context): boolean =>
+  cue === 'for'
+    ? Boolean(hours ?? second ?? ['min', 'mins', 'minutes'].includes(next))
+    : cue !== 'after' && BEFORE_LENGTH.has(cue)
 
 function judge(groups: Groups, text: string, range: TextRange): Candidate['verdict'] {
   const { hour, mark, half, oclock, named, past, to, spoken, alone } = groups
   const context = contextOf(text, range)
   const { cue, next } = context
   if (half || oclock || named || alone) return 'sure'
-  if (mark === ':') return isColonLength(groups, cue) ? 'no' : 'sure'
+  if (mark === ':') return isColonLength(groups, context) ? 'no' : 'sure'
   if (isAmount(wordsAfter(text, range.to))) return 'no'
   if (!(past || to || spoken)) return judgeFigures(groups, context)
   const isTime = hour

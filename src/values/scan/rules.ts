@@ -99,6 +99,10 @@ export const RULES: readonly Rule[] = [
     String.raw`(\d{1,3}):(\d{2})(?::(\d{2}))?\s?(?:h|hrs?|hours?)(?![a-zà-ž])`,
     ([, h, m, s = '0']) => Number(h) * HOUR + Number(m) * MINUTE + Number(s),
   ),
+  // Without a word for how long, "14:02 minutes later" may be a time of day.
+  rule('length', String.raw`(\d{1,3}):([0-5]\d)\s?min(?:ute)?s?(?![a-zà-ž])`, ([, m, s], before) =>
+    LASTS.test(before) ? Number(m) * MINUTE + Number(s) : undefined,
+  ),
   rule(
     'time',
     `(?:(?<day>${DAY})(?:T|,? (?:at |around )?))?(?<time>${TIME})(?<zone>${ZONE})?(?: on (?<onDay>${DAY}))?`,
