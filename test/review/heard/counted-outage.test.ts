@@ -1,6 +1,7 @@
 // What `slo outage` counts and its button keeps is what the thread says, whatever a language model leaves out or makes up.
 
 import { afterAll, describe, expect, test } from 'vitest'
+import { sloCall } from '../../../src/declarations/call.ts'
 import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
 import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, said, when } from './thread.ts'
@@ -43,6 +44,32 @@ describe('a time without a day', () => {
     const { labels } = await (await open('00:55 Raj down 23:05 to 23:41 UTC')).count('phases="100% 23:05-23:41 UTC"')
 
     expect(labels[0]).toBe('Keep 00:05–00:41, 100%')
+  })
+})
+
+describe('a date', () => {
+  const LATER = Temporal.Instant.from('2026-11-23T16:00:00Z')
+  async function countLater(date: string, more = '') {
+    const chat = await open('14:45 Raj down from 14:05 to 14:41, a third of charges')
+    const now = LATER.epochMilliseconds
+    chat.thread.messages.push({ author: 'Ana', text: more || 'back to this', at: now - 60_000 })
+    model.says(calls('slo ask'), calls(`slo outage phases="${date} 14:05-14:41 33%"`), wrote('Words.'))
+    await chat.say('what did that cost us?', { now: LATER, recent: async () => ({ messages: chat.thread.messages }) })
+    return result()
+  }
+
+  test.each(['2026-11-19', '2026-11-21', '2026-11-23'])("isn't backed by a time of another day: %s", async (date) => {
+    expect(await countLater(date)).toContain(`nobody has given the date ${date}`)
+  })
+
+  test.each([
+    ['2026-11-20', ''],
+    ['2026-11-20', 'so it was 14:05 to 14:41'],
+    ['2026-11-19', 'that was on Thursday'],
+    ['2026-11-19', 'that was 4 days ago'],
+    ['2026-11-19', 'that was last week'],
+  ])('%s is backed by the thread: “%s”', async (date, more) => {
+    expect(await countLater(date, more)).toContain('Counted:')
   })
 })
 
@@ -163,6 +190,23 @@ test.each(['managers', 'postmortem'])('an empty draft for %s comes from the thre
 })
 
 describe('Keep', () => {
+  test.each([
+    ['planned', '33%', 712.8, 'Update to 14:05–14:41, 33%'],
+    ['100%', 'planned', 0, 'Update to 14:05–14:41, 100%, planned'],
+  ])(
+    'takes the same times for the same outage if only their being planned changes: %s, then %s',
+    async (first, then, spent, label) => {
+      const chat = await open()
+      await chat.keep(`phases="14:05-14:41 ${first}"`)
+      const reply = await chat.count(`phases="14:05-14:41 ${then}"`)
+      await chat.pressFirst(reply)
+
+      expect([reply.answer.spentSeconds, reply.labels[0]]).toEqual([spent, label])
+      expect(await chat.record()).toMatchObject({ incidents: [{}] })
+      expect((await chat.send({ call: sloCall('measure', { what: 'cost' }) })).answer.spentSeconds).toBe(spent)
+    },
+  )
+
   test('stores planned work as planned', async () => {
     const chat = await open()
     const reply = await chat.count('phases="14:05-14:41 planned"')

@@ -8,7 +8,7 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { chatValuesIn } from '../../../values/scan/chat.ts'
+import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
 import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
@@ -68,6 +68,36 @@ export function daysInThread(at: Ms, talk: readonly ThreadMessage[], zones: read
   return [...new Set(days)]
 }
 
+/** The days that a message names, as dates. One that could be any, such as "last week", is undefined. */
+function daysNamedIn({ message, values }: Source, zone: string): (string | undefined)[] {
+  const clock = { now: Temporal.Instant.fromEpochMilliseconds(message.at), zone }
+  const isVague =
+    values.some((value) => value.kind === 'length' && value.seconds * 1000 >= DAY_MS) ||
+    scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ kind }) => kind === 'period')
+  const named = values.flatMap((value) => (value.kind === 'day' ? [pastDayOf(value.day, clock)?.toString()] : []))
+  return isVague ? [undefined] : named
+}
+
+/**
+ * Whether an outage may have begun on that day: the record or a message names it, or people wrote then. Messages after the last one that
+ * has its time of day don't count, or a question on Monday would move Friday's outage.
+ */
+function isOnKnownDay(at: Ms, sources: readonly Source[], recorded: readonly Ms[], zones: readonly string[]): boolean {
+  const [zone = 'UTC'] = zones
+  const typedAt = compact(sources.map((source) => isTyped(at, source, zones) && source.message.at))
+  const until = typedAt.length > 0 ? Math.max(...typedAt) : Infinity
+  const written = sources.map(({ message }) => message.at).filter((each) => each <= until)
+  if (written.some((each) => at > each - DAY_MS && at < each + DAY_MS / 2)) return true
+  if (recorded.some((each) => Math.abs(each - at) < DAY_MS)) return true
+  // "Thursday night" goes on after midnight.
+  const dates = [at, at - DAY_MS / 4].flatMap((each) => zones.map((one) => `${dateOf(each, one)}`))
+  return sources.some(
+    (source) =>
+      dates.some((date) => wordsOf(source.message).includes(date)) ||
+      daysNamedIn(source, zone).some((day) => day === undefined || dates.includes(day)),
+  )
+}
+
 const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
 
 /** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
@@ -112,11 +142,11 @@ export function findUnbacked(
   const known = record.incidents.flatMap(splitIntoPhases)
   const lines = record.lines.map(({ text, happenedAt }) => ({ author: '', text, at: happenedAt ?? 0 }))
   const sources = [...talk, ...lines].map((message): Source => ({ message, values: valuesOf(message) }))
-  const instants = [
+  const recorded = compact([
     ...known.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt]),
     ...placeSpells(facts).flatMap(({ from, to }) => [from, to]),
-    ...sources.flatMap(({ message }) => [message.at, message.editedAt]),
-  ].flatMap((at) => at || [])
+  ])
+  const instants = [...recorded, ...compact(sources.flatMap(({ message }) => [message.at, message.editedAt]))]
   const typedLengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
   const lengths = [...new Set(typedLengths)].filter((seconds) => seconds >= 60)
   const zones = [...new Set([zone, 'UTC', ...phases.flatMap((each) => each.zone ?? [])])]
@@ -153,5 +183,9 @@ export function findUnbacked(
     ...(from === undefined && !isLength(seconds) ? [lengthText(seconds)] : []),
     ...(percent !== undefined && !isShare(percent) ? [percentText(percent)] : []),
   ])
+  const start = phases[0]?.from
+  const days = compact([...recorded, facts.day && Date.parse(`${facts.day}T12:00Z`)])
+  if (start !== undefined && unbacked.length === 0 && !isOnKnownDay(start, sources, days, zones))
+    return [`the date ${dateOf(start, zone)}`]
   return [...new Set(unbacked)]
 }

@@ -80,7 +80,8 @@ function findNews({ record, review, isMoved }: Counted): News[] {
   }
   return review.incidents.flatMap((incident) => {
     const old = record.incidents.find(({ id }) => id === incident.id)
-    const isSame = old && haveSamePhases(old, incident) && isShareOpen(old) === isShareOpen(incident)
+    const isSame =
+      old?.planned === incident.planned && haveSamePhases(old, incident) && isShareOpen(old) === isShareOpen(incident)
     if (isSame && !isMoved) return []
     const another = old ? 'no' : review.incidents[1] && 'yes'
     return { ...incidentNews(incident, review), name: affectedService(review, incident).slo?.name, another }

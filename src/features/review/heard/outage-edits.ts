@@ -63,6 +63,8 @@ const isSameDay = (a: Phase, b: Phase, zone: string): boolean =>
   dateOf(a.startsAt, zone).equals(dateOf(b.startsAt, zone))
 const isAlike = (a: Phase, b: Phase, zone: string): boolean =>
   isSameDay(a, b, zone) && endOf(a) - a.startsAt === endOf(b) - b.startsAt
+const hasSameTimes = (a: Incident, b: Incident): boolean =>
+  a.clocked === 1 && a.startsAt === b.startsAt && a.endsAt === b.endsAt
 const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ percent }) => percent !== undefined)
 
 /** The review's incidents that are this outage. One that it overlaps always is, so that keeping it twice counts it once. */
@@ -104,6 +106,7 @@ function changeEdits(given: ReportedIncident, same: readonly ReviewedIncident[],
   return compact<Edit>([
     isNew && same.length > 1 && { op: 'join-incidents', ids: same.map(({ id }) => id) },
     isNew && { op: 'set-phases', id: kept.id, phases: all },
+    given.planned !== kept.planned && { op: 'change-incident', id: kept.id, set: { planned: given.planned } },
     isOpen !== wasOpen && { op: 'change-incident', id: kept.id, set: { openShare: isOpen ? {} : undefined } },
   ])
 }
@@ -207,7 +210,8 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
   const edits = given.incidents.flatMap((whole, at): Edit[] => {
     const incident = given.isEndUnknown && at === given.incidents.length - 1 ? withoutLastPhase(whole) : whole
     if (!incident) return startEdits(whole, record)
-    const own = [...unmatched].filter(({ planned }) => planned === incident.planned)
+    // Planned work may overlap an outage. But with the very same times, one corrects the other.
+    const own = [...unmatched].filter((each) => each.planned === incident.planned || hasSameTimes(each, incident))
     const same = findSame(incident, own, args.another, record.clock.zone)
     for (const each of same) unmatched.delete(each)
     if (!same[0]) return [addEdit(incident, service)]
