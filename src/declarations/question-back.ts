@@ -47,6 +47,8 @@ export interface Proposal {
   readonly replaces?: readonly Outage[] | undefined
   /** It came with a question about the budget, so a correction of it gets a figure too. */
   readonly isOfSum?: true
+  /** The zone that a correction's times were given in, since whoever reads it later may have another. */
+  readonly zone?: string | undefined
 }
 
 /** It asks for a yes, for one of several calls, or for the value of one option. */

@@ -10,11 +10,10 @@ import { compare, div, mul, ratio, sign, toNumber } from '../../math/rational.ts
 import { plainBlock } from '../../replies/plain-text.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { count } from '../../values/literals.ts'
-import { dependsText, toldOn, withoutProposals } from './assumptions.ts'
+import { statusAsTold } from './as-told.ts'
+import { dependsText, withoutProposals } from './assumptions.ts'
 import { loadStatus } from './budget-status.ts'
 import { correctedNameText, placeKey, sloMeant, withStore } from './command-context.ts'
-import { statusWithIncidents } from './cost.ts'
-import { incidentsOfOutages } from './incident-time.ts'
 import type { SloStatus } from './ledger.ts'
 import { isMeasured, withIncidents } from './measured.ts'
 import { gapsText, measuredTrouble, unloggedGaps } from './measured-text.ts'
@@ -52,27 +51,27 @@ function mayClose(status: SloStatus, effect: UnloggedEffect, min: number | undef
   return reported.length > 0 && !hasEnough(withIncidents(status, all), min)
 }
 
+const runningIn = ({ incidents }: SloStatus) => incidents.find(({ endsAt, planned }) => endsAt === null && !planned)
+
 /** Whether what the gate's own conversation has told, or waits to have confirmed, would close it. Only the terminal's gate has one. */
-function mayCloseInThread(corrected: SloStatus, { thread, uncounted }: Context, min: number | undefined): boolean {
-  const told = incidentsOfOutages(toldOn(corrected.slo, thread.subject), corrected.clock)
-  const status = statusWithIncidents(corrected, told)
-  const isRunning = told.some(({ endsAt, planned }) => endsAt === null && !planned)
-  return uncounted !== undefined || isRunning || !status.met || !hasEnough(status, min)
+async function mayCloseInThread(corrected: SloStatus, context: Context, min: number | undefined): Promise<boolean> {
+  const status = await statusAsTold(corrected, context)
+  return Boolean(context.uncounted ?? runningIn(status)) || !status.met || !hasEnough(status, min)
 }
 
-function decide(status: SloStatus, isInDoubt: boolean, min: number | undefined): [GateAnswer['reason'], string] {
+const UNCONFIRMED =
+  'Not until somebody confirms or dismisses a reported outage, in its thread or under `/slo incidents`.'
+const UNSETTLED = `Not until you log or confirm what you've told me in the terminal. To drop it, say "start over" there.`
+
+function decide(status: SloStatus, doubt: string | false, min: number | undefined): [GateAnswer['reason'], string] {
   const { name } = status.slo
-  const running = status.incidents.find(({ endsAt, planned }) => endsAt === null && !planned)
+  const running = runningIn(status)
   if (running) return ['running', `No, #${running.number} on ${name} is still running.`]
   const trouble = isMeasured(status) && measuredTrouble(status)
   if (trouble) return ['running', `No, ${name} ${trouble.verb} ${trouble.what}.`]
   if (!status.met || !hasEnough(status, min))
     return ['budget', min ? `No, less than ${min}% of the budget is left.` : 'No, the budget is spent.']
-  if (isInDoubt)
-    return [
-      'unconfirmed',
-      'Not until somebody confirms or dismisses a reported outage, in its thread or under `/slo incidents`.',
-    ]
+  if (doubt) return ['unconfirmed', doubt]
   return ['enough', min ? `Yes, at least ${min}% of the budget is left.` : "Yes, there's budget to deploy."]
 }
 
@@ -107,8 +106,10 @@ export const gate = subcommand({
     const corrected = await loadStatus(slo, context, await clockOf(context))
     const status = withoutProposals(corrected) ?? corrected
     const effect = unloggedEffect(status, await loadUnloggedOutages(context, true))
-    const isInDoubt = mayClose(status, effect, min) || mayCloseInThread(corrected, context, min)
-    const [reason, verdict] = decide(status, isInDoubt, min)
+    const doubt = mayClose(status, effect, min)
+      ? UNCONFIRMED
+      : (await mayCloseInThread(corrected, context, min)) && UNSETTLED
+    const [reason, verdict] = decide(status, doubt, min)
     const gaps = isMeasured(status) && gapsText(unloggedGaps(status), status)
     const message = compact([verdict, plainBlock(text(...statusLine(status))), gaps, unloggedText([effect])]).join(' ')
     return {

@@ -161,7 +161,10 @@ export function unloggedEffect(
     each.overheard?.reported ? 'reports' : 'others',
   )
   const isOpen =
-    mayTurn || others.some((each) => each.slo) || (reports.length > 0 && !withAll([...counted, ...reports]).met)
+    mayTurn ||
+    counted.some(({ isPartial }) => isPartial) ||
+    others.some((each) => each.slo) ||
+    (reports.length > 0 && !withAll([...counted, ...reports]).met)
   const isRunning = counted.some(({ incident }) => incident?.endsAt === null)
   const without = { ...status, mayBeWorse: isOpen || isRunning || !whole.met }
   // A thread that was joined has been told so, and could have objected.
@@ -203,9 +206,12 @@ function countedText(effect: UnloggedEffect, isIncluded: boolean): string {
   const where = counted.every(({ isElsewhere }) => isElsewhere) ? ' from another channel' : ''
   const listed = `${what}${where} that nobody has logged (${outagesText(counted, without.clock)})`
   const standing = `${other.slo.name} ${other.met ? 'has' : 'is'} ${leftText(other).toLowerCase()}`
+  const partial = counted.some(({ isPartial }) => isPartial)
+    ? ' A part whose times nobody has given is missing either way.'
+    : ''
   return isIncluded
-    ? `That counts ${listed}. Without ${them}, ${standing}.`
-    : `That leaves out ${listed}. With ${them}, ${standing}.`
+    ? `That counts ${listed}. Without ${them}, ${standing}.${partial}`
+    : `That leaves out ${listed}. With ${them}, ${standing}.${partial}`
 }
 
 function assumedText({ assumed }: UnloggedEffect): string {

@@ -57,6 +57,8 @@ export interface Listing {
     /** What that incident was before this report corrected it. It's the one that a budget would miss. */
     readonly replaced?: readonly Outage[] | undefined
   }
+  /** People have told of more than its outage has, such as a relapse, but not the times. */
+  readonly isPartial?: true | undefined
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -77,6 +79,7 @@ export interface UnloggedOutage {
   readonly isDismissed: boolean
   readonly toldBy: ListedOutage['toldBy']
   readonly isJoined?: boolean
+  readonly isPartial?: true | undefined
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
   /** It's only a trace: nobody has kept or confirmed it, so it has no review. */
@@ -104,7 +107,8 @@ function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloR
   return row.toldBy === 'both' ? 'a guest has changed it' : undefined
 }
 
-function toOutage(row: ListedOutage, slos: readonly SloRow[], place: string, now: Ms): UnloggedOutage {
+/** A row has one outage, unless it's the trace of several reports. */
+function toOutages(row: ListedOutage, slos: readonly SloRow[], place: string, now: Ms): UnloggedOutage[] {
   const { review, thread, service, outages, listedAt } = row
   const listing: Listing = JSON.parse(row.subject)
   const { subject, zone, about = listedAt, isWithdrawn = false, joined, reported } = listing
@@ -113,8 +117,8 @@ function toOutage(row: ListedOutage, slos: readonly SloRow[], place: string, now
   const slo = isFirst && !stranger ? findSubjectSlo(subject, slos, place) : findName(stranger ?? service ?? '', slos)
   // An outage without a day happened when it was told.
   const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
-  const [incident] = incidentsOfOutages(joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'), then)
-  return {
+  const [first, ...others] = incidentsOfOutages(joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'), then)
+  return [first, ...(reported ? others : [])].map((incident) => ({
     review,
     thread,
     subject,
@@ -126,9 +130,10 @@ function toOutage(row: ListedOutage, slos: readonly SloRow[], place: string, now
     isDismissed: !row.isCounted || isWithdrawn,
     toldBy: row.toldBy,
     isJoined: joined !== undefined,
+    isPartial: listing.isPartial,
     doubt: doubtAbout(row, incident, slo, now),
     overheard: row.toldBy === 'overheard' ? listing : undefined,
-  }
+  }))
 }
 
 /** A trace ends when any thread keeps its outage. */
@@ -159,7 +164,7 @@ export async function readUnloggedOutages(
   const slos = readable(await store.slos.list(workspace, place), place)
   const isShown = ({ review, subject }: ListedOutage): boolean =>
     earlier ? earlier.includes(review) : !(JSON.parse(subject) as Listing).isDirect
-  return withoutEndedTraces(rows.filter(isShown).map((row) => toOutage(row, slos, place, now)))
+  return withoutEndedTraces(rows.filter(isShown).flatMap((row) => toOutages(row, slos, place, now)))
 }
 
 /** The channel whose budgets count a review too: that of its SLO, if the review is in an incident's public channel. */
@@ -208,9 +213,9 @@ export async function readBudgetOutages(
   const own = await readUnloggedOutages(store, channel, now)
   const open = readable(await store.slos.list(workspace, place), place).filter(({ shared }) => shared === OPEN)
   const rows = open[0] ? await store.channelReviews.outagesElsewhere(channel, now) : []
-  const ofIncidents = rows.map((row) => {
+  const ofIncidents = rows.flatMap((row) => {
     const { countsIn = '' }: Listing = JSON.parse(row.subject)
-    return toOutage(
+    return toOutages(
       row,
       open.filter((slo) => slo.place === countsIn),
       countsIn,

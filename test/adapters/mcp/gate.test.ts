@@ -83,26 +83,74 @@ test.each(['told', 'dismissed'])('a relapse without times is no yes until it is 
   expect((await ask('')).status).toBe(200)
 })
 
+const SMALL = 'checkout was down today from 09:00 to 09:10'
+const TWO_LOGGED = '/slo log checkout today 09:00-09:10 || /slo log checkout yesterday 09:00-09:10'
+
+test.each([
+  [`${SMALL} || it is down again`, 409],
+  [`${SMALL} || it is down again || it failed again from 09:30 to 09:40`, 200],
+  [`${SMALL} || it is down again || don't count it`, 200],
+  [`${SMALL} || actually it ended at 12:00`, 409],
+  [`${SMALL} || actually it ended at 12:00 || no`, 200],
+  [`${SMALL} || actually it ended at 10:20`, 200],
+  ['checkout was down for an hour on Monday || checkout was down for an hour on Tuesday', 409],
+  ['checkout was down for 20 minutes on Monday || checkout was down for an hour on Tuesday', 200],
+  [`${TWO_LOGGED} || actually #1 ended at 10:00 || actually #2 ended at 10:00`, 409],
+])("it weighs all that is unsettled, as another thread's verdict does: %s", async (said, status) => {
+  const { ask, chat } = await gateAfter(said)
+
+  expect((await ask('')).status).toBe(status)
+  expect((await chat.say('^/slo deploy')).text).toMatch(status === 200 ? /^Yes/ : /^That depends/)
+})
+
+test("one SLO's relapse puts no other in doubt", async () => {
+  const { ask, chat } = await gateAfter(
+    '/slo set search 99 7d || /slo log search today 09:00-09:10 || it is down again',
+  )
+
+  expect([await ask('slo=checkout'), await ask('slo=search')]).toMatchObject([{ status: 200 }, { status: 409 }])
+  expect((await chat.say('/slo deploy checkout')).text).toMatch(/^Yes/)
+  expect((await chat.say('/slo deploy search')).text).toMatch(/^That depends/)
+})
+
 const AT_PROMPT = { workspace: 'console', place: 'console', direct: true, conversation: { id: 'prompt' } }
 
 test.each([
   ['checkout was down yesterday from 09:00 to 12:00', 409],
-  ['checkout was down yesterday from 09:00 to 12:00 || /new', 409],
+  ['checkout was down yesterday from 09:00 to 12:00 || new conversation', 409],
   ['checkout was down for 3 hours', 409],
   ['checkout fell over at 16:42', 409],
   ['/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00', 409],
   ['/slo log checkout today 09:00-09:10 || it is down again', 409],
   ['/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00 || no', 200],
   ['checkout was down yesterday from 09:00 to 09:30', 200],
+  ['checkout was down for 3 hours || start over', 200],
+  ['/slo log checkout today 09:00-09:10 || it is down again || start over', 200],
+  ["checkout was down yesterday from 09:00 to 12:00 || /slo deploy || Don't count it", 200],
+  ["checkout fell over at 16:42 || /slo deploy || Don't count it", 200],
+  [`${SMALL} || it is down again || new conversation`, 409],
+  [`${SMALL} || actually it ended at 12:00`, 409],
+  ['/slo set search 99 7d || /slo log search today 09:00-09:10 || it is down again', 200],
+  ['what if checkout goes down for 3 hours?', 200],
   ['checkout was down yesterday from 09:00 to 10:00 || log it', 200],
-])('a token of the terminal knows what was said there: %s', async (said, status) => {
+])("the terminal's gate and its typed verdict know what was said there: %s", async (said, status) => {
   const { chat, token, gate } = await openApi()
   await chat.say(`${SAVED} || ${said}`, AT_PROMPT)
 
-  expect(await gate(await token(AT_PROMPT))).toMatchObject({
-    status,
-    reason: status === 200 ? 'enough' : expect.any(String),
-  })
+  expect((await gate(await token(AT_PROMPT), 'slo=checkout')).status).toBe(status)
+  expect((await chat.say('/slo deploy checkout', AT_PROMPT)).text).toMatch(status === 200 ? /^Yes/ : /^That depends/)
+})
+
+test.each([
+  ['America/New_York', '12:00', 409],
+  ['Asia/Tokyo', '10:20', 200],
+  ['Europe/Berlin', '10:20', 200],
+])("a waiting correction keeps its zone, whatever the server's is: %s, %s", async (zone, end, status) => {
+  const { chat, token, gate } = await openApi()
+  const there = { ...AT_PROMPT, zone: async () => zone }
+  await chat.say(`${SAVED} || /slo log checkout yesterday 09:00-09:10 || actually it ended at ${end}`, there)
+
+  expect((await gate(await token(there))).status).toBe(status)
 })
 
 test("a direct chat's typed verdict doesn't pass over the outage that it has just been told", async () => {

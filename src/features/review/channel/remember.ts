@@ -10,6 +10,7 @@ import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { countingPlace, type Listing } from '../../slo/unlogged-reviews.ts'
+import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
@@ -26,7 +27,13 @@ export function listingOf(review: Review): Listing {
   // Its own thread counts "GitHub was down" on the only SLO until somebody objects, but other threads don't.
   const service = facts.doubts?.find((doubt) => doubt.service)?.service
   const about = start ? Math.min(start, now.epochMilliseconds) : undefined
-  return { subject: { ...subject, told: [] }, zone, about, stranger: service }
+  return {
+    subject: { ...subject, told: [] },
+    zone,
+    about,
+    stranger: service,
+    isPartial: hasUncountedPart(review) || undefined,
+  }
 }
 
 /** A review whose outage was removed keeps its day. An Undo only takes back the times, which are then unknown. */

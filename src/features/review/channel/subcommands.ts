@@ -5,6 +5,11 @@ import type { Command, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { statusAsTold } from '../../slo/as-told.ts'
+import { loadStatus } from '../../slo/budget-status.ts'
+import { loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
@@ -13,9 +18,35 @@ import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
 import { undoInOwnThread } from './settle.ts'
 
-async function withUncounted(context: Context): Promise<Context> {
-  const isOpen = context.thread.subject?.review !== undefined && hasUncountedPart(await threadReview(context))
-  return isOpen ? { ...context, uncounted: "a part that isn't counted yet" } : context
+/** Whether the thread's review has a part without times, unless that's on another SLO than the one that is asked about. */
+async function hasOpenPart(name: string | undefined, context: Context): Promise<boolean> {
+  const { subject } = context.thread
+  if (subject?.review === undefined) return false
+  const review = await threadReview(context)
+  if (!hasUncountedPart(review)) return false
+  const asked = name && review.slo && !subject.hasOthers && findName(name, await loadSlos(context))
+  return !asked || asked.key === review.slo?.key
+}
+
+/** Whether a direct chat has told of enough to overspend a budget. A typed verdict goes by the record, and would say yes. */
+async function isSpentAsTold({ form, raw }: Call, context: Context): Promise<boolean> {
+  if (form !== 'deploy' || !context.asker.direct || context.isInWords) return false
+  const [copy, slos, clock] = await Promise.all([
+    proposals.withProposals(context),
+    slosMeant(raw.name, context),
+    clockOf(context),
+  ])
+  for (const slo of slos.filter(({ indicator }) => !indicator && copy.thread.subject))
+    if (!(await statusAsTold(await loadStatus(slo, copy, clock), copy)).met) return true
+  return false
+}
+
+async function withUncounted(call: Call, context: Context): Promise<Context> {
+  if (await hasOpenPart(call.raw.name ?? call.raw.slo, context))
+    return { ...context, uncounted: "a part that isn't counted yet" }
+  return (await isSpentAsTold(call, context))
+    ? { ...context, uncounted: "what you've told me, which isn't logged" }
+    : context
 }
 
 async function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): Promise<Reply> {
@@ -23,8 +54,8 @@ async function runWithBudgets(subcommand: Subcommand, call: Call, context: Conte
   // If one subcommand calls another, the outer one says what's left out.
   if (context.budgets) return run(context)
   if (subcommand.changes) return withUnloggedBalances(call, context, run)
-  if (call.form === 'gate') return run(await withUncounted(await proposals.withProposals(context)))
-  return statesBudget(call) ? withUnloggedBudgets(call, await withUncounted(context), run) : run(context)
+  if (call.form === 'gate') return run(await withUncounted(call, await proposals.withProposals(context)))
+  return statesBudget(call) ? withUnloggedBudgets(call, await withUncounted(call, context), run) : run(context)
 }
 
 async function runInChannel(subcommand: Subcommand, given: Call, context: Context): Promise<Reply> {

@@ -20,6 +20,7 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
@@ -143,17 +144,19 @@ const waitingCorrections = ({ waiting = [] }: Thread): Proposal[] =>
   waiting.flatMap(({ proposal }) => (proposal && !proposal.outages ? proposal : []))
 
 /** Other threads weigh a correction by the minutes that it adds. Where those don't tell its cost, it's only a doubt. */
-function correctionTrace(corrected: Incident, zone: string): Trace {
-  const { startsAt, endsAt, proposed } = corrected
-  const isPlain = [corrected, ...(proposed?.instead ?? [])].every(
-    (each) => each.clocked && !each.planned && !each.phases && each.share === '1/1',
+function correctionTrace(corrected: readonly Incident[], zone: string): Trace {
+  const isPlain = corrected
+    .flatMap((each) => [each, ...(each.proposed?.instead ?? [])])
+    .every((each) => each.clocked && !each.planned && !each.phases && each.share === '1/1')
+  const reported = corrected.flatMap(({ startsAt, endsAt }) =>
+    endsAt ? { from: startsAt, seconds: (endsAt - startsAt) / 1000 } : [],
   )
-  return isPlain && endsAt
-    ? { zone, reported: [{ from: startsAt, seconds: (endsAt - startsAt) / 1000 }] }
-    : { zone, about: startsAt, isLater: true }
+  return isPlain && reported.length === corrected.length
+    ? { zone, reported }
+    : { zone, about: corrected[0]?.startsAt, isLater: true }
 }
 
-/** A logged incident has a trace while its correction waits for a yes, or a part of it has no times. */
+/** An incident has a trace while its correction waits for a yes. A logged one also has it while a part of it has no times. */
 async function updateCorrection({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
   const isSame = isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))
   if (isSame && !(writes && (thread.subject?.incidents[0] ?? context.thread.subject?.incidents[0]))) return
@@ -161,10 +164,13 @@ async function updateCorrection({ thread, isPublic, writes }: SavedTurn, context
   const after = { ...context, thread }
   const review = await threadReview(after)
   const { zone } = review.clock
-  const [corrected] = (await proposals.withProposals(after)).thread.subject?.corrected ?? []
-  const trace: Trace | undefined = hasUncountedPart(review)
-    ? { zone, about: review.incidents.at(-1)?.startsAt, isLater: true }
-    : corrected && correctionTrace(corrected, zone)
+  const { subject } = (await proposals.withProposals(after)).thread
+  const unlogged = incidentsOfOutages(subject?.told ?? [], review.clock).filter(({ proposed }) => proposed?.instead[0])
+  const corrected = [...(subject?.corrected ?? []), ...unlogged]
+  const trace: Trace | undefined =
+    subject?.incidents[0] && hasUncountedPart(review)
+      ? { zone, about: review.incidents.at(-1)?.startsAt, isLater: true }
+      : corrected[0] && correctionTrace(corrected, zone)
   if (!trace) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
   else if (isPublic && (await mayLeaveTrace(context))) await putTrace(key.review, trace, review.slo, context)
 }

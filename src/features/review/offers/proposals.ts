@@ -66,8 +66,9 @@ async function correctionBy({ form, raw }: Call, context: Context): Promise<Corr
 const marked = (outages: readonly Outage[], instead: readonly Incident[]): Outage[] =>
   outages.map((each, at) => (each.continues ? each : { ...each, proposed: { instead: at === 0 ? instead : [] } }))
 
-async function withCorrection(call: Call, context: Context): Promise<Subject | undefined> {
-  const { after, old, next } = (await correctionBy(call, context)) ?? {}
+async function withCorrection({ call, zone }: Proposal, context: Context): Promise<Subject | undefined> {
+  const zones = zone ? { ...context.zones, get: async () => zone } : context.zones
+  const { after, old, next } = (await correctionBy(call, { ...context, zones })) ?? {}
   if (!after || !old || !next || next.service) return undefined
   const { subject = NO_SUBJECT } = context.thread
   const instead = old.proposed?.instead ?? [old]
@@ -119,7 +120,7 @@ async function withProposals(real: Context): Promise<Context> {
   for (const entry of real.thread.waiting ?? []) {
     const { proposal } = entry
     if (!proposal || !counts(entry, real)) continue
-    const applied = proposal.outages ? withOutages(proposal, context) : withCorrection(proposal.call, context)
+    const applied = proposal.outages ? withOutages(proposal, context) : withCorrection(proposal, context)
     const subject = await applied.catch(unlessUnfit)
     if (!subject) continue
     const { thread } = context
@@ -167,7 +168,7 @@ async function proposalOf(question: QuestionBack, isMeant: boolean, context: Con
   if (!next) return undefined
   // "It's back" means now, and not whenever the proposal is read.
   const when = call.form === 'end' && next.endsAt ? utcText(next.endsAt) : call.raw.when
-  return { call: withArguments(valuesOf(call), { when }) }
+  return { call: withArguments(valuesOf(call), { when }), zone: await context.zones.get() }
 }
 
 const holds = ({ outages = [] }: Proposal, outage: Outage | undefined): boolean =>
