@@ -75,6 +75,7 @@ export const operator = (now: Temporal.Instant): Asker => ({
   ...INSIDER,
   manager: true,
   isDirect: async () => false,
+  zone: async () => Temporal.Now.timeZoneId(),
   now,
 })
 

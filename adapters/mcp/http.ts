@@ -42,7 +42,7 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
 /** The terminal is a direct chat, which no other thread hears of. So its gate has to stand in that chat. */
 const gateAsker = (asker: Asker): Asker =>
   asker.workspace === TERMINAL.workspace && asker.place === TERMINAL.place
-    ? { ...asker, ...TERMINAL, conversation: { id: PROMPT_THREAD } }
+    ? { ...asker, ...TERMINAL, zone: async () => Temporal.Now.timeZoneId(), conversation: { id: PROMPT_THREAD } }
     : asker
 
 export function createApi({ bot, log, host, port, ...access }: ApiOptions) {

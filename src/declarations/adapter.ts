@@ -5,12 +5,7 @@ import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 
 /** Where the person at the terminal asks. */
-export const TERMINAL = {
-  workspace: 'console',
-  place: 'console',
-  direct: true,
-  zone: async (): Promise<string> => Temporal.Now.timeZoneId(),
-}
+export const TERMINAL = { workspace: 'console', place: 'console', direct: true }
 
 /** Every run of the terminal goes on in the same thread. */
 export const PROMPT_THREAD = 'prompt'
