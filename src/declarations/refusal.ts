@@ -64,6 +64,15 @@ export function unlessRefused<T>(read: () => T): T | undefined {
   }
 }
 
+/** Runs `read`. If it throws a Refusal, the one that `amend` makes of it is thrown instead. */
+export function amendingRefusal<T>(read: () => T, amend: (refusal: Refusal) => Refusal): T {
+  try {
+    return read()
+  } catch (error) {
+    throw error instanceof Refusal ? amend(error) : error
+  }
+}
+
 /** Refusals that get no example line, because the problem is the channel, the person or the time, and not what was typed. */
 const WITHOUT_EXAMPLE = new Set([
   'bad-button',

@@ -7,7 +7,7 @@ import { type Raw, withoutWording } from './call.ts'
 import type { Effect, Overwrite, Subcommand } from './command.ts'
 import type { Context } from './context.ts'
 import type { Args, Options } from './option.ts'
-import { quoted, Refusal } from './refusal.ts'
+import { amendingRefusal, quoted, Refusal } from './refusal.ts'
 import type { Reply } from './reply.ts'
 
 export function noSuchOption(name: string, options: Options, example: string | undefined): Refusal {
@@ -30,8 +30,8 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
   const entries = Object.entries(options).map(([name, option]) => {
     const given = (option.kind.mentions ? (raw[name] ?? '') : withoutMentions(raw[name] ?? '')).trim()
     const text = (given.toLowerCase() === option.none ? '' : given) || (option.fallback ?? '')
-    if (text !== '' && !isAsked(text))
-      return [name, withOptionInErrors(name, example, () => option.kind.read(text, context))]
+    const read = (): unknown => option.kind.read(text, context)
+    if (text !== '' && !isAsked(text)) return [name, amendingRefusal(read, (refusal) => refusal.at(name, example))]
     if (text === '' && !option.needed) return [name, undefined]
     const { expects, likely = [], question = option.question } = option.kind
     const readings = text
@@ -50,16 +50,6 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
     throw refusal.at(name, example)
   })
   return Object.fromEntries(entries) as Args<O>
-}
-
-/** Runs `read`, and adds the option's name and the subcommand's example to any refusal that it throws. */
-function withOptionInErrors<T>(option: string, example: string | undefined, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw error.at(option, example)
-  }
 }
 
 /**

@@ -62,6 +62,7 @@ export function withCopies(whole: SystemPart, part: SystemPart, times: number, n
   return withReplaced(whole, copies ?? part, repeat(part, times, need ?? usual))
 }
 
+/** The smallest number of copies of which there can't be two separate groups. */
 export const majorityOf = (copies: number): number => Math.floor(copies / 2) + 1
 
 /** `edited` with a majority needed again, if a group that needed one has another size now and kept its old count. */

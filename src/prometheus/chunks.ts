@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
 import type { Ms } from '../store/schema.ts'
+import { DAY_MS, HOUR_MS } from '../values/time.ts'
 import type { Client, Series } from './client.ts'
 import { averageQuery, differenceQueries, increaseQuery, STEP_MS } from './indicator.ts'
 
@@ -29,8 +30,6 @@ export interface Chunk extends TimeSpan {
 
 export type Method = 'increase' | 'differences' | 'average'
 
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 /** Questions this close together share one answer. */
 export const FRESH_MS = 30_000
 /** Samples can arrive this late. */

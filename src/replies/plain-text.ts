@@ -14,6 +14,7 @@ import {
   type Text,
 } from '../declarations/reply.ts'
 import { columns, padded } from '../format/text.ts'
+import { firstThat } from '../math/search.ts'
 import { layOut } from './layout.ts'
 
 const span: SpanRenderer<string> = {
@@ -121,15 +122,9 @@ export function splitText(
   const out: string[] = []
   let left = text
   while (measure(left) > most) {
-    let low = 1
-    let high = left.length
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2)
-      if (measure(left.slice(0, middle)) <= most) low = middle
-      else high = middle - 1
-    }
-    const space = Math.max(left.lastIndexOf(' ', low), left.lastIndexOf('\n', low))
-    let cut = space > 0 ? space : low
+    const fitting = (firstThat(2, left.length, (length) => measure(left.slice(0, length)) > most) ?? 2) - 1
+    const space = Math.max(left.lastIndexOf(' ', fitting), left.lastIndexOf('\n', fitting))
+    let cut = space > 0 ? space : fitting
     // Never between the halves of one character.
     if (/[\ud800-\udbff]/.test(left[cut - 1] ?? '') && cut > 1) cut--
     out.push(left.slice(0, cut))

@@ -4,6 +4,7 @@ import MiniSearch, { type SearchResult } from 'minisearch'
 import { z } from 'zod'
 import type { Commands, Subcommand } from '../declarations/command.ts'
 import { SLOTS } from '../features/review/reading.ts'
+import { cachePerObject } from '../runtime/recent.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { linesThatFit } from './size.ts'
@@ -130,10 +131,4 @@ function createCatalogue(commands: Commands): Catalogue {
   }
 }
 
-const catalogues = new WeakMap<Commands, Catalogue>()
-
-export function cachedCatalogue(commands: Commands): Catalogue {
-  const catalogue = catalogues.get(commands) ?? createCatalogue(commands)
-  catalogues.set(commands, catalogue)
-  return catalogue
-}
+export const cachedCatalogue = cachePerObject(createCatalogue)

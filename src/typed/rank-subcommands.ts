@@ -3,6 +3,7 @@
 
 import type { Command, Commands } from '../declarations/command.ts'
 import type { Quantity } from '../declarations/values.ts'
+import { cachePerObject } from '../runtime/recent.ts'
 import { hasOwnSpelling } from '../values/outage/quantities.ts'
 import { quantitiesIn } from '../values/quantity.ts'
 import { stem, words } from '../values/scan/words.ts'
@@ -42,11 +43,7 @@ interface Vocabulary {
   weigh(words: Iterable<string>): number
 }
 
-const vocabularies = new WeakMap<Commands, Vocabulary>()
-
-function vocabularyOf(commands: Commands): Vocabulary {
-  const known = vocabularies.get(commands)
-  if (known) return known
+const vocabularyOf = cachePerObject((commands: Commands): Vocabulary => {
   const sentences = new Map(
     commands.flatMap(({ name, subcommands, asked }) =>
       Object.keys(subcommands).map(
@@ -63,10 +60,8 @@ function vocabularyOf(commands: Commands): Vocabulary {
     FUNCTION_WORDS.has(word)
       ? LIGHT
       : Math.log(1 + sentences.size / (uses.get(word)?.length ?? 2)) / Math.log(1 + sentences.size)
-  const made: Vocabulary = { sentences, weigh: (all) => [...all].reduce((sum, word) => sum + weightOf(word), 0) }
-  vocabularies.set(commands, made)
-  return made
-}
+  return { sentences, weigh: (all) => [...all].reduce((sum, word) => sum + weightOf(word), 0) }
+})
 
 function likeness(text: string, key: string, commands: Commands): number {
   // A line of values alone needn't wait for the vocabulary.

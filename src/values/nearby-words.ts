@@ -2,6 +2,7 @@
 
 import { TAKEN, type ValueSource } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
+import { firstThat } from '../math/search.ts'
 import { matchesOf } from './scan/patterns.ts'
 
 type Lazy = () => RegExp
@@ -46,15 +47,8 @@ export interface Words {
 const normalizeLabelText = (text: string): string => text.toLowerCase().replaceAll('=', ' ')
 
 /** Where the first quantity stands that begins at `from` or after it. */
-function quantityIndexAt(quantities: readonly Quantity[], from: number): number {
-  let [low, high] = [0, quantities.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((quantities[middle] as Quantity).from < from) low = middle + 1
-    else high = middle
-  }
-  return low
-}
+const quantityIndexAt = (quantities: readonly Quantity[], from: number): number =>
+  firstThat(0, quantities.length - 1, (at) => (quantities[at] as Quantity).from >= from) ?? quantities.length
 
 /**
  * Words that may stand between a label and its value: "rebuild takes about 6h". They are grammar beside a number, and no list of words

@@ -8,7 +8,7 @@
 // Filler words are skipped. "in parallel" makes every part of the list an alternative, "in series" is the default.
 
 import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
-import { quoted, Refusal } from '../declarations/refusal.ts'
+import { amendingRefusal, quoted, Refusal } from '../declarations/refusal.ts'
 import { countText, targetText } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
 import type { SystemPart } from '../math/availability.ts'
@@ -73,13 +73,11 @@ const LONGEST_NAME = 30
 const ENDS_OPEN = /(?:>|→|\||∥)\s*$/
 
 /** A refusal loses its suggested answers, because pressing one would replace the whole system and not just this part. */
-function availabilityOf(text: string): Ratio {
-  try {
-    return readTarget(text, 'availability').ratio
-  } catch (error) {
-    throw error instanceof Refusal ? new Refusal(error.code, error.message, error.example) : error
-  }
-}
+const availabilityOf = (text: string): Ratio =>
+  amendingRefusal(
+    () => readTarget(text, 'availability').ratio,
+    ({ code, message, example }) => new Refusal(code, message, example),
+  )
 
 type TokenOf<K extends SystemToken['kind']> = Extract<SystemToken, { kind: K }>
 

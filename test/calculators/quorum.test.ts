@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { majorityOf, quorum } from '../../src/features/calculators/quorum.ts'
+import { quorum } from '../../src/features/calculators/quorum.ts'
+import { majorityOf } from '../../src/math/system-edits.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 

@@ -31,7 +31,7 @@ const FINAL = ['not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
 export const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
 export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
-const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
+export const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
 /** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
 function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, { commands }: Context): boolean {

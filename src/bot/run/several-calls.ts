@@ -17,7 +17,7 @@ import { declineHeldCalls, dependsOn, hold, type QueuedCall, releaseHeldCalls } 
 import { heldUpText, leftOutText } from '../thread/waiting-text.ts'
 import type { Request } from '../turn/input.ts'
 import { addParts, type CallRequest, candidatesOf, type TurnResult, unlessBug } from '../turn/turn.ts'
-import { hasWords, isAsk, withWords } from './answering.ts'
+import { hasWords, isAsk, isRefused, withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
@@ -40,8 +40,6 @@ export function unpackCalls(request: CallRequest): CallRequest {
 /** Whether a subcommand refused one of the call's values, which the model may have written badly. */
 const isRepairable = ({ event: { code }, request }: TurnResult): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
-
-const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
 const isQuestion = (made: TurnResult): boolean =>
   made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)

@@ -5,6 +5,7 @@ import { type Candidate, type Commands, findSubcommand } from '../../declaration
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { lineMended, writeLine } from '../../typed/command-line.ts'
 import { findMistypedValue, refuseMistyped } from '../../typed/typos.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
@@ -38,7 +39,7 @@ const wordForWord = (text: string): string => words(text).join(' ')
 export const lookUp = (term: string): Candidate => ({ call: conceptCall('show', { term }) })
 
 /** The calls of the subcommands' own sentences, by their words and by what they say. */
-function indexOf(commands: Commands): ReadonlyMap<string, Call> {
+const indexOf = cachePerObject((commands: Commands): ReadonlyMap<string, Call> => {
   const all = commands.flatMap(({ name: command, asked }) =>
     Object.entries(asked).flatMap(([form, texts]) =>
       texts.map((text) => ({ text, call: asCall({ command, form, raw: {} }) })),
@@ -48,13 +49,11 @@ function indexOf(commands: Commands): ReadonlyMap<string, Call> {
     .filter(({ text }) => quantitiesIn(text).length === 0)
     .map(({ text, call }) => [meaningKey(text), call] as const)
   return new Map([...plain, ...all.map(({ text, call }) => [wordForWord(text), call] as const)])
-}
-const indexes = new WeakMap<Commands, ReadonlyMap<string, Call>>()
+})
 
 /** Word for word goes first, since "when is the next question" and "give us a question" differ only in stop words. */
 function callOfExampleSentence(text: string, commands: Commands): Call | undefined {
-  const known = indexes.get(commands) ?? indexOf(commands)
-  indexes.set(commands, known)
+  const known = indexOf(commands)
   return known.get(wordForWord(text)) ?? known.get(meaningKey(text))
 }
 

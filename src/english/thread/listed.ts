@@ -14,6 +14,7 @@ import {
   referredKey,
 } from '../../features/review/reading.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
+import { ORDINALS } from '../../values/review/line-name.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { analyse } from '../analyse.ts'
@@ -26,8 +27,6 @@ import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { pointedDocument } from './document.ts'
 import { isBareWhy, questionAbout } from './unlogged.ts'
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 
 /** A list may be longer than the three outages that a pointer counts to. */
 function listPointerIn(text: string): Pointer {

@@ -7,6 +7,7 @@ import { bold, text } from '../../declarations/reply.ts'
 import { aboutText, durationText, numberText, plural, spanText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, toNumber, ZERO } from '../../math/rational.ts'
+import { majorityOf } from '../../math/system-edits.ts'
 import { chart } from '../../replies/blocks.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
 import { amounts, durations, wholeNumber } from '../../values/amount.ts'
@@ -14,7 +15,6 @@ import { inDigits } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { isWithin } from './checks.ts'
 import { rough } from './format.ts'
-import { majorityOf } from './quorum.ts'
 
 /** Light in fibre, kilometres per second: two thirds of its speed in a vacuum. */
 const FIBRE = ratio(200_000)

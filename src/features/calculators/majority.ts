@@ -6,12 +6,12 @@ import { needed, optional } from '../../declarations/option.ts'
 import { type Block, bold, text } from '../../declarations/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
+import { majorityOf } from '../../math/system-edits.ts'
 import { sentences } from '../../replies/blocks.ts'
 import { choice } from '../../values/choice.ts'
 import { byName } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { EXAMPLE, split } from './options/cluster.ts'
-import { majorityOf } from './quorum.ts'
 
 function lossOfSite(total: number, sites: readonly number[]): Block {
   const [majority, largest] = [majorityOf(total), Math.max(...sites)]

@@ -5,15 +5,13 @@ import { z } from 'zod'
 import { needed, optional } from '../../declarations/option.ts'
 import { bold, spans, type Text, text } from '../../declarations/reply.ts'
 import { numberText, plural } from '../../format/numbers.ts'
+import { majorityOf } from '../../math/system-edits.ts'
 import { outOfRange } from '../../replies/calculation.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { choice } from '../../values/choice.ts'
 import { askIfImplied, byName } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { clusterSize, withDigitPatterns, withSizeFromFailures } from './options/cluster.ts'
-
-/** The smallest number of n members of which there can't be two separate groups. */
-export const majorityOf = (n: number): number => Math.floor(n / 2) + 1
 
 const size = { least: 1, most: 1000 }
 

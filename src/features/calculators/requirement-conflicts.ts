@@ -3,8 +3,8 @@
 
 import { aboutText, achievedText, limitText, numberText } from '../../format/numbers.ts'
 import { add, compare, complement, div, mul, ONE, type Ratio, ratio, sign } from '../../math/rational.ts'
+import { majorityOf } from '../../math/system-edits.ts'
 import { roundTrip } from './coordination.ts'
-import { majorityOf } from './quorum.ts'
 
 /** All times in seconds; everything may be left out. */
 export interface Requirements {

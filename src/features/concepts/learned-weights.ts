@@ -6,6 +6,7 @@
 // (Softmax regression by stochastic gradient descent: Bishop 2006, Pattern Recognition and Machine Learning, 4.3.4 and 5.2.4)
 
 import { createRandom, hash } from '../../math/random.ts'
+import { firstThat } from '../../math/search.ts'
 import { type Token, tokens } from '../../values/scan/words.ts'
 
 /** A line of training text about an entry. */
@@ -209,14 +210,8 @@ function row(
 /** Finds a feature's number by binary search. Filling a map with a hundred thousand would take longer than an answer does. */
 function finder(sorted: Int32Array): (feature: number) => number | undefined {
   return (feature) => {
-    let low = 0
-    let high = sorted.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((sorted[middle] ?? 0) < feature) low = middle + 1
-      else high = middle
-    }
-    return sorted[low] === feature ? low : undefined
+    const at = firstThat(0, sorted.length - 1, (nth) => (sorted[nth] ?? 0) >= feature)
+    return at !== null && sorted[at] === feature ? at : undefined
   }
 }
 

@@ -1,6 +1,7 @@
 // Takes a search query apart: the aspect that it asks for, and the words that say what it's about.
 
 import { cacheRecent } from '../../runtime/recent.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { isStop, stem, words } from '../../values/scan/words.ts'
 import { type AspectName, cueIn } from './aspects.ts'
 
@@ -123,13 +124,12 @@ export const stemsOf = (text: string): string[] => [
   ),
 ]
 
-const setOf = (list: string): ReadonlySet<string> => new Set(list.split(' '))
-const OPENERS = setOf('and but so ok okay hm hmm wait then also hey sorry please thanks cool right')
-const ASKING = setOf(
+const OPENERS = wordSet('and but so ok okay hm hmm wait then also hey sorry please thanks cool right')
+const ASKING = wordSet(
   'what whats why how hows which who where when is are was were does do did has have can could should would will isn doesn wouldn explain tell show give',
 )
-const AUXILIARIES = setOf('do are am can could should would will')
-const PRONOUNS = setOf('it its that this they them those one both either each about')
+const AUXILIARIES = wordSet('do are am can could should would will')
+const PRONOUNS = wordSet('it its that this they them those one both either each about')
 const OF_TROUBLE: readonly AspectName[] = ['cause', 'why', 'fix', 'do-now', 'prevent', 'check']
 export const LEAST_IN_SYMPTOM = 3
 const MOST_IN_FOLLOW_UP = 4

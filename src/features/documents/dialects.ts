@@ -1,19 +1,19 @@
 // Rewrites the dialects of Markdown, and reStructuredText's directives, as plain Markdown. A box keeps its label, and a tab becomes a heading.
 
 import { capitalized } from '../../format/text.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { convert } from './convert.ts'
 import { includedText } from './markup.ts'
 import { BOX_KINDS, closesFence, FENCE, indentOf, LIST_ITEM, outdent, TAB_HEADING } from './paragraphs.ts'
 
-const words = (list: string): ReadonlySet<string> => new Set(list.split(' '))
 const KINDS = {
   /** Their argument says which kind they are. */
-  generic: words('admonition alert callout hint aside notice banner panel box todo seealso'),
-  tab: words('tab tabitem tab-item group-tab code-tab'),
-  titled: words('details dropdown accordion expand step card collapse'),
-  code: words('code-block code-cell sourcecode highlight codeblock'),
-  hidden: words('comment toctree image mermaid raw contents index meta'),
-  included: words('include include_relative literalinclude partial readfile'),
+  generic: wordSet('admonition alert callout hint aside notice banner panel box todo seealso'),
+  tab: wordSet('tab tabitem tab-item group-tab code-tab'),
+  titled: wordSet('details dropdown accordion expand step card collapse'),
+  code: wordSet('code-block code-cell sourcecode highlight codeblock'),
+  hidden: wordSet('comment toctree image mermaid raw contents index meta'),
+  included: wordSet('include include_relative literalinclude partial readfile'),
 }
 
 /** Each finds a box's name and the rest of its line. A box of the first three ends with its indentation. */

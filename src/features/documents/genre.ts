@@ -1,5 +1,6 @@
 // Tells a postmortem from a runbook.
 
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Document } from './document.ts'
 import { retirementOf } from './retired.ts'
 import { hasAnyOf } from './terms.ts'
@@ -20,13 +21,9 @@ const HEADINGS = /^#+ .{1,60}|^[-* ]{0,6}[\p{L} ]{1,30}\*{0,2}(?::|\*\*$)/gmu
 /** A postmortem shows what it is by then. */
 const READ = 20_000
 
-const known = new WeakMap<Document, boolean>()
-
 /** A date isn't enough, since runbooks and meeting notes have one too. */
-export function isPostmortem(document: Document): boolean {
+export const isPostmortem = cachePerObject((document: Document): boolean => {
   const { path, title, date, text, review, incident } = document
-  const cached = known.get(document)
-  if (cached !== undefined) return cached
   const headings = (text.slice(0, READ).match(HEADINGS) ?? []).join('\n')
   const names = `${path} ${title}`
   const isNamed = namesIncident(names)
@@ -37,9 +34,8 @@ export function isPostmortem(document: Document): boolean {
     ? hasParts || (isNamed && (isDatedName || !namesRunbook(names)))
     : isNamed && hasParts && !namesRunbook(names)
   const isIndex = !isDatedName && isOverview(path.split('/').at(-1) ?? '')
-  known.set(document, Boolean(review ?? incident) || (isOne && !isIndex && retirementOf(document) !== 'template'))
-  return known.get(document) as boolean
-}
+  return Boolean(review ?? incident) || (isOne && !isIndex && retirementOf(document) !== 'template')
+})
 
 /** A team has other templates too, such as one for runbooks. */
 export function isPostmortemTemplate({ path, title, text }: Document): boolean {

@@ -3,6 +3,7 @@
 import type { Asker, Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import { isListed } from '../../runtime/config.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { audienceOf, type DocumentAudience, privateTo } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/documents.ts'
@@ -29,19 +30,15 @@ declare module '../../declarations/context.ts' {
 }
 
 /** An answer needs it several times, and it takes requests to the platform. */
-const internalAskers = new WeakMap<Asker, Promise<boolean>>()
-
-async function checkInternal(asker: Asker): Promise<boolean> {
+const checkInternal = cachePerObject(async (asker: Asker): Promise<boolean> => {
   if (asker.isOutsider) return false
   const doubts = await Promise.all([asker.hasOutsiders(), asker.isRestricted()]).catch(() => [true])
   return !doubts.includes(true)
-}
+})
 
 /** If the platform doesn't say who is asking or reading along, they count as strangers. */
 export async function documentAudience(asker: Asker): Promise<DocumentAudience> {
-  const isInternal = internalAskers.get(asker) ?? checkInternal(asker)
-  internalAskers.set(asker, isInternal)
-  return { ...audienceOf(asker), isInternal: await isInternal }
+  return { ...audienceOf(asker), isInternal: await checkInternal(asker) }
 }
 
 /** The setting that keeps the operator's folder from this workspace or channel, if one does. */

@@ -1,6 +1,7 @@
 // Finds an alert's runbook by its link, and then by its exact name. The nearest name is another alert's, so it never counts.
 
 import { compact } from '../../declarations/reply.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { type Alert, type AlertLink, isAlertName, partsOfName, runsIn } from '../../values/review/alert-names.ts'
 import type { Document } from './document.ts'
 import { barePath, formatOf } from './formats.ts'
@@ -49,20 +50,14 @@ function stepsOf(path: string): string[] {
   return FOLDER_PAGES.includes(steps.at(-1) ?? '') ? steps.slice(0, -1) : steps
 }
 
-const known = new WeakMap<Document, { readonly steps: string[]; readonly names: string[] }>()
-
 /** A page's folders and file name, and what it's called, without case and punctuation. */
-function keysOf(document: Document): { readonly steps: string[]; readonly names: string[] } {
-  const cached = known.get(document)
-  if (cached) return cached
+const keysOf = cachePerObject((document: Document): { readonly steps: string[]; readonly names: string[] } => {
   const steps = stepsOf(document.path)
   const aliases = fieldsOf(document.frontMatter, 'aliases')
     .flatMap((each) => each.split(','))
     .filter((each) => isAlertName(each.trim()))
-  const keys = { steps, names: compact([steps.at(-1), ...[document.title, ...aliases].map(squeezed)]) }
-  known.set(document, keys)
-  return keys
-}
+  return { steps, names: compact([steps.at(-1), ...[document.title, ...aliases].map(squeezed)]) }
+})
 
 function decoded(text: string): string {
   try {

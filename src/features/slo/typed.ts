@@ -4,7 +4,7 @@
 import { type Call, defined, type SubcommandName, sloCall, withArguments } from '../../declarations/call.ts'
 import type { OutageReport } from '../../declarations/message.ts'
 import type { LeadingValue } from '../../declarations/option.ts'
-import { quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { amendingRefusal, quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { noPlaceFor, type UnnamedWords } from '../../typed/named-options.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
@@ -260,13 +260,8 @@ function knownChange(
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */
-function withCallInRefusals<T>(call: Call, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    throw error instanceof Refusal ? error.offering([], { call }) : error
-  }
-}
+const withCallInRefusals = <T>(call: Call, read: () => T): T =>
+  amendingRefusal(read, (refusal) => refusal.offering([], { call }))
 
 /** Makes a log call skip a repeat, because two people may press its button. */
 export const loggingOnce = (call: Call): Call => (call.form === 'log' ? onlyOnce(call) : call)

@@ -5,6 +5,7 @@
 import { z } from 'zod'
 import type { Call } from '../../declarations/call.ts'
 import { type Command, type Commands, findSubcommand, isAskable, type Subcommand } from '../../declarations/command.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { CALLS, describeSubcommand } from '../prompt.ts'
 
 const INSTRUCTIONS = `You are Nines, a senior SRE helping in a software team's chat. Do the TASK from the material in the INPUT.
@@ -37,11 +38,7 @@ export function mayBeLookedUp({ isAside }: Command, subcommand: Subcommand): boo
 export const mayBeProposed = (call: Call, commands: Commands): boolean =>
   findSubcommand(commands, call)?.forModel === 'proposal'
 
-const prompts = new WeakMap<Commands, string>()
-
-export function systemPrompt(commands: Commands): string {
-  const known = prompts.get(commands)
-  if (known) return known
+export const systemPrompt = cachePerObject((commands: Commands): string => {
   const all = commands.flatMap((command) =>
     Object.entries(command.subcommands).map(([name, subcommand]) => ({
       id: `${command.name} ${name}`,
@@ -53,7 +50,7 @@ export function systemPrompt(commands: Commands): string {
   const described = (as: Subcommand['forModel']): string[] =>
     all.flatMap(({ id, subcommand }) => (subcommand.forModel === as ? describeSubcommand(id, subcommand, seen) : []))
   const named = all.filter(({ command, subcommand }) => !subcommand.forModel && mayBeLookedUp(command, subcommand))
-  const prompt = [
+  return [
     INSTRUCTIONS,
     `${SEARCH}: Entries on a term or a symptom, from a library with sources. query*`,
     ...described('lookup'),
@@ -61,9 +58,7 @@ export function systemPrompt(commands: Commands): string {
     PROPOSING,
     ...described('proposal'),
   ].join('\n')
-  prompts.set(commands, prompt)
-  return prompt
-}
+})
 
 /**
  * The schema of the model's reply. Strict schemas need every field, but a server that doesn't enforce the schema may

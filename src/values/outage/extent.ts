@@ -1,6 +1,7 @@
 // Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
 import type { Message } from '../../declarations/message.ts'
+import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
 import { cuesOf, START } from '../timeline/cues.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../timeline/words.ts'
@@ -9,13 +10,11 @@ import { vagueShares } from './report.ts'
 import { EVERYBODY } from './share.ts'
 import { isCommonWord, strangerIn } from './vocabulary.ts'
 
-const listed = (all: string): ReadonlySet<string> => new Set(all.split(' '))
-
-const DOWN = listed('down downtime outage outages offline unavailable unreachable dark dead')
-const SYMPTOMS = listed(
+const DOWN = wordSet('down downtime outage outages offline unavailable unreachable dark dead')
+const SYMPTOMS = wordSet(
   'errors erroring 5xx 500s 502s 503s 504s 502 503 504 timeouts timing degraded slow failing flaky elevated failures brownout',
 )
-const PARTS = listed(
+const PARTS = wordSet(
   'partial partially partly some subset intermittent intermittently region regional zone az shard eu europe apac asia emea east west',
 )
 

@@ -1,7 +1,7 @@
 // What stops an import: a fault in the file, or a doubt that the asker can settle with a button.
 
 import { setImmediate as turn } from 'node:timers/promises'
-import { Refusal } from '../../declarations/refusal.ts'
+import { amendingRefusal, Refusal } from '../../declarations/refusal.ts'
 
 /** What an import may ask about. Each answer is an option of the button's call. */
 export const DOUBTS = [
@@ -46,13 +46,8 @@ export class UnknownLayout extends Refusal {
 }
 
 /** Runs `read`, and adds the place in the file to any Refusal that it throws. */
-export function at<T>(where: string, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    throw error instanceof Refusal ? badFile(`${where}: ${error.message} I haven't imported anything.`) : error
-  }
-}
+export const at = <T>(where: string, read: () => T): T =>
+  amendingRefusal(read, ({ message }) => badFile(`${where}: ${message} I haven't imported anything.`))
 
 /** After this many rows other people's messages get their turn. */
 const ROWS_IN_A_TURN = 200

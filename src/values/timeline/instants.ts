@@ -2,6 +2,7 @@
 
 import { atMinutes, mayBePm, minutesOf, startBefore } from '../clock-time.ts'
 import { weekdayNear } from '../day.ts'
+import { DAY_MS, HOUR_MS } from '../time.ts'
 import { seasonOf, zoneFor } from '../time-zones.ts'
 import { withSecondPass } from './clock-changes.ts'
 import { cuesOf, END } from './cues.ts'
@@ -36,8 +37,6 @@ export interface TimelineContext {
   readonly secondPassFrom?: number | undefined
 }
 
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 /** A line that is earlier than the one before it by less than this is out of order, and not on the next day. */
 const SLIP_MS = 6 * HOUR_MS
 

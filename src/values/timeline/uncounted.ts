@@ -1,5 +1,6 @@
 // Finds the timed lines that don't fit the outages that were read: trouble outside them, and a recovery or a day's silence inside one.
 
+import { firstThat } from '../../math/search.ts'
 import { phrasesIn } from '../outage/clauses.ts'
 import { PLANNED } from '../outage/planned.ts'
 import { words } from '../scan/words.ts'
@@ -16,15 +17,8 @@ const MOST_RELAPSES = 10
 const SILENCE_MS = 8 * LONG_MS
 
 /** How many of the stretches, which are in order, have ended by then. */
-function countEndedBy(stretches: readonly Stretch[], at: number): number {
-  let [low, high] = [0, stretches.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((stretches[middle] as Stretch).to <= at) low = middle + 1
-    else high = middle
-  }
-  return low
-}
+const countEndedBy = (stretches: readonly Stretch[], at: number): number =>
+  firstThat(0, stretches.length - 1, (nth) => (stretches[nth] as Stretch).to > at) ?? stretches.length
 
 export function stretchAt(stretches: readonly Stretch[], at: number): Stretch | undefined {
   const next = stretches[countEndedBy(stretches, at)]

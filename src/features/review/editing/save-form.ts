@@ -7,7 +7,7 @@ import type { Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
+import { amendingRefusal, Refusal } from '../../../declarations/refusal.ts'
 import { text } from '../../../declarations/reply.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { zone as zoneKind } from '../../../values/asker-zone.ts'
@@ -40,18 +40,11 @@ type ChangedFields = ReadonlyMap<string, string>
 
 /** Runs `make` and points any Refusal at this field, so that the form shows the error there. */
 function blameField<T>(field: string | ((option?: string) => string), make: () => T): T {
-  try {
-    return make()
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw new Refusal(
-      error.code,
-      error.message,
-      error.example,
-      [],
-      typeof field === 'string' ? field : field(error.option),
-    )
-  }
+  return amendingRefusal(
+    make,
+    ({ code, message, example, option }) =>
+      new Refusal(code, message, example, [], typeof field === 'string' ? field : field(option)),
+  )
 }
 
 /** Reads the values of those declared fields that changed. `formFieldName` gives a field's name in the form. */

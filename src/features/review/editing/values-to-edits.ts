@@ -6,7 +6,7 @@ import { type Call, type Choice, withArguments } from '../../../declarations/cal
 import { optional, type ValueKind } from '../../../declarations/option.ts'
 import type { OutageChange } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
-import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
+import { amendingRefusal, quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import type { Detail, Ms, Phase } from '../../../store/schema.ts'
@@ -158,16 +158,6 @@ function parsePhases(
   )
 }
 
-/** Runs `read` and points any Refusal at this option, so that the person's answer replaces the option's value. */
-function blameOption<T>(option: string, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw new Refusal(error.code, error.message, error.example, error.likely, option).offering(error.choices)
-  }
-}
-
 /** Builds the edits for an incident's times and shares. If it isn't clear which phase is meant, it offers `call` for each one. */
 export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
   const { id, startsAt, clocked } = incident
@@ -198,7 +188,12 @@ function addedPhases(
   clock: Clock,
 ): Edit[] {
   // If a relapse is still running, its start is the most recent occurrence of that time of day.
-  const latest = blameOption(phase ? 'phase' : 'when', () => parsePhases(stretch, share, undefined, clock))
+  // A refusal points at the option that gave the time, so that the person's answer replaces its value.
+  const latest = amendingRefusal(
+    () => parsePhases(stretch, share, undefined, clock),
+    ({ code, message, example, likely, choices }) =>
+      new Refusal(code, message, example, likely, phase ? 'phase' : 'when').offering(choices),
+  )
   const isLive = endsAt === null || latest.some((each) => each.endsAt === null)
   const added = isLive ? latest : parsePhases(stretch, share, endsAt, clock)
   return added.map((each) => ({ op: 'add-phase', id, phase: each }))
