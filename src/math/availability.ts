@@ -80,14 +80,6 @@ export function fold<T>(part: SystemPart, on: Fold<T>): T {
   )
 }
 
-/** How many single parts there are once every repetition is written out. */
-export const leaves = (part: SystemPart): number =>
-  fold<number>(part, {
-    leaf: () => 1,
-    group: (_, counts) => counts.reduce((total, count) => total + count, 0),
-    repeat: (_, times, count) => times * count,
-  })
-
 // The availability of a system out of that of its parts, if they fail independently. It is counted in unavailability, where
 // the nines are: 1 - 0.00000001 keeps its digits only as long as nobody asks for the 1. Failures are seldom independent, so
 // an answer goes with `bounds` or `commonCause`: three copies at 99.9% are nine nines in theory only (Treynor, Dahlin, Rau,
@@ -96,7 +88,7 @@ export const leaves = (part: SystemPart): number =>
 /**
  * 1 - A, exactly. In a row `1 - prod(A)`, side by side `prod(1 - A)`, k of n by summing over how many are up (AWS,
  * "Availability and Beyond"; Azure Well-Architected). A group of nothing that needs nothing is always up; one that needs more
- * parts than it has never is. The work goes with `leaves(part)`: look there first.
+ * parts than it has never is. The work grows with the number of single parts.
  */
 export function unavailability(part: SystemPart): Ratio {
   const down = fold<Ratio>(part, {

@@ -8,8 +8,6 @@
 export interface Random {
   /** A whole number from 0 up to `limit`, `limit` left out. `limit` is from 1 to 2^21. */
   below(limit: number): number
-  /** A whole number from `least` to `most`, both included. */
-  between(least: number, most: number): number
   /** One of the items. Throws a RangeError where there are none. */
   pick<T>(items: readonly T[]): T
   /** All items in a drawn order; every order is equally likely (Fisher and Yates). */
@@ -28,7 +26,6 @@ export function createRandom(seed: string): Random {
   const below = (limit: number): number => Math.floor((next() * limit) / 2 ** 32)
   return {
     below,
-    between: (least, most) => least + below(most - least + 1),
     pick<T>(items: readonly T[]): T {
       if (items.length === 0) throw new RangeError('nothing to pick from')
       return items[below(items.length)] as T

@@ -73,13 +73,12 @@ export function amount<T>(spec: AmountSpec, given: Taking<T>): ValueKind<T> {
 }
 
 interface ListSpec extends AmountSpec {
-  readonly atLeast?: number
   readonly atMost?: number
 }
 
 /** A kind for all quantities of one sort: the text holds several, separated by anything. */
 export function amounts<T>(spec: ListSpec, taking: Taking<T>): ValueKind<readonly T[]> {
-  const { atLeast = 1, atMost = 200 } = spec
+  const { atMost = 200 } = spec
   return {
     name: spec.name,
     expects: taking.expects,
@@ -89,8 +88,8 @@ export function amounts<T>(spec: ListSpec, taking: Taking<T>): ValueKind<readonl
       const found = quantitiesIn(text)
       const values = found.map(({ text: one }) => readOne(one, spec, taking))
       if (values.length === 0) throw refusal('bad-list', `I can't read ${quoted(text)}. I need ${taking.expects}.`)
-      if (values.length < atLeast || values.length > atMost)
-        throw refusal('bad-list', `I need ${atLeast} to ${atMost} values, and that's ${values.length}.`)
+      if (values.length > atMost)
+        throw refusal('bad-list', `I need 1 to ${atMost} values, and that's ${values.length}.`)
       refuseLeftOver(text, found, 'at away apart then plus')
       return values
     },

@@ -257,9 +257,9 @@ export function whichDay(text: string, days: readonly Day[], today: Day, example
 const EXAMPLE = '/budget 99.9 28d 2026-11-20 14:02-14:49 UTC'
 
 /** Throws a Refusal unless the text names exactly one day. */
-export function readDay(text: string, clock: Clock, tense: Tense = 'past'): Day {
+export function readDay(text: string, clock: Clock): Day {
   const today = todayOf(clock)
-  const days = daysMeant(text, today, tense)
+  const days = daysMeant(text, today, 'past')
   if (days.length > 1) throw whichDay(text, days, today, EXAMPLE)
   if (days[0]) return days[0]
   throw new Refusal('bad-date', `I can't tell which day ${quoted(text)} is.`, EXAMPLE)

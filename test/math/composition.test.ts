@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { commonCause, leaves, type SystemPart, unavailability } from '../../src/math/availability.ts'
+import { commonCause, fold, type SystemPart, unavailability } from '../../src/math/availability.ts'
 import {
   add,
   compare,
@@ -117,6 +117,14 @@ const small: fc.Arbitrary<SystemPart> = fc.letrec<{ part: SystemPart }>((tie) =>
       .map(([need, times, part]): SystemPart => ({ kind: 'repeat', need, times, part })),
   ),
 })).part
+/** How many single parts there are once every repetition is written out. */
+const leaves = (part: SystemPart): number =>
+  fold<number>(part, {
+    leaf: () => 1,
+    group: (_, counts) => counts.reduce((total, count) => total + count, 0),
+    repeat: (_, times, count) => times * count,
+  })
+
 const countable = small.filter((part) => leaves(part) <= 9)
 
 /** Every part of the tree once for every copy, and whether the whole is up for a given up and down of them. */
@@ -349,10 +357,6 @@ describe('contributions', () => {
 
 describe('large trees', () => {
   const spread = (n: number): SystemPart[] => Array.from({ length: n }, (_, index) => leaf(`99.${index + 100}`))
-
-  test('count their leaves', () => {
-    expect(leaves(copies(2, 31, copies(3, 32, row('99', '98'))))).toBe(1984)
-  })
 
   // Measured at a few units.
   test.each<[string, SystemPart]>([

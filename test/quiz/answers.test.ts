@@ -83,7 +83,7 @@ describe('chance from a seed', () => {
         fc.integer({ min: 0, max: 5 }),
         (seed, least, more) => {
           const random = createRandom(seed)
-          const drawn = Array.from({ length: 200 }, () => random.between(least, least + more))
+          const drawn = Array.from({ length: 200 }, () => least + random.below(more + 1))
           expect([Math.min(...drawn), Math.max(...drawn)]).toEqual([least, least + more])
           expect(random.order([1, 2, 3, 4, 5]).sort()).toEqual([1, 2, 3, 4, 5])
         },

@@ -16,8 +16,6 @@ export interface AnswerIndex {
   familyOf(entries: readonly Entry[]): readonly Concept[]
   /** Whether some entry's text has this stem. */
   knows(stem: string): boolean
-  /** Whether some entry's text has this word in lower case, so it isn't a name. */
-  isOrdinary(word: string): boolean
   /** Whether people ask about it: it's in a name or a written question. Other words are mostly chat, such as "folks" and "hassle". */
   isTopical(stem: string): boolean
   /** Whether some written question has all of these figures. */
@@ -112,7 +110,6 @@ export function createAnswerIndex(concepts: readonly Concept[], topics: readonly
     }),
     asksAbout: (figures) => withFigures.some(({ question }) => figures.every((each) => question.includes(each))),
     knows: (stem) => weights.has(stem),
-    isOrdinary: (word) => ordinary.has(word),
     isTopical: (stem) => topical.has(stem),
     weigh: (stem) => weights.get(stem) ?? unknownWeight,
     productsIn: cacheRecent((text) => {

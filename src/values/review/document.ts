@@ -151,9 +151,9 @@ const plainText = (text: string): string =>
   unescapeMarkdown(text.replace(/^([*_])(?!\1)(.*)\1$/s, '$2').replace(/^> ?|^\[[ xX]\] /, ''))
 
 /** The line that a label such as "**Impact:**" makes of a text. */
-function labelledLine(text: string, kinds: readonly LineKind[] = LINE_KINDS): LineToKeep | undefined {
+function labelledLine(text: string): LineToKeep | undefined {
   const [label = '', rest = ''] = splitLabel(text) ?? []
-  const kind = kinds.find((each) => each === kindOfLabel(label) && each !== 'timeline')
+  const kind = LINE_KINDS.find((each) => each === kindOfLabel(label) && each !== 'timeline')
   return kind && rest ? { kind, text: unescapeMarkdown(rest) } : undefined
 }
 

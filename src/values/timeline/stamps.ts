@@ -112,10 +112,10 @@ export function yearOfTitle(line: string): number | undefined {
 const STATED_ZONE = new RegExp(String.raw`\b(?:${UTC_OFFSET}|${IANA_NAME}|(?!z\b)${ABBREVIATION})`, 'i')
 
 /** The zones that a heading names, as IANA names or offsets. */
-export const zonesIn = (line: string, askerZone = 'UTC'): readonly string[] => [
-  ...new Set(zoneNamesIn(line).map((name) => withIanaName(zoneFor(name, askerZone)))),
+export const zonesIn = (line: string): readonly string[] => [
+  ...new Set(zoneNamesIn(line).map((name) => withIanaName(zoneFor(name, 'UTC')))),
 ]
-export const zoneIn = (line: string, askerZone?: string): string | undefined => zonesIn(line, askerZone)[0]
+export const zoneIn = (line: string): string | undefined => zonesIn(line)[0]
 
 /** The same as they're written: "All times in CET", "Time (UTC)", "Israel time". */
 export function zoneNamesIn(line: string): readonly string[] {

@@ -7,9 +7,9 @@ import { namingShare } from '../../slo/assumptions.ts'
 import { reviewArguments } from './find.ts'
 import { type Snapshot, unloggedIncidents } from './review.ts'
 
-export const logChoice = (review: Snapshot, name = review.subject.slo): Choice =>
+export const logChoice = (review: Snapshot): Choice =>
   namingShare(
-    { label: 'Log it', call: sloCall('log-review', { ...reviewArguments(review), name }) },
+    { label: 'Log it', call: sloCall('log-review', { ...reviewArguments(review), name: review.subject.slo }) },
     unloggedIncidents(review),
   )
 

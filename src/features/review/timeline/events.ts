@@ -146,10 +146,8 @@ function stepEvent(line: ReviewLine, zone: string): TimelineEvent {
  * Lists the events to show, plus any change of phase that has no event in the same minute. Each comes with its
  * formatted time, which includes the day if the timeline spans several days.
  */
-export function timelineItems(
-  review: Review,
-  recorded = timelineEvents(review),
-): readonly { readonly time: string; readonly event: TimelineEvent }[] {
+export function timelineItems(review: Review): readonly { readonly time: string; readonly event: TimelineEvent }[] {
+  const recorded = timelineEvents(review)
   const { zone } = review.clock
   const implied = phaseEvents(review).filter((change) => !recorded.some(({ at }) => isSameMinute(at, change.at)))
   const isRecorded = ({ happenedAt, text }: ReviewLine): boolean =>
