@@ -2,11 +2,13 @@
 
 import {
   ApplicationIntegrationType,
+  type Attachment,
   type AutocompleteInteraction,
   type ButtonInteraction,
   type Channel,
   ChannelType,
   type ChatInputCommandInteraction,
+  type Client,
   ComponentType,
   type Interaction,
   InteractionContextType,
@@ -24,12 +26,13 @@ import type { Bot } from '../../src/bot/bot.ts'
 import { CLAIMED_MS } from '../../src/bot/platform/deduplicate.ts'
 import { MESSAGE_MENU } from '../../src/bot/platform/message-menu.ts'
 import { type MessageHandler, notice } from '../../src/bot/platform/respond.ts'
+import { download } from '../../src/bot/turn/download.ts'
+import type { Input } from '../../src/bot/turn/input.ts'
 import type { Outcome } from '../../src/bot/turn/outcome.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { isBlank } from '../../src/declarations/history.ts'
 import type { Conversations } from './conversations.ts'
 import { failureOf, isRefused } from './errors.ts'
-import { withFiles } from './files.ts'
 import { askerOfForm, reopenForm, withWayBack } from './forms.ts'
 import { authorOf, hasPicture, readParent, readThreadMessage } from './history.ts'
 import { lookupsFor } from './profiles.ts'
@@ -128,6 +131,15 @@ async function answerPress(
   const answered = Promise.resolve(reopened ?? bot.answer(input, { ...sender, showWorking }))
   const shared = await respond(interaction, sender, input, answered)
   if (shared) await conversations.posted(sender, shared)
+}
+
+const ORIGINS = ['https://cdn.discordapp.com', 'https://media.discordapp.net']
+
+/** Downloads the files that people send. A long paste arrives as one too, called message.txt. */
+async function withFiles(input: Input, attachments: readonly Attachment[], { rest }: Client): Promise<Input> {
+  if (attachments.length === 0) return input
+  const origins = [...ORIGINS, new URL(rest.options.api).origin]
+  return { ...input, files: await Promise.all(attachments.map((file) => download(file, { origins }))) }
 }
 
 async function answerForm(

@@ -2,9 +2,10 @@
 
 import { createHash } from 'node:crypto'
 import type { Event } from '../../declarations/adapter.ts'
-import type { Call } from '../../declarations/call.ts'
+import { type Call, type Choice, partsOf } from '../../declarations/call.ts'
 import { type Commands, findCommand, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import { question, withParts } from '../../declarations/parts.ts'
 import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import { type Button, buttons as buttonRow, code, type Reply, text } from '../../declarations/reply.ts'
 import { pinSome } from '../../declarations/subcommand.ts'
@@ -13,6 +14,7 @@ import { readTyped } from '../../english/typed-line.ts'
 import { periodName } from '../../format/period-name.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { UNREAD, writeLine } from '../../typed/command-line.ts'
+import { findName, otherReaders, placeOf, readableBy } from '../../values/slo-names.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { toQuestionBack } from '../thread/ask-back.ts'
 import { callLogFields, cleanCall } from '../turn/calls.ts'
@@ -21,7 +23,6 @@ import { privateOutcome } from '../turn/outcome.ts'
 import type { MakeButton } from '../turn/stored-calls.ts'
 import type { Turn, TurnResult } from '../turn/turn.ts'
 import { questionBack } from './brief.ts'
-import { withNoteWarning } from './note-warning.ts'
 import { fillButton } from './numbers-form.ts'
 
 /** Options that go by another name in the JSON field `asks`. */
@@ -119,6 +120,24 @@ async function refusalReply(
       ...(option !== undefined && likely.length + choices.length > 0 && { asks: [ASKS[option] ?? option] }),
     } as Reply['answer'],
   }
+}
+
+/** Says who else will read an incident's note, in the question before it's stored. Unlike a review's lines, a note goes with its SLO. */
+async function withNoteWarning(reply: Reply, choices: readonly Choice[], turn: Turn): Promise<Reply> {
+  const calls = choices.flatMap(({ call }) => partsOf(call))
+  const withNotes = calls.filter(({ command, raw }) => command === 'slo' && raw.note)
+  if (withNotes.length === 0) return reply
+  const { asker, thread } = turn.context
+  const rows = await turn.lookups.read(({ slos }) => slos.list(asker.workspace, placeOf(asker)))
+  const slos = readableBy(asker, rows ?? [])
+  const ofChannel = slos.filter(({ place }) => place === placeOf(asker))
+  const meant = withNotes.flatMap(({ raw }) => {
+    const name = raw.name ?? thread.subject?.slo
+    if (name !== undefined) return findName(name, slos) ?? []
+    return ofChannel.length > 0 ? ofChannel : slos
+  })
+  const readers = otherReaders(meant, asker)
+  return withParts(reply, question(readers && `${readers} will be able to read the note.`))
 }
 
 /** Turns an error into a reply. The thread keeps what was understood, so that the person's answer can build on it. */

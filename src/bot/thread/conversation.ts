@@ -12,7 +12,6 @@ import type { Store } from '../../store/store.ts'
 import type { ThreadKey, ThreadWrite } from '../../store/threads.ts'
 import { parseUnlogged, unloggedWrites, withUnloggedOutages } from '../../values/review/unlogged.ts'
 import type { Lookups } from '../turn/lookups.ts'
-import { mergedWaiting } from './merge-waiting.ts'
 import { parseThread, printThread } from './row.ts'
 
 export const threadKey = (
@@ -96,6 +95,25 @@ function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread, 
     entry.question?.heldUp ? { ...entry, question: { ...entry.question, waitsUntil: 0 } } : closeQuestion(entry),
   )
   return { waiting, buttons: undefined, privateButtons: undefined }
+}
+
+/**
+ * Applies a turn's changes to the waiting list as it's stored by now, since somebody else may have been asked
+ * meanwhile.
+ */
+function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
+  const has = ({ waiting = [] }: Thread, entry: WaitingEntry): boolean =>
+    waiting.some((each) => isDeepStrictEqual(each, entry))
+  const lists = ({ waiting = [] }: Thread, entry: WaitingEntry): boolean =>
+    has({ waiting: waiting.flatMap(closeQuestion) }, entry)
+  const kept = (stored.waiting ?? []).filter((entry) => has(after, entry) || !has(before, entry))
+  // An entry that this turn has only closed mustn't come back if the other turn has settled it.
+  const isSettledMeanwhile = (entry: WaitingEntry): boolean => lists(before, entry) && !lists(stored, entry)
+  const added = (after.waiting ?? []).filter(
+    (entry) => !has(before, entry) && !has(stored, entry) && !isSettledMeanwhile(entry),
+  )
+  const waiting = [...kept, ...added]
+  return waiting.length > 0 ? waiting : undefined
 }
 
 /**

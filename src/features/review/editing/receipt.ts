@@ -5,12 +5,11 @@
 import type { BesideReceipts } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { note, type Part, ranked } from '../../../declarations/parts.ts'
-import { compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
+import { type Button, compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { dayText } from '../../slo/incident-time.ts'
 import { changesBetween, pairedIncidents, type ReviewChange } from '../record/changes.ts'
 import { affectedService, byService, incidentKeys, loggedIncidents, type Snapshot } from '../record/review.ts'
-import { asCorrection, namedUndo } from '../wording/under-answer.ts'
 import { detectionChange, figureLines, sentences, tagText } from './figure-lines.ts'
 import { isWeighty, linesText, showLinesButton, wordedLines } from './kept-lines.ts'
 
@@ -135,6 +134,27 @@ function figuresOf(
   // Nobody wants to be asked for that in place of their answer, and the card asks too.
   if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
   return figures
+}
+
+/**
+ * Under a model's answer, people want no bookkeeping. So corrected incidents get their new figures without the old ones, and if nothing
+ * else has changed, there's no balance either.
+ */
+function asCorrection(receipt: Receipt): Receipt {
+  const pairs = pairedIncidents(receipt.before, receipt.after)
+  const onlyCorrects = pairs.every(({ old, next }) => old && old.number === next?.number)
+  // Slots without an arrow have replaced nothing, and may tell of values that no incident has yet.
+  const hasOnlyNewSlots = receipt.slots && !receipt.slots.news.includes('→')
+  if (!pairs.some(({ old, next }) => old && next) || receipt.lead || hasOnlyNewSlots) return receipt
+  return { ...receipt, isBrief: true, slots: undefined, ...(onlyCorrects && { balances: new Map() }) }
+}
+
+/** Labels Undo with the new lines that it takes back, such as "Undo the note". Undefined if there are none. */
+function namedUndo(undo: Button | undefined, changes: readonly ReviewChange[]): Button | undefined {
+  const [first, second] = changes
+  if (!undo || !first) return undefined
+  const noun = first.line?.kind === 'lesson' ? 'lesson' : 'note'
+  return { ...undo, label: second ? `Undo the ${changes.length} notes` : `Undo the ${noun}` }
 }
 
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {

@@ -21,11 +21,12 @@ import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
+import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
+import { loadWithOtherChannels } from '../../slo/unlogged-reviews.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
-import { type Costs, costsOfReview } from '../cost/cost.ts'
+import { type Costs, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
-import { leavesOutOthers } from '../cost/other-reviews.ts'
 import { shareChoice } from '../editing/share-lines.ts'
 import { doubtsOf, withBasis } from '../facts/doubts.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
@@ -202,6 +203,13 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
     title: `${shortened(reviewTitle(review), 80)}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`,
     labels: choices.map(({ label }) => label),
   }
+}
+
+/** Whether its balances leave out other unlogged reviews. A card says no more than that, since it isn't redrawn when they go. */
+async function leavesOutOthers({ key }: Review, costs: Costs, context: Context): Promise<boolean> {
+  if (costs.length === 0) return false
+  const others = (await loadWithOtherChannels(context)).filter(({ review }) => review !== key.review)
+  return unloggedText(knownCosts(costs).map(({ window }) => unloggedEffect(window, others))) !== ''
 }
 
 export const card = subcommand({
