@@ -22,7 +22,7 @@ const CHANGES: Readonly<Record<string, string>> = {
 }
 
 /** The options of `slo edit` that change what an incident spends. */
-export const CORRECTING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
+export const CORRECTING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases', 'planned']
 
 export function changesBudget({ form, options }: CallOutline): boolean {
   if (form === 'edit') return options.some((option) => CORRECTING.includes(option))
@@ -40,6 +40,7 @@ export function changeText({ form, kind, options }: CallOutline): string {
   const field = options.find((option) => !['incident', 'name', 'nth'].includes(option))
   if (form === 'note') return line ? KINDS[line].phrase : 'a line'
   if (form === 'set' && options.includes('target')) return 'a new target'
+  if (form === 'edit' && field === 'planned') return 'a change to what was planned'
   if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
   return CHANGES[form] ?? 'a change'
 }

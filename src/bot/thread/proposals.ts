@@ -170,9 +170,11 @@ function meansFirst(question: QuestionBack, { call }: Candidate, message: Messag
 }
 
 /** The reader offers a change for some remarks too: "it didn't end at 14:55", "I'm back at 15:00", "the retro is 16:30-17:00". */
-function isRemark(message: Message, { outages }: Proposal, { subject }: Thread): boolean {
+function isRemark(message: Message, { call, outages }: Proposal, { subject }: Thread): boolean {
   const { masked, values } = message
   if (outages) return subject?.review !== undefined && !ADDS.test(masked) && isOfOtherTopic(message)
+  // In "that wasn't planned", the denial is the correction.
+  if (call.raw.planned !== undefined) return false
   return values.length === 1 && /\b(?:(?:did|was|is)n['’]?t(?!.* until)|never|I(?:['’]m| am) back)\b/i.test(masked)
 }
 

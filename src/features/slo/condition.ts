@@ -28,7 +28,8 @@ export function conditionText(proposed: readonly Incident[], clock: Clock, { uns
       // Leave out the day if the outage is only imagined, or if it's longer than a day.
       const isUndated = !each.clocked && (imagined || incidentLength(each, 0) > DAY_MS)
       const when = isUndated || each.endsAt === null ? '' : ` ${prepositionFor(each.startsAt, clock)}${start}`
-      return `${length}${when.replace(/ (?=\d\d:)/, ' at ')}${details[0] ? ` (${details.join(', ')})` : ''}`
+      const unplanned = !each.planned && each.proposed?.instead[0]?.planned ? ' of unplanned downtime' : ''
+      return `${length}${unplanned}${when.replace(/ (?=\d\d:)/, ' at ')}${details[0] ? ` (${details.join(', ')})` : ''}`
     }),
   )
   const isInstead = proposed.some((each) => each.proposed?.instead[0])

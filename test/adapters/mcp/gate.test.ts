@@ -163,6 +163,28 @@ test("a direct chat's typed verdict doesn't pass over the outage that it has jus
   expect(text).toMatch(/^That depends on an outage that nobody has logged/)
 })
 
+test.each([
+  ['today 09:00-09:10', 'checkout was down on Monday from 09:00 to 14:00', "It's right as it is", false],
+  ['today 16:30-16:40', "It's not over, still down", "It's right as it is", false],
+  ['today 09:00-09:10', 'checkout was down on Monday from 09:00 to 09:30', "It's right as it is", true],
+  ['today 09:00-14:00 planned', "that wasn't planned", "Don't count it", false],
+])(
+  'a question back is no yes if its answer could spend the budget: %s, then “%s”',
+  async (logged, said, label, isYes) => {
+    const { ask, chat } = await gateAfter(`/slo log checkout ${logged} || ${said}`)
+    const other = { conversation: { id: 'other' } }
+    const verdicts = [await chat.say('can we deploy?'), await chat.say('/slo deploy', other)] as const
+
+    expect(verdicts.map(({ text }) => text.startsWith('Yes'))).toEqual([isYes, isYes])
+    expect((await ask('')).status).toBe(isYes ? 200 : 409)
+    await chat.press(verdicts[0].tokenOf(label))
+    expect([(await chat.say('can we deploy?')).text, (await ask('')).status]).toEqual([
+      expect.stringMatching(/^Yes/),
+      200,
+    ])
+  },
+)
+
 test('a small correction leaves it open', async () => {
   const { ask } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 09:25')
 

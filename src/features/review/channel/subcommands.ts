@@ -10,7 +10,8 @@ import { findName } from '../../../values/slo-names.ts'
 import { statusAsTold } from '../../slo/as-told.ts'
 import { loadStatus } from '../../slo/budget-status.ts'
 import { loadSlos, slosMeant } from '../../slo/command-context.ts'
-import { hasUncountedPart } from '../facts/doubts.ts'
+import { statusWithIncidents } from '../../slo/cost.ts'
+import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
 import { proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
 import { threadReview } from '../record/load.ts'
@@ -18,14 +19,20 @@ import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
 import { undoInOwnThread } from './settle.ts'
 
-/** Whether the thread's review has a part without times, unless that's on another SLO than the one that is asked about. */
-async function hasOpenPart(name: string | undefined, context: Context): Promise<boolean> {
+/** What the thread's review leaves open that could spend the budget, unless it's on another SLO than the one that is asked about. */
+async function findOpenPart(name: string | undefined, context: Context): Promise<string | undefined> {
   const { subject } = context.thread
-  if (subject?.review === undefined) return false
+  if (subject?.review === undefined) return undefined
   const review = await threadReview(context)
-  if (!hasUncountedPart(review)) return false
+  const [isPartial, worst] = [hasUncountedPart(review), incidentAtWorst(review)]
+  if (!isPartial && !worst) return undefined
   const asked = name && review.slo && !subject.hasOthers && findName(name, await loadSlos(context))
-  return !asked || asked.key === review.slo?.key
+  if (asked && asked.key !== review.slo?.key) return undefined
+  if (isPartial) return "a part that isn't counted yet"
+  if (worst?.endsAt === null) return "whether it's still down"
+  if (!worst || !review.slo || review.slo.indicator) return undefined
+  const status = statusWithIncidents(await loadStatus(review.slo, context, review.clock), [worst])
+  return status.met ? undefined : 'how long the outage really was'
 }
 
 /** Whether a direct chat has told of enough to overspend a budget. A typed verdict goes by the record, and would say yes. */
@@ -42,8 +49,8 @@ async function isSpentAsTold({ form, raw }: Call, context: Context): Promise<boo
 }
 
 async function withUncounted(call: Call, context: Context): Promise<Context> {
-  if (await hasOpenPart(call.raw.name ?? call.raw.slo, context))
-    return { ...context, uncounted: "a part that isn't counted yet" }
+  const uncounted = await findOpenPart(call.raw.name ?? call.raw.slo, context)
+  if (uncounted) return { ...context, uncounted }
   return (await isSpentAsTold(call, context))
     ? { ...context, uncounted: "what you've told me, which isn't logged" }
     : context

@@ -121,6 +121,20 @@ export function hasUncountedPart(review: Review): boolean {
   return Boolean(review.facts && incident) && missingSlots(facts).some((slot) => slot !== 'share')
 }
 
+/** The review's incident as it would be by the open question that adds the most to it. Undefined if none adds anything. */
+export function incidentAtWorst(review: Review): Incident | undefined {
+  if (!review.facts) return undefined
+  const outage = toldOutageOf(review)
+  const { incident, facts, service } = outage
+  if (!incident || service) return undefined
+  const weight = (each: Incident): Ms => weightedMs(each, review.clock)
+  const [worst] = [...(facts.doubts ?? []), ...tailsOf(facts)]
+    .flatMap((raw) => (!raw.unplaced && !raw.service && incidentWith(outage, raw)) || [])
+    .filter((each) => weight(each) > weight(incident))
+    .sort((a, b) => weight(b) - weight(a))
+  return worst && { ...worst, number: incident.number, proposed: { instead: [incident] } }
+}
+
 export function doubtsOf(outage: ToldOutage): FactDoubt[] {
   const { facts, review, service, incident } = outage
   const known = describeSlots(facts, review.clock)

@@ -23,7 +23,7 @@ import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
-import { hasUncountedPart } from '../facts/doubts.ts'
+import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { proposals } from '../offers/proposals.ts'
 import { placeSpells } from '../record/facts.ts'
@@ -156,17 +156,17 @@ function correctionTrace(corrected: readonly Incident[], zone: string): Trace {
     : { zone, about: corrected[0]?.startsAt, isLater: true }
 }
 
-/** An incident has a trace while its correction waits for a yes. A logged one also has it while a part of it has no times. */
+/** An incident has a trace while a correction or a question about it waits. A logged one also has it while a part of it has no times. */
 async function updateCorrection({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
   const isSame = isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))
-  if (isSame && !(writes && (thread.subject?.incidents[0] ?? context.thread.subject?.incidents[0]))) return
+  if (isSame && !(writes && (thread.subject?.review ?? context.thread.subject?.review))) return
   const key = keyOf('corrected', context)
   const after = { ...context, thread }
   const review = await threadReview(after)
   const { zone } = review.clock
   const { subject } = (await proposals.withProposals(after)).thread
   const unlogged = incidentsOfOutages(subject?.told ?? [], review.clock).filter(({ proposed }) => proposed?.instead[0])
-  const corrected = [...(subject?.corrected ?? []), ...unlogged]
+  const corrected = compact([...(subject?.corrected ?? []), ...unlogged, incidentAtWorst(review)])
   const trace: Trace | undefined =
     subject?.incidents[0] && hasUncountedPart(review)
       ? { zone, about: review.incidents.at(-1)?.startsAt, isLater: true }

@@ -52,14 +52,15 @@ interface Correction {
   readonly next: ReviewedIncident
 }
 
-/** What an `edit` or an `end` would do to the times or the share of one incident. Undefined if it does something else. */
+/** What an `edit` or an `end` would do to the cost of one incident. Undefined if it does something else. */
 async function correctionBy({ form, raw }: Call, context: Context): Promise<Correction | undefined> {
   if (form !== 'end' && !(form === 'edit' && CORRECTING.some((option) => option in raw))) return undefined
   const { review, edits } = await (form === 'end' ? planEnd : planCorrection)(raw, context)
   const after = applyEdits(review, edits)
   const [old, other] = review.incidents.filter((each) => !after.incidents.includes(each))
   const next = after.incidents.find(({ id }) => id === old?.id)
-  const isChanged = old && next && !(haveSamePhases(old, next) && old.openShare === next.openShare)
+  const isChanged =
+    old && next && !(haveSamePhases(old, next) && old.openShare === next.openShare && old.planned === next.planned)
   return isChanged && !other ? { after, old, next } : undefined
 }
 
@@ -133,7 +134,7 @@ async function withProposals(real: Context): Promise<Context> {
 
 /** Only what changes a figure is kept of a call, and so none of anybody's words. */
 function valuesOf({ command, form, raw }: Call): Call {
-  const kept = ['name', 'service', 'after', 'incident', 'nth', 'planned', 'failed', ...CORRECTING]
+  const kept = ['name', 'service', 'after', 'incident', 'nth', 'failed', ...CORRECTING]
   return { command, form, raw: defined(Object.fromEntries(kept.map((option) => [option, raw[option]]))) }
 }
 
