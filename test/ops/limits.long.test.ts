@@ -100,17 +100,17 @@ describe('Prometheus', () => {
         { metric: {}, values: times((end - start) / step + 1, (nth) => [start + nth * step, String(value)]) },
       ]
       const hasEnded = query.endsWith('[5m])')
-      const edge = (nth: number) => ({
-        metric: labels
-          ? { job: 'checkout', pod: `checkout-${hasEnded ? start : end}-${nth}`, code: '200' }
-          : { nth: `${nth}` },
-        values: [[start + 3600, hasEnded ? '9000' : '1']],
-      })
-      const resultOf = () => {
-        if (query.includes(' unless ')) return end - start > 80_000 ? times(replaced, edge) : []
-        return query.startsWith('count(') ? steady(series) : query.startsWith('sum(') ? steady(1e6) : []
+      // Written as text, since building so many objects would use up the time that the client waits on a slow machine.
+      const edge = (nth: number) => {
+        const pod = `checkout-${hasEnded ? start : end}-${nth}`
+        const metric = labels ? `{"job":"checkout","pod":"${pod}","code":"200"}` : `{"nth":"${nth}"}`
+        return `{"metric":${metric},"values":[[${start + 3600},"${hasEnded ? 9000 : 1}"]]}`
       }
-      response.end(JSON.stringify({ status: 'success', data: query ? { result: resultOf() } : ['requests_total'] }))
+      const resultOf = () => {
+        if (query.includes(' unless ')) return `[${end - start > 80_000 ? times(replaced, edge) : ''}]`
+        return JSON.stringify(query.startsWith('count(') ? steady(series) : query.startsWith('sum(') ? steady(1e6) : [])
+      }
+      response.end(`{"status":"success","data":${query ? `{"result":${resultOf()}}` : '["requests_total"]'}}`)
     })
     await once(server.listen(0, '127.0.0.1'), 'listening')
     onTestFinished(() => void server.close())

@@ -23,7 +23,7 @@ export function isIncidentChannel(name: string): boolean {
     .filter(Boolean)
   const parts = prefix === 'sev' ? rest.slice(1) : rest
   const numbers = parts.filter((part) => /^\d+$/.test(part))
-  // A year alone is no date, as in `incident-reviews-2026`.
+  // A year alone isn't a date, as in `incident-reviews-2026`.
   return PREFIXES.includes(prefix) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
 }
 
