@@ -1,6 +1,7 @@
 // `/concept cap` over signed HTTP through Bolt, against a bare Bolt app on the same machine in the same run, in turns: one that
 // acknowledges with a word, and one that acknowledges with the very card, as a constant, which any app that shows it has to send.
 
+import { BESIDE, checkOut } from './beside.ts'
 import { type Child, startChild } from './child.ts'
 import type { Row } from './rows.ts'
 import { createSender } from './signed.ts'
@@ -24,8 +25,8 @@ const command = (): string =>
 export async function benchBolt(turns = TURNS): Promise<readonly Row[]> {
   const sender = createSender()
   const children: Child[] = []
-  const open = async (...args: readonly string[]): Promise<Child> => {
-    const child = await startChild('bolt-server.ts', args)
+  const open = async (args: readonly string[], root?: string): Promise<Child> => {
+    const child = await startChild('bolt-server.ts', args, root)
     children.push(child)
     return child
   }
@@ -39,11 +40,12 @@ export async function benchBolt(turns = TURNS): Promise<readonly Row[]> {
     },
   })
   try {
-    const ours = await open('nines')
+    const ours = await open(['nines'])
     const card = await sender.send(ours.port, command())
     const peers = [
-      asking('bare Bolt app, a word', await open('bare')),
-      asking('bare Bolt app, the same card', await open('bare', card)),
+      asking('bare Bolt app, a word', await open(['bare'])),
+      asking('bare Bolt app, the same card', await open(['bare', card])),
+      ...(BESIDE ? [asking(BESIDE, await open(['nines'], checkOut(BESIDE)))] : []),
     ]
     return await inTurns('/concept cap through Bolt', asking(`${card.length} characters each`, ours), peers, turns)
   } finally {

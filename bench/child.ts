@@ -3,6 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { ROOT } from '../src/runtime/paths.ts'
 
 export interface Child {
   readonly process: ChildProcess
@@ -10,9 +11,9 @@ export interface Child {
   readonly port: number
 }
 
-/** Starts a file of this folder. Throws where it ends before it is ready. */
-export async function startChild(file: string, args: readonly string[]): Promise<Child> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, file), ...args], {
+/** Starts a file of this folder, or of that in another checkout. Throws if it ends before it's ready. */
+export async function startChild(file: string, args: readonly string[], root = ROOT): Promise<Child> {
+  const child = spawn(process.execPath, [join(root, 'bench', file), ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   for await (const line of createInterface({ input: child.stdout }))
