@@ -47,7 +47,7 @@ export interface Proposal {
   readonly replaces?: readonly Outage[] | undefined
   /** It came with a question about the budget, so a correction of it gets a figure too. */
   readonly isOfSum?: true
-  /** The zone that a correction's times were given in, since whoever reads it later may have another. */
+  /** The zone that a correction's times of day were given in, since whoever reads it later may have another. */
   readonly zone?: string | undefined
 }
 

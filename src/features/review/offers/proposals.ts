@@ -169,7 +169,7 @@ async function proposalOf(question: QuestionBack, isMeant: boolean, context: Con
   if (!next) return undefined
   // "It's back" means now, and not whenever the proposal is read.
   const when = call.form === 'end' && next.endsAt ? utcText(next.endsAt) : call.raw.when
-  return { call: withArguments(valuesOf(call), { when }), zone: await context.zones.get() }
+  return { call: withArguments(valuesOf(call), { when }), zone: next.clocked ? await context.zones.get() : undefined }
 }
 
 const holds = ({ outages = [] }: Proposal, outage: Outage | undefined): boolean =>
