@@ -28,7 +28,9 @@ const proposalsOf = ({ commands }: Context): Proposals | undefined =>
   commands.find(({ proposals }) => proposals)?.proposals
 
 /** The context with the thread's copy. It's the turn's own if no proposal counts. */
-export async function loadCopy({ context }: Turn): Promise<Context> {
+export async function loadCopy({ context, input }: Turn): Promise<Context> {
+  // Such a call reads the record, and proposes nothing.
+  if ('call' in input && context.asker.readOnly) return context
   const hasProposal = context.thread.waiting?.some(({ proposal }) => proposal)
   return (hasProposal && (await proposalsOf(context)?.withProposals(context))) || context
 }

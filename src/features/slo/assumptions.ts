@@ -89,7 +89,7 @@ export function dependsText(status: SloStatus): string {
   const likely = (each: SloStatus): SloStatus =>
     isUpperBound(each) ? atShare(each, mentionedShare(each.incidents)?.percent ?? 0) : each
   if (likely(status).met !== status.met) return 'That depends on how many requests failed'
-  if (status.met && status.mayBeWorse) return 'That depends on an outage that nobody has logged'
+  if (status.met && status.dependsOn) return `That depends on ${status.dependsOn}`
   const confirmed = withoutProposals(status)
   const isSettled = !confirmed || [confirmed, likely(confirmed)].every(({ met }) => met === status.met)
   const what = status.incidents.some(({ proposed }) => proposed?.instead[0]) ? 'a correction' : 'an outage'

@@ -10,13 +10,13 @@ import { compare, div, mul, ratio, sign, toNumber } from '../../math/rational.ts
 import { plainBlock } from '../../replies/plain-text.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { count } from '../../values/literals.ts'
-import { statusAsTold } from './as-told.ts'
-import { dependsText, withoutProposals } from './assumptions.ts'
+import { dependsText } from './assumptions.ts'
 import { loadStatus } from './budget-status.ts'
 import { correctedNameText, placeKey, sloMeant, withStore } from './command-context.ts'
 import type { SloStatus } from './ledger.ts'
 import { isMeasured, withIncidents } from './measured.ts'
 import { gapsText, measuredTrouble, unloggedGaps } from './measured-text.ts'
+import { findDecisivePart } from './open-parts.ts'
 import { sloName } from './options.ts'
 import { balanceInSeconds, secondsAnswer, statusLine } from './status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from './unlogged-budget.ts'
@@ -51,21 +51,13 @@ function mayClose(status: SloStatus, effect: UnloggedEffect, min: number | undef
   return reported.length > 0 && !hasEnough(withIncidents(status, all), min)
 }
 
-const runningIn = ({ incidents }: SloStatus) => incidents.find(({ endsAt, planned }) => endsAt === null && !planned)
-
-/** Whether what the gate's own conversation has told, or waits to have confirmed, would close it. Only the terminal's gate has one. */
-async function mayCloseInThread(corrected: SloStatus, context: Context, min: number | undefined): Promise<boolean> {
-  const status = await statusAsTold(corrected, context)
-  return Boolean(context.uncounted ?? runningIn(status)) || !status.met || !hasEnough(status, min)
-}
-
 const UNCONFIRMED =
-  'Not until somebody confirms or dismisses a reported outage, in its thread or under `/slo incidents`.'
+  'Not until somebody confirms or dismisses a reported outage or a correction, in its thread or under `/slo incidents`.'
 const UNSETTLED = `Not until you log or confirm what you've told me in the terminal. To drop it, say "start over" there.`
 
 function decide(status: SloStatus, doubt: string | false, min: number | undefined): [GateAnswer['reason'], string] {
   const { name } = status.slo
-  const running = runningIn(status)
+  const running = status.incidents.find(({ endsAt, planned }) => endsAt === null && !planned)
   if (running) return ['running', `No, #${running.number} on ${name} is still running.`]
   const trouble = isMeasured(status) && measuredTrouble(status)
   if (trouble) return ['running', `No, ${name} ${trouble.verb} ${trouble.what}.`]
@@ -103,12 +95,11 @@ export const gate = subcommand({
         EXAMPLE,
       )
     if (min === undefined) await checkNoPolicy(context)
-    const corrected = await loadStatus(slo, context, await clockOf(context))
-    const status = withoutProposals(corrected) ?? corrected
+    const status = await loadStatus(slo, context, await clockOf(context))
     const effect = unloggedEffect(status, await loadUnloggedOutages(context, true))
-    const doubt = mayClose(status, effect, min)
-      ? UNCONFIRMED
-      : (await mayCloseInThread(corrected, context, min)) && UNSETTLED
+    // Only the terminal's gate has a conversation of its own.
+    const open = findDecisivePart(status, context, (worst) => worst.met && hasEnough(worst, min))
+    const doubt = mayClose(status, effect, min) ? UNCONFIRMED : open !== undefined && UNSETTLED
     const [reason, verdict] = decide(status, doubt, min)
     const gaps = isMeasured(status) && gapsText(unloggedGaps(status), status)
     const message = compact([verdict, plainBlock(text(...statusLine(status))), gaps, unloggedText([effect])]).join(' ')

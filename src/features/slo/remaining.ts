@@ -32,19 +32,13 @@ import {
   type Trouble,
   unloggedGaps,
 } from './measured-text.ts'
+import { findDecisivePart } from './open-parts.ts'
 import { period as periodKind, sloName } from './options.ts'
 import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
 import { withUnlogged } from './unlogged-budget.ts'
 import { leftOut, withoutReply } from './without.ts'
-
-declare module '../../declarations/context.ts' {
-  interface Context {
-    /** What the thread has that may change the outage's cost, and that no figure counts. It follows "That depends on". */
-    readonly uncounted?: string
-  }
-}
 
 export const slosAnswer = z.strictObject({
   type: z.literal('slos'),
@@ -204,9 +198,10 @@ function shareLeftText(all: readonly BudgetStatus[]): string {
 export function deployVerdict(
   all: readonly BudgetStatus[],
   isFreeze: boolean,
-  { omitsYesOrNo, uncounted }: Context,
+  context: Context,
   policy: string | undefined,
 ): string {
+  const { omitsYesOrNo } = context
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
   const isOver = all.some((each, at) => isMissed(each) && !depends[at])
   if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
@@ -215,7 +210,8 @@ export function deployVerdict(
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
-  if (uncounted) return `That depends on ${uncounted}.`
+  const [open] = all.flatMap((each) => findDecisivePart(requireData(each), context) ?? [])
+  if (open) return `That depends on ${open.what}.`
   if (policy) return shareLeftText(all)
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."

@@ -29,11 +29,22 @@ declare module '../../declarations/context.ts' {
   }
 }
 
+export const OPEN_TEXTS = {
+  outage: 'an outage that nobody has logged',
+  correction: 'a correction that nobody has confirmed',
+  part: "a part that isn't counted yet",
+}
+
 /** An incident counts as the same outage as others if they cover at least this share of its time. */
 export const SAME_OUTAGE = 0.8
 
 /** The part of an incident that the others don't have. Undefined if it's the same outage. */
-export function uncoveredPart(incident: Incident, others: readonly Incident[], clock: Clock): Incident | undefined {
+export function uncoveredPart(
+  incident: Incident,
+  others: readonly Incident[],
+  clock: Clock,
+  same = SAME_OUTAGE,
+): Incident | undefined {
   const { startsAt, endsAt, clocked } = incident
   const overlapping: Incident[] = []
   for (const other of others) {
@@ -47,7 +58,7 @@ export function uncoveredPart(incident: Incident, others: readonly Incident[], c
     rest = [...phasesBetween(rest, 0, taken.startsAt), ...phasesBetween(rest, taken.endsAt ?? Infinity, Infinity)]
   const now = clock.now.epochMilliseconds
   const length = rest.reduce((total, phase) => total + timeToRecover(phase, now), 0)
-  if (length <= (1 - SAME_OUTAGE) * incidentLength(incident, now)) return undefined
+  if (length <= (1 - same) * incidentLength(incident, now)) return undefined
   // A count of failed events was for the whole time.
   return { ...withPhases(incident, rest), failed: null }
 }
@@ -118,7 +129,8 @@ function sortOutages(
       rivals.some((each) => isSameDay(each.startsAt, outage.startsAt, clock))
     )
       continue
-    const part = told && uncoveredPart(told, rivals, clock)
+    // Every minute of a correction counts, however few it adds.
+    const part = told && uncoveredPart(told, rivals, clock, outage.overheard?.open ? 1 : SAME_OUTAGE)
     if (told && !part) {
       // A report that nobody has confirmed mustn't hide the review in the figure without it.
       const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
@@ -160,18 +172,17 @@ export function unloggedEffect(
   const { reports = [], others = [] } = Object.groupBy(named, (each) =>
     each.overheard?.reported ? 'reports' : 'others',
   )
-  const isOpen =
-    mayTurn ||
-    counted.some(({ isPartial }) => isPartial) ||
-    others.some((each) => each.slo) ||
-    (reports.length > 0 && !withAll([...counted, ...reports]).met)
+  const isTooMuch = reports.length > 0 && !withAll([...counted, ...reports]).met
+  const decisive = others.find((each) => each.slo) ?? (isTooMuch ? reports[0] : undefined)
+  const isUnsure = mayTurn || counted.some(({ isPartial }) => isPartial)
+  const open = isUnsure ? OPEN_TEXTS.outage : decisive && OPEN_TEXTS[decisive.overheard?.open ?? 'outage']
   const isRunning = counted.some(({ incident }) => incident?.endsAt === null)
-  const without = { ...status, mayBeWorse: isOpen || isRunning || !whole.met }
+  const without = { ...status, dependsOn: isRunning || !whole.met ? OPEN_TEXTS.outage : open }
   // A thread that was joined has been told so, and could have objected.
   const doubted = assumed.filter(({ isJoined }) => mayTurn || !isJoined)
   return {
     without,
-    with: counted[0] ? { ...whole, mayBeWorse: isOpen } : without,
+    with: counted[0] ? { ...whole, dependsOn: open } : without,
     counted,
     named,
     assumed: doubted[0] && { outages: doubted, otherwise },
@@ -232,6 +243,10 @@ export function unloggedText(effects: readonly UnloggedEffect[], stated: readonl
   const reasons = named.slice(0, MOST_NAMED).map((each) => {
     const why = each.doubt ? `, because ${each.doubt}` : ''
     const where = `another ${each.isElsewhere ? 'channel' : 'thread'}`
+    if (each.overheard?.open === 'correction')
+      return `I haven't counted a correction (${outageText(each, clock)}), because nobody has confirmed it.`
+    if (each.overheard?.open)
+      return `I haven't counted a part of an outage (${outageText(each, clock)}), because nobody has given its times.`
     if (each.overheard?.isLater)
       return `People have written more in ${where} since its outage was kept (${outageText(each, clock)}), which I haven't counted.`
     return `I haven't counted ${each.overheard ? `an outage from ${where}` : 'an unlogged review'} (${outageText(each, clock)})${why}.`

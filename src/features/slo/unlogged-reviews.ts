@@ -44,6 +44,10 @@ export interface Listing {
   readonly isLater?: true | undefined
   /** It stands for a report to Nines that nobody has confirmed. */
   readonly reported?: readonly Outage[] | undefined
+  /** It stands for something that a known outage leaves open. */
+  readonly open?: 'correction' | 'part' | undefined
+  /** A trace of several things, which may be on several SLOs, has what differs between them here. */
+  readonly parts?: readonly Partial<Listing>[] | undefined
   /** The other channel whose budgets count it. */
   readonly countsIn?: string | undefined
   /** What its report names in place of an SLO, such as "GitHub", until somebody says whether that counts. */
@@ -62,6 +66,9 @@ export interface Listing {
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
+
+/** The trace of what a review leaves open has the review's key behind this. */
+export const OPEN_IN = 'open/'
 
 export interface UnloggedOutage {
   /** The key of its review, and the conversation that works on that. */
@@ -83,7 +90,9 @@ export interface UnloggedOutage {
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
   /** It's only a trace: nobody has kept or confirmed it, so it has no review. */
-  readonly overheard?: Pick<Listing, 'link' | 'zone' | 'besides' | 'during' | 'isLater' | 'reported'> | undefined
+  readonly overheard?:
+    | Pick<Listing, 'link' | 'zone' | 'besides' | 'during' | 'isLater' | 'reported' | 'open'>
+    | undefined
   /** It's of another channel, so nothing here leads to it. */
   readonly isElsewhere?: true
 }
@@ -108,9 +117,16 @@ function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloR
 }
 
 /** A row has one outage, unless it's the trace of several reports. */
-function toOutages(row: ListedOutage, slos: readonly SloRow[], place: string, now: Ms): UnloggedOutage[] {
+function toOutages(
+  row: ListedOutage,
+  slos: readonly SloRow[],
+  place: string,
+  now: Ms,
+  given?: Listing,
+): UnloggedOutage[] {
   const { review, thread, service, outages, listedAt } = row
-  const listing: Listing = JSON.parse(row.subject)
+  const { parts, ...listing }: Listing = given ?? JSON.parse(row.subject)
+  if (parts) return parts.flatMap((part) => toOutages(row, slos, place, now, { ...listing, ...part }))
   const { subject, zone, about = listedAt, isWithdrawn = false, joined, reported } = listing
   const isFirst = isOfSubject(row, subject)
   const stranger = isFirst ? listing.stranger : undefined
@@ -136,12 +152,13 @@ function toOutages(row: ListedOutage, slos: readonly SloRow[], place: string, no
   }))
 }
 
-/** A trace ends when any thread keeps its outage. */
+/** A trace ends when any thread keeps its outage, or its review no longer counts. */
 const withoutEndedTraces = (all: readonly UnloggedOutage[]): UnloggedOutage[] =>
   all.filter((outage) => {
     const kept = (each: UnloggedOutage) => !each.overheard && each.name === outage.name && each.incident
     const { overheard, incident } = outage
     if (!overheard) return true
+    if (all.some(({ review, isDismissed }) => isDismissed && OPEN_IN + review === outage.review)) return false
     const others = compact(all.map(kept))
     return incident
       ? !others.some((each) => isAlike(each, incident, overheard.zone))
@@ -163,7 +180,7 @@ export async function readUnloggedOutages(
   if (rows.length === 0) return []
   const slos = readable(await store.slos.list(workspace, place), place)
   const isShown = ({ review, subject }: ListedOutage): boolean =>
-    earlier ? earlier.includes(review) : !(JSON.parse(subject) as Listing).isDirect
+    earlier ? earlier.includes(review.replace(OPEN_IN, '')) : !(JSON.parse(subject) as Listing).isDirect
   return withoutEndedTraces(rows.filter(isShown).flatMap((row) => toOutages(row, slos, place, now)))
 }
 
@@ -177,13 +194,13 @@ export function countingPlace({ subject, slo }: { subject: Subject; slo: SloRow 
 function withoutWords({ incident, overheard, ...outage }: UnloggedOutage): UnloggedOutage {
   const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
   const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
-  const { zone = 'UTC', during, isLater, reported } = overheard ?? {}
+  const { zone = 'UTC', during, isLater, reported, open } = overheard ?? {}
   return {
     ...outage,
     thread: '',
     subject: { incidents: [], told: [], isApart: outage.subject.isApart },
     incident: incident && { ...figures, number: 0, slo: incident.slo, note: '' },
-    overheard: overheard && { zone, during, isLater, reported },
+    overheard: overheard && { zone, during, isLater, reported, open },
     isElsewhere: true,
   }
 }
@@ -230,7 +247,7 @@ export async function readBudgetOutages(
 }
 
 const isOnlyForBudget = ({ isJoined, overheard }: UnloggedOutage): boolean =>
-  Boolean(isJoined || overheard?.isLater || overheard?.reported)
+  Boolean(isJoined || overheard?.isLater || overheard?.reported || overheard?.open)
 
 /**
  * Those that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another

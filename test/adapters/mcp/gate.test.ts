@@ -1,7 +1,7 @@
 // The gate only lets a pipeline deploy if the record leaves no doubt.
 
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { openApi } from './run-api.ts'
 
 /** Its budget is 100 minutes and 48 seconds. */
@@ -68,7 +68,27 @@ test.each([
 test("a correction that waits for a yes reaches another thread's verdict", async () => {
   const { chat } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00')
 
-  expect((await chat.say('^/slo deploy')).text).toMatch(/^That depends/)
+  expect((await chat.say('^/slo deploy')).text).toMatch(
+    /^That depends on a correction that nobody has confirmed\..*I haven't counted a correction \(checkout, 3 hours/s,
+  )
+})
+
+test('a correction that adds little still counts if the budget has less', async () => {
+  const { ask } = await gateAfter(
+    '/slo log checkout yesterday 09:00-10:35 || ^checkout was down yesterday from 09:00 to 10:50',
+  )
+
+  expect(await ask('')).toMatchObject({ status: 409, reason: 'unconfirmed' })
+})
+
+test("dismissing one correction doesn't dismiss the next", async () => {
+  const { ask, chat } = await gateAfter(`${TWO_LOGGED} || actually #1 ended at 12:00`)
+  const other = { conversation: { id: 'other' } }
+  await chat.press((await chat.say('/slo deploy', other)).tokenOf("Don't count it"), other)
+
+  expect((await ask('')).status).toBe(200)
+  await chat.say('actually #2 ended at 13:00')
+  expect((await ask('')).status).toBe(409)
 })
 
 test.each(['told', 'dismissed'])('a relapse without times is no yes until it is %s', async (how) => {
@@ -139,6 +159,73 @@ test.each([
 
   expect((await gate(await token(AT_PROMPT), 'slo=checkout')).status).toBe(status)
   expect((await chat.say('/slo deploy checkout', AT_PROMPT)).text).toMatch(status === 200 ? /^Yes/ : /^That depends/)
+})
+
+const SEARCH = '/slo set search 99 7d || /slo log search today 09:00-09:10'
+const HIT_TOO = `${SEARCH} || checkout was hit too`
+const RELAPSE = '/slo log checkout today 09:00-09:10 || it is down again'
+const CORRECTION = '/slo log checkout today 09:00-09:10 || actually it ended at 12:00'
+
+describe.each([
+  ['a channel', {}],
+  ['the terminal', AT_PROMPT],
+])('in %s, the gate and both kinds of verdict agree', (_, where) => {
+  test.each([
+    [HIT_TOO, false],
+    ['/slo set search 99 7d || search was down today from 09:00 to 09:10 || checkout was hit too', false],
+    [`${SEARCH} || checkout was also down from 09:00`, false],
+    [`${SEARCH} || another service was hit too`, false],
+    [`${HIT_TOO} || new conversation`, false],
+    [`${HIT_TOO} || undo`, true],
+    [`${HIT_TOO} || checkout was down from 09:00 to 09:20`, true],
+    [`${HIT_TOO} || /slo log checkout today 09:00-09:20`, true],
+    [`${HIT_TOO} || can we deploy checkout? || It's right as it is`, true],
+    [`${HIT_TOO} || start over`, true],
+    ['/slo set search 99 7d || /slo log checkout today 09:00-09:10 || search was hit too', true],
+    [`${SMALL} || it lasted longer than that`, false],
+    [`${SMALL} || it lasted longer than that || It's right as it is`, true],
+    [`${RELAPSE} || new conversation`, false],
+    [`${RELAPSE} || new conversation || Go back to it`, false],
+    [`${RELAPSE} || new conversation || Go back to it || it failed again from 09:30 to 09:40 || yes`, true],
+    [`${RELAPSE} || new conversation || can we deploy? || Don't count it`, true],
+    [`${CORRECTION} || new conversation`, false],
+    [`${CORRECTION} || new conversation || can we deploy? || Don't count it`, true],
+    [`${CORRECTION} || no || new conversation`, true],
+    ['/slo log checkout today 09:00-09:10 || actually it ended at 09:20 || new conversation', true],
+  ])('%s', async (said, isYes) => {
+    const { chat, token, gate } = await openApi()
+    await chat.say(`${SAVED} || ${said}`, where)
+
+    expect((await gate(await token(where), 'slo=checkout')).status).toBe(isYes ? 200 : 409)
+    for (const asked of ['can we deploy checkout?', '/slo deploy checkout'])
+      expect((await chat.say(asked, where)).text).toMatch(isYes ? /^(checkout: )?Yes/ : /^That depends/)
+  })
+})
+
+test("a review's own verdict waits for a service that was hit too, unless it names another", async () => {
+  const { chat } = await gateAfter(HIT_TOO)
+
+  expect((await chat.say('can we deploy search?')).text).toMatch(/^Yes/)
+  expect((await chat.say('can we deploy?')).text).toMatch(/^That depends on how long checkout was hit/)
+  expect((await chat.say("It's right as it is")).text).toContain("I won't count checkout.")
+  expect((await chat.say('can we deploy?')).text).toMatch(/^Yes/)
+})
+
+test("a service that was hit too is in doubt for other threads, unless its review doesn't count", async () => {
+  const { ask, chat } = await gateAfter(
+    '/slo set search 99 7d || search was down today from 09:00 to 09:10 || checkout was hit too',
+  )
+  const other = { conversation: { id: 'other' } }
+
+  expect((await chat.say('can we deploy checkout?', other)).text).toMatch(/^That depends on a part that isn't counted/)
+  await chat.press((await chat.say('/slo deploy search', other)).tokenOf("Don't count it"), other)
+  expect((await ask('slo=checkout')).status).toBe(200)
+})
+
+test("a new conversation says what it drops of an outage that isn't logged", async () => {
+  const { chat } = await gateAfter(`${SMALL} || actually it ended at 12:00`)
+
+  expect((await chat.say('new conversation')).text).toMatch(/I've dropped .*end.*, which nobody confirmed/)
 })
 
 test.each([

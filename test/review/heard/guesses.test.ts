@@ -1,7 +1,7 @@
 // What Nines has only guessed from a thread is asked or marked as a guess, in the reply and in a file that travels without it.
 
 import { describe, expect, test } from 'vitest'
-import { OUTAGE, openThread } from './thread.ts'
+import { at, OUTAGE, openThread } from './thread.ts'
 
 const FIRING = '14:02 Alertmanager APP [FIRING:1] CheckoutDown'
 
@@ -92,4 +92,15 @@ describe.each(['what could be causing this?', 'what caused it?'])('%s', (words) 
 
     expect(text).toContain('no runbook for “CheckoutDown”')
   })
+})
+
+test("a verdict doesn't repeat the quotes of the answer before it, unless they've changed", async () => {
+  const { askAt, edit } = await openThread()
+  const quote = '“charges are going through again'
+
+  expect((await askAt('14:50', 'what did this cost?')).text).toContain(quote)
+  expect((await askAt('14:51', 'can we deploy?')).text).toMatch(/^Was it down from 14:05 to [^“]*$/)
+  edit(6, { text: 'charges are going through again now', editedAt: at('14:52') })
+  expect((await askAt('14:53', 'can we deploy?')).text).toContain(quote)
+  expect((await (await openThread()).askAt('14:50', 'can we deploy?')).text).toContain(quote)
 })

@@ -8,6 +8,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
+import { findDecisivePart } from '../../slo/open-parts.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
 import { loadUnloggedOutages, loadWithOtherChannels, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
@@ -22,6 +23,10 @@ const STATING = [...COUNTING, 'review', 'postmortem']
 
 export const statesBudget = ({ form, raw }: Call): boolean =>
   STATING.includes(form) && (raw.part ?? 'summary') === 'summary'
+
+export const isVerdict = ({ form, raw }: Call): boolean =>
+  ['deploy', 'freeze', 'gate'].includes(form === 'measure' ? (raw.what ?? '') : form) ||
+  Boolean(raw.deploy ?? raw.freeze)
 
 async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
   const all = await (COUNTING.includes(form) ? loadUnloggedOutages(context, true) : loadWithOtherChannels(context))
@@ -52,7 +57,7 @@ function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: C
   return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
 }
 
-/** An incident that somebody forgot to end spends the whole budget, so a verdict says that it's running. */
+/** An incident that somebody forgot to end spends the whole budget, so a verdict says that it's running. Any other doubt gets a way out too. */
 function withRunning(reply: Reply, { form, raw }: Call, stated: readonly BudgetStatus[], context: Context): Reply {
   if (!['deploy', 'freeze'].includes(form) && !raw.deploy) return reply
   const parts = lastOfEachSlo(stated).flatMap(({ slo, incidents, clock }) =>
@@ -65,7 +70,10 @@ function withRunning(reply: Reply, { form, raw }: Call, stated: readonly BudgetS
         : [],
     ),
   )
-  return withParts(reply, ...parts)
+  const [settle] = stated.flatMap(
+    (each) => ('met' in each && each.met && findDecisivePart(each, context)?.settle) || [],
+  )
+  return withParts(reply, ...parts, settle && ranked('first', context.answerButton("It's right as it is", settle)))
 }
 
 /** Runs a call that states a budget. A sentence's figure counts the unlogged reviews, and a typed command's doesn't. */

@@ -21,7 +21,8 @@ const NOON = { minutes: 12 * 60 }
 
 export function listingOf(review: Review): Listing {
   const { toldOfOthers, corrected, round, isContinued, review: _, ...subject } = review.subject
-  const { facts, incident } = toldOutageOf(review)
+  const outage = toldOutageOf(review)
+  const { facts, incident } = outage
   const { now, zone } = review.clock
   const start = incident ? undefined : (placeSpells(facts)[0].from ?? (facts.day && placeMoment(NOON, facts)))
   // Its own thread counts "GitHub was down" on the only SLO until somebody objects, but other threads don't.
@@ -32,7 +33,7 @@ export function listingOf(review: Review): Listing {
     zone,
     about,
     stranger: service,
-    isPartial: hasUncountedPart(review) || undefined,
+    isPartial: hasUncountedPart(outage) || undefined,
   }
 }
 

@@ -4,56 +4,42 @@ import { type Call, defined } from '../../../declarations/call.ts'
 import type { Command, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import type { Reply } from '../../../declarations/reply.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { findName } from '../../../values/slo-names.ts'
-import { statusAsTold } from '../../slo/as-told.ts'
-import { loadStatus } from '../../slo/budget-status.ts'
-import { loadSlos, slosMeant } from '../../slo/command-context.ts'
-import { statusWithIncidents } from '../../slo/cost.ts'
-import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
+import { mentionsIn } from '../../../values/slo-names.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
+import type { OpenPart } from '../../slo/open-parts.ts'
+import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
 import { proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
-import { threadReview } from '../record/load.ts'
+import { loadReview } from '../record/load.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
-import { statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
+import { isVerdict, statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
 import { undoInOwnThread } from './settle.ts'
 
-/** What the thread's review leaves open that could spend the budget, unless it's on another SLO than the one that is asked about. */
-async function findOpenPart(name: string | undefined, context: Context): Promise<string | undefined> {
-  const { subject } = context.thread
-  if (subject?.review === undefined) return undefined
-  const review = await threadReview(context)
-  const [isPartial, worst] = [hasUncountedPart(review), incidentAtWorst(review)]
-  if (!isPartial && !worst) return undefined
-  const asked = name && review.slo && !subject.hasOthers && findName(name, await loadSlos(context))
-  if (asked && asked.key !== review.slo?.key) return undefined
-  if (isPartial) return "a part that isn't counted yet"
-  if (worst?.endsAt === null) return "whether it's still down"
-  if (!worst || !review.slo || review.slo.indicator) return undefined
-  const status = statusWithIncidents(await loadStatus(review.slo, context, review.clock), [worst])
-  return status.met ? undefined : 'how long the outage really was'
+/** A direct chat leaves no traces, so a verdict that goes by the record would miss what it has told. */
+async function findToldParts(context: Context): Promise<OpenPart[]> {
+  if (!context.asker.direct || context.isInWords) return []
+  const key = { ...placeKey(context.asker), review: context.thread.subject?.review ?? '' }
+  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  // "Don't count it" wasn't said of what still waits for a yes.
+  return partsOfCopy(await proposals.withProposals(context), ({ proposed }) => !!proposed || listed?.isCounted !== 0)
 }
 
-/** Whether a direct chat has told of enough to overspend a budget. A typed verdict goes by the record, and would say yes. */
-async function isSpentAsTold({ form, raw }: Call, context: Context): Promise<boolean> {
-  if (form !== 'deploy' || !context.asker.direct || context.isInWords) return false
-  const [copy, slos, clock] = await Promise.all([
-    proposals.withProposals(context),
-    slosMeant(raw.name, context),
-    clockOf(context),
-  ])
-  for (const slo of slos.filter(({ indicator }) => !indicator && copy.thread.subject))
-    if (!(await statusAsTold(await loadStatus(slo, copy, clock), copy)).met) return true
-  return false
+async function findOwnParts({ form, raw }: Call, context: Context): Promise<OpenPart[]> {
+  const { thread, exchange } = context
+  if (thread.subject?.review === undefined) return []
+  // A correction that waits would hide the stored facts, and their doubts with them.
+  const review = await loadReview({ ...thread.subject, corrected: undefined }, context)
+  const parts = await partsOfReview(review, context)
+  const isNamed = raw.name ?? mentionsIn(exchange?.message ?? '', compact([review.slo]))[0]
+  if (form !== 'measure' || isNamed) return parts
+  // The verdict is on all of the review's services, and one without times has no figure of its own.
+  return parts.map((part) => (part.during ? { what: part.what } : part))
 }
 
-async function withUncounted(call: Call, context: Context): Promise<Context> {
-  const uncounted = await findOpenPart(call.raw.name ?? call.raw.slo, context)
-  if (uncounted) return { ...context, uncounted }
-  return (await isSpentAsTold(call, context))
-    ? { ...context, uncounted: "what you've told me, which isn't logged" }
-    : context
+async function withOpenParts(call: Call, context: Context): Promise<Context> {
+  const found = await Promise.all([findOwnParts(call, context), findToldParts(context)])
+  return { ...context, openParts: [...found.flat(), ...(context.openParts ?? [])] }
 }
 
 async function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): Promise<Reply> {
@@ -61,8 +47,8 @@ async function runWithBudgets(subcommand: Subcommand, call: Call, context: Conte
   // If one subcommand calls another, the outer one says what's left out.
   if (context.budgets) return run(context)
   if (subcommand.changes) return withUnloggedBalances(call, context, run)
-  if (call.form === 'gate') return run(await withUncounted(call, await proposals.withProposals(context)))
-  return statesBudget(call) ? withUnloggedBudgets(call, await withUncounted(call, context), run) : run(context)
+  const known = isVerdict(call) ? await withOpenParts(call, context) : context
+  return statesBudget(call) ? withUnloggedBudgets(call, known, run) : run(known)
 }
 
 async function runInChannel(subcommand: Subcommand, given: Call, context: Context): Promise<Reply> {

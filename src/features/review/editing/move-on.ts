@@ -8,12 +8,14 @@ import { ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { MOST_EARLIER, type Subject, type Thread } from '../../../declarations/thread.ts'
+import { listText } from '../../../format/text.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import { dateOf } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import { NO_SUBJECT } from '../record/review.ts'
+import { uncountedLabels } from '../record/waiting.ts'
 import { linesReply } from './save-and-reply.ts'
 import { clearedThread } from './start-over.ts'
 
@@ -54,9 +56,15 @@ export const moveOn = subcommand({
     const { thread } = context
     const review = await threadReview(context)
     const isKept = isUnderReview(review, thread)
+    // A logged incident's correction can still be confirmed from the new conversation, and its budget depends on it.
+    const { waiting, dropped } = Object.groupBy(thread.waiting ?? [], ({ proposal }) =>
+      proposal?.call.raw.incident && !proposal.outages ? 'waiting' : 'dropped',
+    )
+    const lost = listText(uncountedLabels({ ...thread, waiting: dropped }, context.asker.now))
     const changes = {
       ...clearedThread(thread),
       subject: freshSubject(context),
+      waiting,
       earlier: isKept ? withEarlier(review, thread) : thread.earlier,
     }
     const message = guessed
@@ -67,7 +75,7 @@ export const moveOn = subcommand({
       sloCall(guessed ? 'same-incident' : 'go-back', wayBackTo(review)),
     )
     return withParts(
-      linesReply(message, 'none', [], changes, context),
+      linesReply(`${message}${lost && ` I've dropped ${lost}, which nobody confirmed.`}`, 'none', [], changes, context),
       isKept && { ...ranked('extra', button), isKept },
     )
   },

@@ -15,9 +15,10 @@ import { compact } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { capitalized } from '../../../format/text.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
-import { findName } from '../../../values/slo-names.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
 import { usualTraffic } from '../../../values/traffic.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
@@ -32,9 +33,9 @@ import { checkCount, eventsOfSum, saveTrafficChoice, untimedCostText } from '../
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
 import { changeTexts, failedBeforeText, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
-import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../facts/plan.ts'
+import { editsForFacts, otherService, pendingFacts, toldOutageOf, toldOutagesOf } from '../facts/plan.ts'
 import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
-import { changedSince } from '../record/edits.ts'
+import { changedSince, type Edit } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
 import { dateOf, missingSlots, placeFacts, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
@@ -128,6 +129,15 @@ function withoutDoubts(facts: Facts): Facts {
     relapses: facts.relapses?.filter((_, at) => spells[at + 1]?.from && (spells[at + 1]?.to ?? facts.isRunning)),
   }
 }
+
+/** "It's right as it is" goes for the review's other services too. One that never got its times wasn't hit. */
+const settleOthers = ({ review }: ToldOutage, { settled }: Values, slos: readonly SloRow[]): Edit[] =>
+  (settled === 'yes' ? toldOutagesOf(review, slos) : []).flatMap((each): Edit[] => {
+    if (!each.service) return []
+    return each.incident
+      ? editsForFacts(each, withoutDoubts(each.facts))
+      : [{ op: 'drop-facts', service: nameKey(each.service.name) }]
+  })
 
 function factsAfter(outage: ToldOutage, values: Values, clock = outage.review.clock): Facts {
   const { facts: before, review, service } = outage
@@ -224,7 +234,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       ? missing
       : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
-  const edits = editsForFacts(outage, facts)
+  const edits = [...editsForFacts(outage, facts), ...settleOthers(outage, values, slos)]
   // A further service's target is stored with its incident.
   if (values.target && outage.service?.target && !placeFacts(facts))
     throw badWhen(`When was ${outage.service.name} down?`)
@@ -244,9 +254,12 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const [receipt] = reply.receipts as [Receipt]
   const after = { ...receipt.after, waiting: [] }
   const doubts = listIn(values.doubts).flatMap((raw) => doubtOfValue(raw, toldOutageOf(after, outage.service)) ?? [])
-  const news = compact([receiptText(outage, facts, values, context), ...new Set(doubts.map((each) => each.text))]).join(
-    ' ',
-  )
+  const dropped = edits.flatMap((edit) => (edit.op === 'drop-facts' ? `I won't count ${edit.service}.` : []))
+  const news = compact([
+    receiptText(outage, facts, values, context),
+    ...dropped,
+    ...new Set(doubts.map((each) => each.text)),
+  ]).join(' ')
   const otherwise = values.settled
     ? 'OK, it stays as it is.'
     : review.facts || review.incidents[0]

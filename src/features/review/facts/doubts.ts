@@ -115,18 +115,14 @@ function tailsOf(facts: Facts): Raw[] {
   })
 }
 
-/** Whether people have told of more than the review's incident has, such as a relapse, but not its times. */
-export function hasUncountedPart(review: Review): boolean {
-  const { facts, incident } = toldOutageOf(review)
-  return Boolean(review.facts && incident) && missingSlots(facts).some((slot) => slot !== 'share')
-}
+/** Whether people have told of more than the incident has, such as a relapse, but not its times. */
+export const hasUncountedPart = ({ review, facts, incident }: ToldOutage): boolean =>
+  Boolean(review.facts && incident) && missingSlots(facts).some((slot) => slot !== 'share')
 
-/** The review's incident as it would be by the open question that adds the most to it. Undefined if none adds anything. */
-export function incidentAtWorst(review: Review): Incident | undefined {
-  if (!review.facts) return undefined
-  const outage = toldOutageOf(review)
-  const { incident, facts, service } = outage
-  if (!incident || service) return undefined
+/** The incident as it would be by the open question that adds the most to it. Undefined if none adds anything. */
+export function incidentAtWorst(outage: ToldOutage): Incident | undefined {
+  const { incident, facts, review } = outage
+  if (!incident) return undefined
   const weight = (each: Incident): Ms => weightedMs(each, review.clock)
   const [worst] = [...(facts.doubts ?? []), ...tailsOf(facts)]
     .flatMap((raw) => (!raw.unplaced && !raw.service && incidentWith(outage, raw)) || [])

@@ -3,12 +3,13 @@
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { talkText } from '../../../declarations/history.ts'
-import { caveat, note, type Part, premise, ranked, withParts } from '../../../declarations/parts.ts'
+import { caveat, note, premise, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply, text } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { isVerdict } from '../channel/budgets.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
@@ -28,6 +29,13 @@ import {
   sourceItems,
   timeText,
 } from './quotes.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** When the messages were written or last edited that the last figure was given with. */
+    readonly quoted?: readonly number[] | undefined
+  }
+}
 
 /** What `answer.doubts` has for a figure that rests on the thread. */
 const CONDITION = "That's if I've read this thread right."
@@ -185,10 +193,6 @@ const doubted = (reply: Reply, doubts: readonly string[]): Reply => ({
   },
 })
 
-/** Several answers to one message have the same quotes, and the layout then shows them once. */
-const quotesPart = (copy: Copy, question: Question | undefined): Part | undefined =>
-  caveat(...quoteLines([...sourceItems(copy), ...(question?.quotes ?? [])], copy.review).slice(1))
-
 /** The reading, or the beginning of an outage that has no figure yet. */
 const leadText = (copy: Copy): string =>
   copy.isPart ? '' : (!lacksEnd(copy) && readingText(copy)) || beginningText(copy)
@@ -213,11 +217,16 @@ function asConsequence({ blocks, restsOn, answer }: Reply, { form, raw }: Call):
 }
 
 /** Puts the reading before a reply's first line, and its quotes after the reply. */
-function withReading(reply: Reply, call: Call, question: Question | undefined, copy: Copy): Reply {
+function withReading(reply: Reply, call: Call, question: Question | undefined, copy: Copy, thread: Thread): Reply {
   const { what = '', part } = call.raw
   const told = toldDoubts(copy)
-  const whole = doubted(copy.record.slo ? withLedgerFigures(reply) : reply, [CONDITION, ...told])
-  const quotes = quotesPart(copy, question)
+  const sources = [...sourceItems(copy), ...(question?.quotes ?? [])]
+  const quoted = sources.map(({ at, editedAt }) => editedAt ?? at)
+  const figures = doubted(copy.record.slo ? withLedgerFigures(reply) : reply, [CONDITION, ...told])
+  const whole = { ...figures, thread: { ...figures.thread, quoted } }
+  // A verdict mostly follows the cost, whose quotes are right above it. Those of several answers to one message are shown once anyway.
+  const isRepeat = isVerdict(call) && !question && String(quoted) === String(thread.quoted)
+  const quotes = isRepeat ? undefined : caveat(...quoteLines(sources, copy.review).slice(1))
   if (!copy.review.incidents[0] || lacksEnd(copy))
     return withParts(
       whole,
@@ -256,7 +265,7 @@ export async function answerFromCopy(
   const reply = await run(isHeard)
   const choices = [...(question?.choices ?? []), ...(context.model || question?.choices[0] ? [] : runnerUp(copy, call))]
   if (isHeard && statesFigures(call))
-    return withButtons(withReading(reply, call, question, copy), choices, copy, context)
+    return withButtons(withReading(reply, call, question, copy, context.thread), choices, copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const talk = talkText(context.asker)

@@ -142,7 +142,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (needsKeeping(call, context)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
       const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
-      const doubt = later[0] && { uncounted: 'what people have written since' }
+      const doubt = later[0] && { openParts: [{ what: 'what people have written since' }] }
       const inCopy = {
         ...known,
         ...withButtonsFor(there, isOffered),

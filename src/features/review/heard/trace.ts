@@ -11,23 +11,23 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { answersTo, type Proposal, type WaitingEntry } from '../../../declarations/question-back.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
-import type { Thread } from '../../../declarations/thread.ts'
+import type { Subject, Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import type { OpenPart } from '../../slo/open-parts.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
-import { countingPlace, type Listing, loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
-import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
+import { countingPlace, type Listing, loadUnloggedOutages, OPEN_IN } from '../../slo/unlogged-reviews.ts'
+import { hasUncountedPart } from '../facts/doubts.ts'
+import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { proposals } from '../offers/proposals.ts'
 import { placeSpells } from '../record/facts.ts'
-import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
+import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 
@@ -39,14 +39,21 @@ const keyOf = (kind: 'later' | 'reported' | 'corrected', { asker }: Context) => 
   review: `${kind}/${asker.conversation?.id}`,
 })
 
-async function mayLeaveTrace({ asker }: Context): Promise<boolean> {
-  const isPublic = asker.conversation && !asker.direct && !asker.isPrivateThread
+/** @param isDirect it's marked so that only its own direct chat sees it */
+async function mayLeaveTrace({ asker }: Context, isDirect = false): Promise<boolean> {
+  const isPublic = asker.conversation && (isDirect || !asker.direct) && !asker.isPrivateThread
   return Boolean(isPublic) && !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
 }
 
 type Trace = Omit<Listing, 'subject' | 'link' | 'countsIn'>
 
-async function putTrace(review: string, trace: Trace, slo: SloRow | undefined, context: Context): Promise<void> {
+async function putTrace(
+  review: string,
+  trace: Trace,
+  slo: SloRow | undefined,
+  context: Context,
+  thread = context.asker.conversation?.id ?? '',
+): Promise<void> {
   const { asker } = context
   const key = { ...placeKey(asker), review }
   const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
@@ -56,12 +63,17 @@ async function putTrace(review: string, trace: Trace, slo: SloRow | undefined, c
   const at = asker.now.epochMilliseconds
   const row = {
     ...key,
-    thread: asker.conversation?.id ?? '',
+    thread,
     subject: JSON.stringify(listing),
     listedAt: at,
     changedAt: at,
   }
-  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, toldBy: 'overheard', isCounted: 1 }))
+  await withStore(context, async ({ channelReviews }) => {
+    await channelReviews.put({ ...row, toldBy: 'overheard', isCounted: 1 })
+    // "Don't count it" was said of other parts.
+    const isNew = (old: Listing): boolean => JSON.stringify(old.parts) !== JSON.stringify(trace.parts)
+    if (listed?.isCounted === 0 && isNew(JSON.parse(listed.subject))) await channelReviews.count(key, true)
+  })
 }
 
 /** For a review that is stored, but whose figures people have put in doubt since. It ends when somebody settles that. */
@@ -144,35 +156,57 @@ const waitingCorrections = ({ waiting = [] }: Thread): Proposal[] =>
   waiting.flatMap(({ proposal }) => (proposal && !proposal.outages ? proposal : []))
 
 /** Other threads weigh a correction by the minutes that it adds. Where those don't tell its cost, it's only a doubt. */
-function correctionTrace(corrected: readonly Incident[], zone: string): Trace {
-  const isPlain = corrected
-    .flatMap((each) => [each, ...(each.proposed?.instead ?? [])])
-    .every((each) => each.clocked && !each.planned && !each.phases && each.share === '1/1')
-  const reported = corrected.flatMap(({ startsAt, endsAt }) =>
-    endsAt ? { from: startsAt, seconds: (endsAt - startsAt) / 1000 } : [],
+function traceOf({ slo, incident, during }: OpenPart, about?: Ms): Partial<Listing> {
+  const subject = { incidents: [], told: [], slo: slo?.name }
+  if (during) return { subject, open: 'part', about: during.from, during }
+  if (!incident) return { subject, open: 'part', about, isLater: true }
+  const { startsAt, endsAt, proposed } = incident
+  const isPlain = [incident, ...(proposed?.instead ?? [])].every(
+    (each) => each.clocked && !each.planned && !each.phases && each.share === '1/1',
   )
-  return isPlain && reported.length === corrected.length
-    ? { zone, reported }
-    : { zone, about: corrected[0]?.startsAt, isLater: true }
+  return isPlain && endsAt
+    ? { subject, open: 'correction', reported: [{ from: startsAt, seconds: (endsAt - startsAt) / 1000 }] }
+    : { subject, open: 'correction', about: startsAt, isLater: true }
 }
 
-/** An incident has a trace while a correction or a question about it waits. A logged one also has it while a part of it has no times. */
-async function updateCorrection({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
-  const isSame = isDeepStrictEqual(waitingCorrections(thread), waitingCorrections(context.thread))
-  if (isSame && !(writes && (thread.subject?.review ?? context.thread.subject?.review))) return
+/** A thread has a trace while a correction waits in it. */
+async function updateCorrections({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
+  const waiting = waitingCorrections(thread)
+  if (isDeepStrictEqual(waiting, waitingCorrections(context.thread)) && !(writes && waiting[0])) return
   const key = keyOf('corrected', context)
-  const after = { ...context, thread }
-  const review = await threadReview(after)
-  const { zone } = review.clock
-  const { subject } = (await proposals.withProposals(after)).thread
-  const unlogged = incidentsOfOutages(subject?.told ?? [], review.clock).filter(({ proposed }) => proposed?.instead[0])
-  const corrected = compact([...(subject?.corrected ?? []), ...unlogged, incidentAtWorst(review)])
-  const trace: Trace | undefined =
-    subject?.incidents[0] && hasUncountedPart(review)
-      ? { zone, about: review.incidents.at(-1)?.startsAt, isLater: true }
-      : corrected[0] && correctionTrace(corrected, zone)
-  if (!trace) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
-  else if (isPublic && (await mayLeaveTrace(context))) await putTrace(key.review, trace, review.slo, context)
+  const copy = await proposals.withProposals({ ...context, thread })
+  const found = await partsOfCopy(copy, ({ proposed }) => proposed?.instead[0] !== undefined)
+  if (!found[0]) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+  else if (isPublic && (await mayLeaveTrace(context))) {
+    const trace = { zone: (await clockOf(context)).zone, parts: found.map((part) => traceOf(part)) }
+    await putTrace(key.review, trace, found[0].slo, context)
+  }
+}
+
+/** A review has a trace while its facts leave something open, even once its thread has moved on. Only starting over drops that. */
+async function updateOpenParts(subject: Subject, turn: SavedTurn, context: Context): Promise<void> {
+  const { thread, isPublic, form } = turn
+  const isLeft = subject.review !== thread.subject?.review
+  const key = { ...placeKey(context.asker), review: OPEN_IN + subject.review }
+  const review = await loadReview(isLeft ? { ...subject, told: [] } : subject, { ...context, thread })
+  // The channel's list has it if an unlogged outage lacks a part's times.
+  const isListed = ({ slo, incident, during }: OpenPart): boolean =>
+    !subject.incidents[0] && slo === review.slo && !incident && !during && hasUncountedPart(toldOutageOf(review))
+  const isDirect = context.asker.direct && isLeft
+  const isDropped = isLeft ? form === 'start-over' : context.asker.direct && !context.asker.channelReader
+  const found = isDropped ? [] : (await partsOfReview(review, context)).filter((part) => !isListed(part))
+  if (!found[0]) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
+  else if ((isPublic || isDirect) && (await mayLeaveTrace(context, isDirect))) {
+    const parts = found.map((part) => traceOf(part, review.incidents.at(-1)?.startsAt))
+    // A thread's answers in words pass over its own traces, and this one is no longer its own.
+    await putTrace(
+      key.review,
+      { zone: review.clock.zone, isDirect, parts },
+      found[0].slo,
+      context,
+      isLeft ? '' : undefined,
+    )
+  }
 }
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
@@ -183,7 +217,10 @@ export async function updateTraces(turn: SavedTurn, context: Context): Promise<v
     withStore(context, ({ channelReviews }) => channelReviews.remove(keyOf(kind, context)))
   const hasLeft = before.wasHeard && thread.subject?.review !== before.subject?.review
   if (thread.settledAt !== before.settledAt || hasLeft) await remove('later')
-  await updateCorrection(turn, context)
+  await updateCorrections(turn, context)
+  if (writes && thread.subject?.review) await updateOpenParts(thread.subject, turn, context)
+  if (before.subject?.review && before.subject.review !== thread.subject?.review)
+    await updateOpenParts(before.subject, turn, context)
   const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
   if (!mayReport(before) && !mayReport(thread)) return
   const clock = await clockOf(context)

@@ -53,6 +53,7 @@ export type LineDraft = Pick<ReviewLine, 'kind' | 'text'> &
 export type Edit =
   | { readonly op: 'set'; readonly set: ReviewFields }
   | { readonly op: 'set-facts'; readonly facts: ServiceFacts }
+  | { readonly op: 'drop-facts'; readonly service: string }
   /** Unless it `hasShare`, the review's facts and timeline decide that. */
   | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'>; readonly hasShare?: true }
   | { readonly op: 'change-incident'; readonly id: number; readonly set: IncidentChange }
@@ -154,6 +155,8 @@ function applyEdit(review: Review, edit: Edit): Review {
         ...review,
         facts: [...(review.facts ?? []).filter(({ service }) => service !== edit.facts.service), edit.facts],
       }
+    case 'drop-facts':
+      return { ...review, facts: review.facts?.filter(({ service }) => service !== edit.service) }
     case 'add-incident':
       return withSharedDetails(
         { ...review, incidents: [...incidents, { ...edit.incident, number: 0, id: unusedId(incidents) }] },
