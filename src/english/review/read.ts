@@ -1,6 +1,6 @@
 // Reads a sentence of a review: the tagger splits it into parts, its values get their roles, and each part becomes a call.
 
-import { sloCall } from '../../declarations/call.ts'
+import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -71,8 +71,7 @@ export async function readForReview(
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
   if (other) return { call: other }
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
-  const answer = answerToDoubt(tagged)
-  const calls = answer ? [answer] : lineCorrection(tagged)
+  const calls = exactCalls(tagged)
   if (calls) return inOrder(await asWrites(calls, tagged))
   const denied = denial(tagged)
   if (denied) return denied
@@ -110,6 +109,22 @@ function denial({ message, review, parts }: Tagged): Candidate | undefined {
   const call = sloCall('count-listed', { review: review.key.review, counts: 'no' })
   const ask = new Refusal('confirm', "Should I leave this outage out, so that it doesn't count against your budget?")
   return { call, ask: ask.offering([{ label: "Don't count it", call }], { call }) }
+}
+
+function exactCalls(tagged: Tagged) {
+  const call = sparedService(tagged) ?? answerToDoubt(tagged)
+  return call ? [call] : lineCorrection(tagged)
+}
+
+const SPARED = /^ (?:was|is)(?: un|(?:n['’]?t| not| never) )(?:hit|affected|impacted|down)(?: at all| either)?[.!]?$/
+
+/** The tagger reads "checkout wasn't hit" as a hit. Any further word may qualify it, as in "wasn't down for long". */
+function sparedService({ message: { text, names }, review }: Tagged): Call | undefined {
+  const [name, other] = names
+  if (!name || other || !review.slo || findName(name, [review.slo])) return undefined
+  const [before = '', ...after] = text.toLowerCase().split(name.toLowerCase())
+  const isSpared = /^(?:\w+[,:] )?$/.test(before) && SPARED.test(after.join(name))
+  return isSpared ? sloCall('note', { text, kind: 'impact' }) : undefined
 }
 
 /** A service's bare name says what a review is about, if nothing has yet. */

@@ -52,7 +52,7 @@ function mayClose(status: SloStatus, effect: UnloggedEffect, min: number | undef
 }
 
 const UNCONFIRMED =
-  'Not until somebody confirms or dismisses a reported outage or a correction, in its thread or under `/slo incidents`.'
+  'Not until somebody confirms or dismisses a reported outage or a correction, in its thread or with `/slo deploy`.'
 const UNSETTLED = `Not until you log or confirm what you've told me in the terminal. To drop it, say "start over" there.`
 
 function decide(status: SloStatus, doubt: string | false, min: number | undefined): [GateAnswer['reason'], string] {
@@ -96,9 +96,10 @@ export const gate = subcommand({
       )
     if (min === undefined) await checkNoPolicy(context)
     const status = await loadStatus(slo, context, await clockOf(context))
-    const effect = unloggedEffect(status, await loadUnloggedOutages(context, true))
+    const holds = (each: SloStatus): boolean => each.met && hasEnough(each, min)
+    const effect = unloggedEffect(status, await loadUnloggedOutages(context, true), [], false, holds)
     // Only the terminal's gate has a conversation of its own.
-    const open = findDecisivePart(status, context, (worst) => worst.met && hasEnough(worst, min))
+    const open = findDecisivePart(status, context, holds)
     const doubt = mayClose(status, effect, min) ? UNCONFIRMED : open !== undefined && UNSETTLED
     const [reason, verdict] = decide(status, doubt, min)
     const gaps = isMeasured(status) && gapsText(unloggedGaps(status), status)

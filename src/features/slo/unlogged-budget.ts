@@ -103,6 +103,7 @@ function sortOutages(
   outages: readonly UnloggedOutage[],
   real: readonly Incident[],
   isApart: boolean,
+  same: number,
 ) {
   const { slo, period, clock } = status
   const [counted, named, assumed]: [UnloggedOutage[], UnloggedOutage[], UnloggedOutage[]] = [[], [], []]
@@ -130,7 +131,7 @@ function sortOutages(
     )
       continue
     // Every minute of a correction counts, however few it adds.
-    const part = told && uncoveredPart(told, rivals, clock, outage.overheard?.open ? 1 : SAME_OUTAGE)
+    const part = told && uncoveredPart(told, rivals, clock, outage.overheard?.open ? 1 : same)
     if (told && !part) {
       // A report that nobody has confirmed mustn't hide the review in the figure without it.
       const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
@@ -150,21 +151,28 @@ function sortOutages(
 /**
  * @param real the incidents that a what-if has replaced, which win over an unlogged review too
  * @param isApart somebody has said that the thread's own outage is none of the others
+ * @param holds whether the answer is a yes
  */
 export function unloggedEffect(
   status: BudgetStatus,
   outages: readonly UnloggedOutage[],
   real: readonly Incident[] = [],
   isApart = false,
+  holds = ({ met }: SloStatus): boolean => met,
 ): UnloggedEffect {
   // A target that isn't saved has no key, and is only about its own thread.
   if ('problem' in status || status.slo.key === '') return { without: status, with: status, counted: [], named: [] }
-  const { counted, named, assumed } = sortOutages(status, outages, real, isApart)
   const withAll = (more: readonly UnloggedOutage[]): SloStatus =>
     withIncidents(
       status,
       [...status.incidents, ...more.flatMap(({ incident }) => incident ?? [])].sort((a, b) => a.startsAt - b.startsAt),
     )
+  const rough = sortOutages(status, outages, real, isApart, SAME_OUTAGE)
+  const exact = sortOutages(status, outages, real, isApart, 1)
+  // The few minutes that another report of an outage adds only count if they turn the answer.
+  const turns =
+    exact.counted.length > rough.counted.length && holds(withAll(rough.counted)) && !holds(withAll(exact.counted))
+  const { counted, named, assumed } = turns ? exact : rough
   const whole = counted[0] ? withAll(counted) : status
   const otherwise = assumed[0] ? withAll([...counted, ...assumed]) : whole
   const mayTurn = whole.met && !otherwise.met

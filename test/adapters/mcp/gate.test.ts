@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { FRIDAY } from '../../support/chat.ts'
 import { openApi } from './run-api.ts'
 
 /** Its budget is 100 minutes and 48 seconds. */
@@ -353,4 +354,85 @@ test('it never opens unless the chat says yes, whether it is asked by a command 
   )
 
   expect(seen).toEqual(new Set(['enough', 'budget', 'running', 'unconfirmed']))
+})
+
+const OTHER = { conversation: { id: 'other' } }
+
+test.each([
+  ['10:45', '', 409],
+  ['10:38', '', 200],
+  ['10:38', 'min=5', 409],
+])(
+  'a report that adds little to a logged outage only counts if it turns the answer: %s %s',
+  async (end, min, status) => {
+    const { ask, chat } = await gateAfter(
+      `/slo log checkout today 09:00-10:35 || checkout was down today from 09:00 to ${end}`,
+    )
+
+    expect((await ask(min)).status).toBe(status)
+    for (const asked of ['can we deploy?', '/slo deploy'])
+      expect((await chat.say(asked, OTHER)).text).toMatch(end === '10:38' ? /^Yes(?!.*nobody)/s : /^That depends/)
+  },
+)
+
+test.each([
+  ['a channel', {}],
+  ['the terminal', AT_PROMPT],
+])('in %s, a correction is still no yes after a day, until it is left out', async (_, where) => {
+  const { chat, token, gate, setClock } = await openApi()
+  await chat.say(`${SAVED} || ${CORRECTION}`, where)
+  const later = { ...where, now: FRIDAY.now.add({ hours: 30 }) }
+  const secret = await token(where)
+  setClock(later.now)
+  await chat.say('the cause was a bad deploy', later)
+
+  expect((await gate(secret)).status).toBe(409)
+  for (const asked of ['/slo deploy', 'can we deploy?'])
+    expect((await chat.say(asked, later)).text).toMatch(/^That depends on a correction/)
+  await chat.say('Leave that out', later)
+  expect((await gate(secret)).status).toBe(200)
+  expect((await chat.say('can we deploy?', later)).text).toMatch(/^Yes/)
+})
+
+test.each([
+  ["checkout wasn't hit", 200],
+  ['Checkout is unaffected.', 200],
+  ['btw, checkout was not impacted at all', 200],
+  ['checkout was never down', 200],
+  ["checkout wasn't working either", 409],
+  ["checkout was hit too || checkout wasn't down for long", 409],
+])('a service that was spared is not in doubt: %s', async (said, status) => {
+  const { ask } = await gateAfter(`${SEARCH} || ${said}`)
+
+  expect((await ask('slo=checkout')).status).toBe(status)
+})
+
+test.each([
+  ['a new thread', '/slo deploy checkout'],
+  ['a thread with an outage of its own', 'checkout was down on Monday from 10:00 to 10:05'],
+])('%s can settle what other threads left open, one at a time', async (_, said) => {
+  const { ask, chat } = await gateAfter(`${HIT_TOO} || ^/slo log checkout yesterday 09:00-09:10 || it is down again`)
+  await chat.say(said, OTHER)
+
+  const first = await chat.say('can we deploy checkout?', OTHER)
+  await chat.press(first.tokenOf("Don't count the part (checkout, yesterday)"), OTHER)
+  expect((await ask('slo=checkout')).status).toBe(409)
+  const second = await chat.say('can we deploy checkout?', OTHER)
+  await chat.press(second.tokenOf(said[0] === '/' ? "Don't count it" : "Don't count the part (checkout, today)"), OTHER)
+  expect((await ask('slo=checkout')).status).toBe(200)
+})
+
+test.each([
+  ['a private thread', { isPrivateThread: true }],
+  ['a direct chat', { direct: true, place: 'D1' }],
+  ['another channel', { place: 'C9' }],
+  ['another workspace', { workspace: 'W2' }],
+])('what %s leaves open stays there', async (_, where) => {
+  const { chat, ask } = await gateAfter('/slo set search 99 7d')
+  const there = { ...where, conversation: { id: 'there' } }
+  await chat.say(`${SAVED} || ${HIT_TOO}`, there)
+
+  expect((await chat.say('/slo deploy checkout', there)).text).toMatch(/^That depends/)
+  expect((await chat.say('can we deploy checkout?', OTHER)).text).toMatch(/^Yes(?!.*counted)/s)
+  expect((await ask('slo=checkout')).status).toBe(200)
 })

@@ -4,6 +4,7 @@ import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { link, type Reply } from '../../../declarations/reply.ts'
+import { cut } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import { timeText } from '../../slo/incident-time.ts'
@@ -11,8 +12,14 @@ import type { BudgetStatus } from '../../slo/ledger.ts'
 import { findDecisivePart } from '../../slo/open-parts.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadUnloggedOutages, loadWithOtherChannels, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import {
+  loadUnloggedOutages,
+  loadWithOtherChannels,
+  outageText,
+  type UnloggedOutage,
+} from '../../slo/unlogged-reviews.ts'
 import { onePerReview, settlingButtons } from '../record/channel.ts'
+import { hasOwnReview } from '../record/find.ts'
 
 type Run = (context: Context) => Promise<Reply>
 
@@ -40,7 +47,8 @@ const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
 const isHere = ({ isElsewhere }: UnloggedOutage): boolean => !isElsewhere
 
 /** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
-function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: Context) {
+function buttonsFor(effects: readonly UnloggedEffect[], call: Call, context: Context) {
+  const { form } = call
   const { review } = effects.flatMap(({ assumed }) => assumed?.outages ?? []).find(isHere) ?? {}
   if (review)
     return ranked(
@@ -53,6 +61,13 @@ function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: C
   const hasOwn =
     ![...OF_LEDGER, 'would'].includes(form) ||
     effects.some(({ without }) => without.incidents.some(({ number }) => number === 0))
+  // The list of unlogged reviews doesn't have what a review left open, so a verdict offers to settle that by name.
+  const open = effects.flatMap(({ named }) => named).find((each) => isHere(each) && each.overheard?.open)
+  if (open && effects[0] && isVerdict(call) && (second || hasOwn || hasOwnReview(context))) {
+    const label = `Don't count the ${open.overheard?.open} (${outageText(open, effects[0].without.clock)})`
+    const dismiss = sloCall('count-listed', { review: open.review, counts: 'no' })
+    return ranked('first', context.answerButton(cut(label, 70), dismiss))
+  }
   if (!second && !hasOwn) return ranked('first', ...settlingButtons(first, context))
   return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
 }
@@ -98,7 +113,7 @@ export async function withUnloggedBudgets(call: Call, context: Context, run: Run
   const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}
   const answer = { ...reply.answer, ...(ledger && { without: { spentSeconds, remainingSeconds } }) }
   const address = effects.flatMap(({ named }) => named).find(({ overheard }) => overheard?.link)?.overheard?.link
-  const parts = [caveat(sentence), note(address && link('That thread', address)), buttonsFor(effects, form, context)]
+  const parts = [caveat(sentence), note(address && link('That thread', address)), buttonsFor(effects, call, context)]
   return withParts({ ...reply, answer, hasOtherReviews: true }, ...parts)
 }
 

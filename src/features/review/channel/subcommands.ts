@@ -6,9 +6,11 @@ import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { mentionsIn } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import type { OpenPart } from '../../slo/open-parts.ts'
 import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
+import { partsOfCorrections } from '../offers/open-corrections.ts'
 import { proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
 import { loadReview } from '../record/load.ts'
@@ -25,6 +27,14 @@ async function findToldParts(context: Context): Promise<OpenPart[]> {
   return partsOfCopy(await proposals.withProposals(context), ({ proposed }) => !!proposed || listed?.isCounted !== 0)
 }
 
+async function findOldParts(context: Context): Promise<OpenPart[]> {
+  const { thread, asker } = context
+  const waiting = thread.waiting?.filter(
+    ({ proposal, at = 0 }) => proposal && asker.now.epochMilliseconds - at >= DAY_MS,
+  )
+  return waiting?.[0] ? partsOfCorrections({ ...context, thread: { ...thread, waiting } }) : []
+}
+
 async function findOwnParts({ form, raw }: Call, context: Context): Promise<OpenPart[]> {
   const { thread, exchange } = context
   if (thread.subject?.review === undefined) return []
@@ -38,7 +48,7 @@ async function findOwnParts({ form, raw }: Call, context: Context): Promise<Open
 }
 
 async function withOpenParts(call: Call, context: Context): Promise<Context> {
-  const found = await Promise.all([findOwnParts(call, context), findToldParts(context)])
+  const found = await Promise.all([findOwnParts(call, context), findToldParts(context), findOldParts(context)])
   return { ...context, openParts: [...found.flat(), ...(context.openParts ?? [])] }
 }
 

@@ -23,9 +23,9 @@ import type { OpenPart } from '../../slo/open-parts.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { countingPlace, type Listing, loadUnloggedOutages, OPEN_IN } from '../../slo/unlogged-reviews.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
-import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
+import { partsOfReview } from '../facts/open-parts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { proposals } from '../offers/proposals.ts'
+import { partsOfCorrections } from '../offers/open-corrections.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
@@ -174,8 +174,7 @@ async function updateCorrections({ thread, isPublic, writes }: SavedTurn, contex
   const waiting = waitingCorrections(thread)
   if (isDeepStrictEqual(waiting, waitingCorrections(context.thread)) && !(writes && waiting[0])) return
   const key = keyOf('corrected', context)
-  const copy = await proposals.withProposals({ ...context, thread })
-  const found = await partsOfCopy(copy, ({ proposed }) => proposed?.instead[0] !== undefined)
+  const found = await partsOfCorrections({ ...context, thread })
   if (!found[0]) await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
   else if (isPublic && (await mayLeaveTrace(context))) {
     const trace = { zone: (await clockOf(context)).zone, parts: found.map((part) => traceOf(part)) }
