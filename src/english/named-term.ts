@@ -208,10 +208,10 @@ export const TERM_SUMMARY: Intent = {
     const { unquotedText: text, names, speech, targets } = message
     const { thread, context } = readerContext
     if (text.length > LONGEST || names[0] || targets[0] || isReview(thread)) return undefined
-    const [part, more] = partsOf(message.text)
-    if (!part || more || !WRITE_UPS.includes(part.kind) || isOwnState(text)) return undefined
     const [name, other] = termsIn(text, context.library)
     if (!name || name.from === 0) return undefined
+    const [part, more] = partsOf(message.text)
+    if (!part || more || !WRITE_UPS.includes(part.kind) || isOwnState(text)) return undefined
     // "Draft a status page update" names what is to be written, and not what it's about.
     const isSubject = ['of', 'on', 'about'].includes(words(text)[name.from - 1] ?? '') && !other
     const mayBeIncident =

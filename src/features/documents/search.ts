@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import { quoted } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import { listText } from '../../format/text.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Document } from './document.ts'
 import { isPostmortem } from './genre.ts'
 import { hasIdentifier, identifierTerms } from './identifiers.ts'
@@ -112,19 +113,23 @@ export async function searchDocuments(
   const linked = linkedHits(corpus, query, ranked).filter(({ item }) => isWanted?.(item) ?? true)
   const hits = withRetiredLater([...linked, ...ranked].map((hit) => toRanked(hit, query))).sort(byScore)
   const isFirst = ({ item }: Ranked, at: number): boolean => hits.findIndex((hit) => hit.item.text === item.text) === at
-  const located: Candidate[] = []
-  for (const hit of hits.filter(isFirst).slice(0, MOST_HITS)) {
-    located.push({
-      ...hit,
-      at: hit.isLinked ? linkedPiece(hit.item, query) : locate(hit.item, hit.passages, query, hit.literal),
-    })
-    if (hit.item.text.length > LONG_TEXT) await setImmediate()
-  }
-  return located.map((hit, at) => ({
+  const best = hits.filter(isFirst).slice(0, MOST_HITS)
+  // Most hits are never shown, so their pieces are only found on demand. A long text can't wait, since several would block the process.
+  const pieceOf = cachePerObject(({ item, passages, literal, isLinked }: Ranked) =>
+    isLinked ? linkedPiece(item, query) : locate(item, passages, query, literal),
+  )
+  for (const hit of best.filter(({ item }) => item.text.length > LONG_TEXT)) await setImmediate(pieceOf(hit))
+  const located = (hit: Ranked, passages = hit.passages, proof?: Proof): DocumentHit => ({
     ...hit,
-    proof: at === 0 ? proofOf(hit, located.slice(1), query) : undefined,
-    passages: withAskedSectionFirst(hit, query),
-  }))
+    passages,
+    proof,
+    get at() {
+      return pieceOf(hit)
+    },
+  })
+  const [first, ...others] = best.map((hit) => located(hit))
+  const proof = first && proofOf(first, others, query)
+  return best.map((hit, place) => located(hit, withAskedSectionFirst(hit, query), place === 0 ? proof : undefined))
 }
 
 /** One document as a hit, for a follow-up about it. */

@@ -61,13 +61,13 @@ function isOnlyOneWithWords(hit: Candidate, others: readonly Candidate[], query:
 
 function namedBy(hit: Candidate, query: Query): Proof | undefined {
   if (query.isLong) return undefined
-  const { item, at } = hit
+  const { item } = hit
   const names = termLine(`${namesOf(item)}\n${frontMatterText(item.frontMatter)}`)
   const title = termsOf(item.title).filter(isSubject)
   const isTitled = title.length > 1 && title.every((term) => query.terms.some((each) => each.term === term))
   const least = isTitled ? SHARE.titled : SHARE.covered
   if (coverageOf(names, query) >= least) return 'title'
-  return coverageOf(names + termLine(headingsOver(outlineOf(item)[at]).join('\n')), query) >= least
+  return coverageOf(names + termLine(headingsOver(outlineOf(item)[hit.at]).join('\n')), query) >= least
     ? 'heading'
     : undefined
 }

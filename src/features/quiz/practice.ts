@@ -73,8 +73,9 @@ export function choosePractice(bank: Bank, options: PracticeOptions): PracticeCh
   if (due && !(open.length > 0 && needsNew(cards))) return { id: due.id, because: 'due' }
   if (open.length > 0) {
     // Right after an answer, recall is high whether it was right or wrong. How hard the topic has proved says more here.
+    const answered = all.filter(({ id }) => cards.has(id))
     const hard = (topic: string): number =>
-      mean(all.flatMap(({ id, topic: of }) => (of === topic ? (cards.get(id) ?? []) : [])).map(hardness))
+      mean(answered.flatMap(({ id, topic: of }) => (of === topic ? (cards.get(id) ?? []) : [])).map(hardness))
     const lot = `${seed}\n${open.length}`
     const fresh = createRandom(lot).pick(ofWeakestTopic(mixed(open), all, hard, new Set(), lot))
     return { id: fresh.id, because: 'new' }
