@@ -111,7 +111,7 @@ function denial({ message, review, parts }: Tagged): Candidate | undefined {
   return { call, ask: ask.offering([{ label: "Don't count it", call }], { call }) }
 }
 
-function exactCalls(tagged: Tagged) {
+function exactCalls(tagged: Tagged): Call[] | undefined {
   const call = sparedService(tagged) ?? answerToDoubt(tagged)
   return call ? [call] : lineCorrection(tagged)
 }

@@ -118,7 +118,10 @@ export async function searchDocuments(
   const pieceOf = cachePerObject(({ item, passages, literal, isLinked }: Ranked) =>
     isLinked ? linkedPiece(item, query) : locate(item, passages, query, literal),
   )
-  for (const hit of best.filter(({ item }) => item.text.length > LONG_TEXT)) await setImmediate(pieceOf(hit))
+  for (const hit of best.filter(({ item }) => item.text.length > LONG_TEXT)) {
+    pieceOf(hit)
+    await setImmediate()
+  }
   const located = (hit: Ranked, passages = hit.passages, proof?: Proof): DocumentHit => ({
     ...hit,
     passages,

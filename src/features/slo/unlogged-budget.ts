@@ -168,7 +168,7 @@ export function unloggedEffect(
       [...status.incidents, ...more.flatMap(({ incident }) => incident ?? [])].sort((a, b) => a.startsAt - b.startsAt),
     )
   const rough = sortOutages(status, outages, real, isApart, SAME_OUTAGE)
-  const exact = sortOutages(status, outages, real, isApart, 1)
+  const exact = rough.counted.length < outages.length ? sortOutages(status, outages, real, isApart, 1) : rough
   // The few minutes that another report of an outage adds only count if they turn the answer.
   const turns =
     exact.counted.length > rough.counted.length && holds(withAll(rough.counted)) && !holds(withAll(exact.counted))

@@ -6,12 +6,11 @@ import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { mentionsIn } from '../../../values/slo-names.ts'
-import { DAY_MS } from '../../../values/time.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import type { OpenPart } from '../../slo/open-parts.ts'
 import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
 import { partsOfCorrections } from '../offers/open-corrections.ts'
-import { proposals } from '../offers/proposals.ts'
+import { counts, proposals } from '../offers/proposals.ts'
 import { findListed, referredKey } from '../record/channel.ts'
 import { loadReview } from '../record/load.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
@@ -28,10 +27,8 @@ async function findToldParts(context: Context): Promise<OpenPart[]> {
 }
 
 async function findOldParts(context: Context): Promise<OpenPart[]> {
-  const { thread, asker } = context
-  const waiting = thread.waiting?.filter(
-    ({ proposal, at = 0 }) => proposal && asker.now.epochMilliseconds - at >= DAY_MS,
-  )
+  const { thread } = context
+  const waiting = thread.waiting?.filter((each) => each.proposal && !counts(each, context))
   return waiting?.[0] ? partsOfCorrections({ ...context, thread: { ...thread, waiting } }) : []
 }
 

@@ -109,7 +109,7 @@ function topicOf(subject: Subject, { question, scenario }: Thread, slos: readonl
   return { question: { wanted: 'budget', ...question, facts: { ...question?.facts, outages: subject.told } } }
 }
 
-const counts = ({ proposal, at = 0 }: WaitingEntry, { asker }: Context): boolean =>
+export const counts = ({ proposal, at = 0 }: WaitingEntry, { asker }: Context): boolean =>
   proposal !== undefined && asker.now.epochMilliseconds - at < DAY_MS
 
 /**
