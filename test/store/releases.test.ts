@@ -9,7 +9,8 @@ import { openChat } from '../support/chat.ts'
 import { openBot, remembering } from '../support/world.ts'
 
 type Answer = { type: string; code?: string; doubts?: object[] }
-type Turn = { now: string; thread?: string; answer: Answer } & ({ say: string } | { press: string })
+type Where = { workspace?: string; place?: string; placeName?: string; thread?: string }
+type Turn = Where & { now: string; answer: Answer; isYes?: boolean } & ({ say: string } | { press: string })
 
 const FOLDER = join(import.meta.dirname, '../stored/releases')
 const RELEASES = globSync('*.db', { cwd: FOLDER }).map((file) => basename(file, '.db'))
@@ -56,11 +57,18 @@ async function openRelease(release: string) {
     await parts.close()
     rmSync(folder, { recursive: true })
   })
-  return openChat({ workspace: 'W1', manager: true }, await openBot(parts))
+  return openChat({ manager: true }, await openBot(parts))
 }
 
 async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
-  const who = { now: Temporal.Instant.from(turn.now), conversation: { id: turn.thread ?? turn.now } }
+  const { workspace = 'W1', place = 'C1', placeName, thread = turn.now } = turn
+  const who = {
+    workspace,
+    place,
+    now: Temporal.Instant.from(turn.now),
+    conversation: { id: thread },
+    ...(placeName && { incidentChannel: { name: placeName, isPrivate: false } }),
+  }
   const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
   // A released button that deletes or replaces something may ask once more than it did.
   if ('press' in turn && reply.answer.code === 'confirm' && turn.answer.code !== 'confirm')
@@ -74,8 +82,10 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
 async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
   const chat = await openRelease(release)
   for (const turn of turns) {
-    const { answer } = await replay(chat, turn)
+    const { answer, text } = await replay(chat, turn)
     expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
+    // A typed verdict's fields only have the logged figures, so they wouldn't show that an unconfirmed outage was lost.
+    if (turn.isYes !== undefined) expect.soft(text.startsWith('Yes'), text).toBe(turn.isYes)
   }
 }
 
