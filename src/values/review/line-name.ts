@@ -1,7 +1,7 @@
 // Reads the option that names lines of a review: "action 2", "1 and 3", "the last lesson", "the one about fencing".
 
 import { keywords } from './keywords.ts'
-import { kindOfLabel, LABEL, type LineKind } from './kinds.ts'
+import { kindOfLabel, LABEL, LINE_KINDS, type LineKind } from './kinds.ts'
 
 export const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 const NUMBERS = ['one', 'two', 'three', 'four', 'five']
@@ -16,6 +16,10 @@ export interface LineName {
 }
 
 export function readLineName(phrase: string): LineName {
+  // A model names a line by its stored kind, and some of those, such as "well", aren't labels.
+  const [, stored, number] = /^(\S+) (\d+)$/.exec(phrase) ?? []
+  const kind = [...LINE_KINDS, 'unsorted' as const].find((each) => each === stored)
+  if (kind) return { kind, numbers: [Number(number)], words: '', which: undefined }
   const label = KIND_IN.exec(phrase)?.[0] ?? ''
   const rest = phrase
     .replace(label, ' ')

@@ -34,7 +34,10 @@ import { clockForOptions } from './zones.ts'
 
 const EXAMPLE = '/slo line action 1 done'
 
-/** Finds the lines that a name such as "action 2" can mean. `all` is set if it means all of them rather than one of them. */
+/**
+ * Finds the lines that a name such as "action 2" can mean. `all` is set if it means all of them rather than one of them.
+ * @param expectedKind what the change suggests, for a name that has no kind
+ */
 export function findLines(
   name: string,
   review: Review,
@@ -42,18 +45,24 @@ export function findLines(
 ): { readonly lines: readonly ReviewLine[]; readonly all?: true } {
   const id = /^id(\d+)$/.exec(name)?.[1]
   if (id) return { lines: review.lines.filter((line) => line.id === Number(id)), all: true }
-  if (stampsIn(name).length > 0) {
+  const [stamp] = stampsIn(name)
+  if (stamp) {
     const { at } = timedLine(name, review, review.clock.zone)
     const [, exact] = / "(.+)"$/.exec(name) ?? []
-    const linesAtTime = linesOfKind(review, 'timeline').filter(
-      ({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000,
-    )
-    return { lines: linesAtTime.filter(({ text }) => text === (exact ?? text)) }
+    const linesAtTime = (kind: LineKind = 'timeline') =>
+      linesOfKind(review, kind).filter(
+        ({ happenedAt, text }) => Math.abs((happenedAt ?? 0) - at) < 60_000 && text === (exact ?? text),
+      )
+    const named = linesAtTime(readLineName(name.slice(0, stamp.from)).kind)
+    return { lines: named[0] ? named : linesAtTime() }
   }
-  const { kind: namedKind, numbers, words, which } = readLineName(name)
-  const kind = expectedKind ?? namedKind
+  const { kind = expectedKind, numbers, words, which } = readLineName(name)
   const candidates = kind ? linesOfKind(review, kind) : review.lines
-  if (words) return { lines: bestMatches(candidates, words) }
+  if (words) {
+    // A label among other words may be part of the text, as in the action "fix the pager".
+    const others = expectedKind && expectedKind !== kind ? linesOfKind(review, expectedKind) : []
+    return { lines: [...bestMatches(candidates, words), ...bestMatches(others, words)] }
+  }
   if (numbers.length > 0) {
     const lines = linesOfKind(review, kind ?? 'action').filter(({ number }) => numbers.includes(number))
     return lines.length === numbers.length
