@@ -65,9 +65,10 @@ function withNumbers(
 
 /**
  * Whether a change only repeats a wish for a draft. "In Pacific time" is such a wish, so it mustn't set the review's
- * zone too.
+ * zone too. A new line replaces nothing, so it's kept even if the draft is to mention it.
  */
 function isPartOfWish(proposal: Proposal, all: readonly Proposal[], subcommands: Catalogue['subcommands']): boolean {
+  if (callName(proposal) === 'slo note') return false
   const wishes = all.flatMap((each) => (callName(each) === 'slo write' && each.raw.wish?.toLowerCase()) || [])
   const quotes = [proposal.raw.text ?? [], Object.values(proposal.quotedWords)]
     .flat()

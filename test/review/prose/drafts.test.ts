@@ -180,6 +180,21 @@ describe('a wish', () => {
     expect((await chat.say('/slo review')).text).toBe(before.text)
   })
 
+  test.each([
+    ['postmortem', 'impact', 'two enterprise customers complained'],
+    ['managers', 'lesson', 'keys need owners'],
+    ['customers', 'action', 'rotate the signing key'],
+  ])('for %s that repeats a new %s still stores it', async (reader, kind, text) => {
+    const chat = await openReview()
+    const translated = calls(`slo write for=${reader} wish="mention: ${text}"; slo note kind=${kind} text="${text}"`)
+    model.says(translated, wrote('It was down.'))
+    const reply = await chat.say(`draft the ${reader} text, and note and mention: ${text}`)
+
+    expect(reply.text).toContain('It was down.')
+    expect(reply.labels).toContain('Undo')
+    expect((await chat.say('/slo review')).answer.lines).toContainEqual(expect.objectContaining({ kind, text }))
+  })
+
   test("that isn't met is named", async () => {
     const chat = await openReview()
     model.says(wrote('Nobody could pay.', { note: 'Nobody has told me the terms of the SLA.' }))
