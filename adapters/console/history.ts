@@ -45,7 +45,7 @@ export function createOverheard(): Overheard {
   const joined = new LRUCache<string, string>({ max: LIMITS.channels })
 
   function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
-    const { name = '', threads: ids } = channels.memo(keyOf(asker))
+    const { threads: ids } = channels.memo(keyOf(asker))
     const talkIn = (id?: string): Recent => threads.get(keyOf(asker, id)) ?? { messages: [] }
     async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
       const { messages: all, missing } = talkIn()
@@ -58,7 +58,12 @@ export function createOverheard(): Overheard {
     }
     return {
       isTopLevel,
-      describe: async () => ({ name, isPrivate: false }),
+      async describe(place = asker.place) {
+        // A place that no line has used as a channel may be somebody's direct chat.
+        const channel = channels.get(keyOf({ ...asker, place }))
+        return channel && { name: channel.name ?? '', isPrivate: false }
+      },
+      readThread: async (id) => talkIn(id),
       read: (part, ms) =>
         readInTime(
           part === 'whole' ? readChannel(pages(0, Infinity), readThread) : readChannel(pages(part.from, part.to)),

@@ -224,10 +224,24 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
   const readThread = (id: string) => readEnd(guild.client, id, true)
   return {
     isTopLevel: asker.channel === undefined,
-    describe: async () => ({
-      name: channel.name,
-      isPrivate: !channel.permissionsFor(guild.roles.everyone).has(PermissionFlagsBits.ViewChannel),
-    }),
+    async describe(place = channel.id) {
+      const found = guild.channels.cache.get(place)
+      if (!found || found.isThread()) return undefined
+      return {
+        name: found.name,
+        isPrivate: !found.permissionsFor(guild.roles.everyone).has(PermissionFlagsBits.ViewChannel),
+      }
+    },
+    async mayWriteIn(place) {
+      const member = await guild.members.fetch({ user: asker.person, force: true })
+      const permissions = guild.channels.cache.get(place)?.permissionsFor(member)
+      return permissions?.has([PermissionFlagsBits.ViewChannel, PermissionFlagsBits.SendMessages]) ?? false
+    },
+    async readThread(id) {
+      const thread = await guild.channels.fetch(id).catch(() => undefined)
+      const isOpen = thread?.isThread() && thread.parentId === channel.id && thread.type !== ChannelType.PrivateThread
+      return isOpen ? readRecent(guild.client, id) : { messages: [] }
+    },
     read(part, ms) {
       const reading = readChannel(pagesOf(channel, part), part === 'whole' ? readThread : undefined)
       return withoutWaiting(() => readInTime(reading, (error) => error instanceof HiddenError || isRefusal(error), ms))

@@ -102,7 +102,8 @@ export function createChannels(
     const key = `${workspace}/${place}`
     if (!described.has(key)) {
       const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
-      if (channel?.name) described.set(key, { name: channel.name, isPrivate: channel.is_private !== false })
+      if (channel?.name)
+        described.set(key, { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) })
     }
     return described.get(key, { allowStale: true })
   }
@@ -120,7 +121,9 @@ export function createChannels(
       const stored = workspace === undefined ? { readOnly: storeIsDown().message } : { workspace }
       const showWorking = () => showWaiting(delivery.client, sender, warnOfStatus)
       const lookups = {
-        ...threadReaders(delivery, { ...sender, direct }, () => describe(delivery, sender)),
+        ...threadReaders(delivery, { ...sender, direct }, (place = sender.place) =>
+          describe(delivery, { ...sender, place }),
+        ),
         showWorking,
         isDirect: (place: string) => isDirect(delivery, sender, place),
         hasOutsiders: async () => isOutside || (!direct && (await mayBeShared(delivery, sender.place))),
@@ -148,6 +151,7 @@ function threadReaders(delivery: Delivery, sender: Sender, describe: ChannelRead
         channelReader: {
           isTopLevel: !hasTalk,
           describe,
+          readThread: (id) => readRecent(reader, sender, id),
           read: (part, ms) => readChannelPart(reader, sender, part, ms),
         },
       }),

@@ -54,7 +54,7 @@ export function createProfiles(): (
 
     return {
       zone: async () => (await profileOf(sender))?.zone,
-      isRestricted: async () => (await profileOf(sender))?.isRestricted ?? true,
+      isRestricted: async (person = sender) => (await profileOf(person))?.isRestricted ?? true,
       async manages() {
         const user = await inTime(fetchUser(sender))
         return user?.is_admin === true || user?.is_owner === true

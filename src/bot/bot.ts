@@ -38,7 +38,7 @@ import { bug, errorReference } from './layout/refuse.ts'
 import { createWorked } from './layout/worked-examples.ts'
 import { withAlertShortened } from './read/alerts.ts'
 import { type Autocomplete, createAutocomplete } from './read/autocomplete.ts'
-import { withChannelTalk } from './read/channel-talk.ts'
+import { withChannelTalk, withOutageThread } from './read/channel-talk.ts'
 import { meaningAfter, UNCHANGED } from './read/edits.ts'
 import { namingUnread, withFilesPasted } from './read/files.ts'
 import { checkLength, parsePress, readInput } from './read/input.ts'
@@ -192,7 +192,13 @@ export function createBot(options: BotOptions): Bot {
   /** Loads the asker's thread from the store, and creates a turn in that thread. */
   async function loadTurn(input: Input, asker: Asker, model?: Model): Promise<Turn> {
     const lookups = createLookups(store, storeBreaker, asker, model)
-    return createTurn(input, asker, await loadThread(lookups, asker), lookups)
+    const thread = await loadThread(lookups, asker)
+    const { recent } = asker
+    const looksBack = readsChannels && recent && thread.looksBackOn
+    const reader = looksBack
+      ? readingOnce({ ...asker, recent: async () => withOutageThread(await recent(), asker, thread) })
+      : asker
+    return createTurn(input, reader, thread, lookups)
   }
 
   function render(call: Call, asker: Asker, finish?: (reply: Reply, context: Context) => Reply): Promise<Reply> {
@@ -213,7 +219,7 @@ export function createBot(options: BotOptions): Bot {
     const parts = { prefix, onStoreProblem }
     const first = withOtherSources(await exchange(turn, parts, isAfterPaste), context)
     const isAlone = !lookups.model && !first.request?.following && !first.awaits && !context.thread.waiting
-    if (isAlone) return first.request?.readings ? withReadings(first, [first]) : first
+    if (isAlone && !first.whole?.nextCalls) return first.request?.readings ? withReadings(first, [first]) : first
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(createTurn(input, context.asker, after, lookups, turn), parts, isAfterPaste, request),
     )

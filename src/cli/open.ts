@@ -17,7 +17,7 @@ import { createStoredIndexes } from '../features/documents/stored-indexes.ts'
 import { keptVersion } from '../features/documents/upload.ts'
 import { weeklyReports } from '../features/help/report.ts'
 import { openQuizLazily } from '../features/quiz/quiz.ts'
-import { askStillDown, sendExpiryNotices, sendReminders } from '../features/review/posts.ts'
+import { askAboutUnconfirmed, askStillDown, sendExpiryNotices, sendReminders } from '../features/review/posts.ts'
 import { weeklySlos } from '../features/slo/weekly.ts'
 import { type PrometheusConfig, prometheusConfig } from '../prometheus/config.ts'
 import { openPrometheus } from '../prometheus/prometheus.ts'
@@ -97,6 +97,9 @@ export function openParts(given: PartsOptions): Parts {
     if (Math.abs(now.epochMilliseconds - remindedAt) < REMIND_EVERY_MS) return
     remindedAt = now.epochMilliseconds
     await sendReminders(await store(), poster, now, failed('a reminder')).catch(failed('looking for due actions'))
+    await askAboutUnconfirmed(await store(), poster, now, failed('a reminder')).catch(
+      failed('looking for unconfirmed outages'),
+    )
     await sendExpiryNotices(await store(), poster, now, failed('a notice')).catch(
       failed('looking for expiring reviews'),
     )

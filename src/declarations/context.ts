@@ -99,8 +99,8 @@ export interface Asker extends InChannel {
   readonly above?: { readonly text: string; readonly isApp?: boolean | undefined }
   /** Whether people of another company can read the place. True if that's unknown. */
   readonly hasOutsiders: () => Promise<boolean>
-  /** Whether the person is only a guest of the workspace. True if that's unknown. */
-  readonly isRestricted: () => Promise<boolean>
+  /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
+  readonly isRestricted: (person?: string) => Promise<boolean>
   /** Says what keeps the bot from posting here, and how to fix it. Undefined if nothing is known to. */
   readonly barred?: () => Promise<string | undefined>
   /** Shows that an answer is on its way, until the function that it returns is called. Never throws. */
@@ -142,6 +142,8 @@ export interface Context extends Services {
   readonly isInWords?: boolean
   /** A verdict on releases goes without its yes or no, which could be taken either way. */
   readonly omitsYesOrNo?: boolean | undefined
+  /** The message asks whether to deploy, whichever call answers it. */
+  readonly asksDeploy?: boolean | undefined
   /** For a change after which the thread's old subject would be wrong, so that both are stored or neither. */
   subjectWrite(subject: Subject): ThreadWrite | undefined
   /** The files that came with the input, for a subcommand that has `readsFiles`. */

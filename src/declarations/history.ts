@@ -8,6 +8,8 @@ declare module './thread.ts' {
   interface Thread {
     /** Nines was called into it after its first message, so people may well talk to each other there. */
     readonly isJoinedLate?: true | undefined
+    /** The review that it continues, and the platform's id of the thread in which that outage was handled. */
+    readonly looksBackOn?: { readonly review: string; readonly room: string } | undefined
   }
 }
 
@@ -35,6 +37,8 @@ export interface ThreadMessage {
   readonly editedAt?: number | undefined
   readonly link?: string | undefined
   readonly isApp?: boolean
+  /** It's from the thread of the outage that this one looks back on. */
+  readonly isEarlier?: true
   /** From another company. */
   readonly isOutsider?: boolean
   /** The zone of the times in its text, if its transcript names one. */
@@ -65,7 +69,19 @@ export interface Recent {
 export interface ChannelFacts {
   readonly name: string
   readonly isPrivate: boolean
+  /** People of another company can read it. */
+  readonly isShared?: boolean
 }
+
+const INCIDENT_PREFIXES = ['inc', 'incident', 'outage', 'sev', 'sev0', 'sev1', 'sev2', 'sev3', 'sev4', 'sev5']
+
+export const nameParts = (name: string): string[] =>
+  name
+    .toLowerCase()
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter(Boolean)
+
+export const beginsAsIncident = (name: string): boolean => INCIDENT_PREFIXES.includes(nameParts(name)[0] ?? '')
 
 /** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
 export type ChannelPart = { readonly from: number; readonly to: number } | 'whole'
@@ -74,8 +90,12 @@ export type ChannelPart = { readonly from: number; readonly to: number } | 'whol
 export interface ChannelReader {
   /** The asker is in none of its threads. */
   readonly isTopLevel: boolean
-  /** Undefined if the platform doesn't say. */
-  describe(): Promise<ChannelFacts | undefined>
+  /** Describes this channel, or another of the workspace. Undefined if the platform doesn't say. */
+  describe(place?: string): Promise<ChannelFacts | undefined>
+  /** Whether the asker may write in another channel. Without this, being in it is enough. */
+  mayWriteIn?(place: string): Promise<boolean>
+  /** Reads the end of another thread, unless that's private or of another channel. Never rejects. */
+  readThread?(id: string): Promise<Recent>
   /** Never rejects, and gives up after `ms` with what it has. */
   read(part: ChannelPart, ms: number): Promise<Recent>
 }

@@ -141,6 +141,10 @@ export interface Reply<A extends Answer = Answer> {
   readonly public?: true
   /** It tells of unlogged reviews beyond its thread, so its words aren't kept for a language model. */
   readonly hasOtherReviews?: boolean
+  /** It says itself what other channels see of its change. */
+  readonly saysWhoSees?: boolean
+  /** Calls to make after the input's others, now that this one has worked. They share its reply and its Undo. */
+  readonly nextCalls?: readonly Call[]
   /** It's about the review of another thread, so nothing that this thread assumes applies. */
   readonly isOfOtherThread?: true
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */

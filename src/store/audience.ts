@@ -1,7 +1,7 @@
 // Who may read a review's lines and its card. Every read of them goes through `mayRead` or its SQL twin, `readableIn`.
 //
 // A line stays where it was written: in its channel, direct message or private thread. We can't tell which channels are private, so all
-// count as such. Sharing an SLO or logging on one shares incidents, never lines. Only `share-lines` sets `sharedWith`.
+// count as such. Sharing an SLO or logging on one shares incidents, never lines. Only a button that says so sets `sharedWith`.
 // An unsorted note is private to its thread, even if that is public.
 // A stored document stays there too, until somebody publishes it to the workspace.
 

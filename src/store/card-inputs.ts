@@ -141,7 +141,9 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
 /** The times of a listed outage. If only its day is known, that may be a day in any zone. */
 function listedSpans(place: string, { outages, subject, listedAt }: ListedOutage): Span[] {
   const around = (at: Ms): Span => ({ place, from: at - 2 * DAY_MS, to: at + 2 * DAY_MS })
-  const phases: { from?: Ms; seconds: number; day?: string; running?: true }[] = JSON.parse(outages ?? '[]')
+  const phases: { from?: Ms; seconds: number; day?: string; running?: true }[] = outages
+    ? JSON.parse(outages)
+    : (JSON.parse(subject).reported ?? [])
   if (phases.length === 0) return [around(JSON.parse(subject).about ?? listedAt)]
   return phases.map(({ from, seconds, day, running }) =>
     from === undefined

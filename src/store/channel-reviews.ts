@@ -1,6 +1,7 @@
-// The list of a channel's unlogged reviews. Another thread only finds a review through this list, so one without a row stays private.
+// The list of what a channel hasn't confirmed. Another thread only finds a review through this list, so one without a row stays private.
 
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
+import { isLasting } from './expiring.ts'
 import type { ReviewKey } from './reviews.ts'
 import type { ChannelReviewRow, Db, InPlace, Ms, ReviewLine } from './schema.ts'
 import { HAS_THE_APP } from './schema.ts'
@@ -9,50 +10,60 @@ import { THREAD_RETENTION_MS } from './threads.ts'
 import { readOnce } from './turn-reads.ts'
 
 /** One unlogged incident of a listed review. `outages` is null for a review that has none. */
-export interface ListedOutage extends Omit<ChannelReviewRow, keyof InPlace> {
+export interface ListedOutage extends Omit<ChannelReviewRow, 'workspace' | 'remindAt'> {
   readonly service: string | null
   readonly outages: string | null
 }
 
 const isOfReview = sql`workspace = r.workspace and place = r.place and review = r.review`
-/** A mere length may be a sum. But not once it has been taken for another incident, or told apart from one. */
-const isCompared = sql`(r.subject like '%"joined":%' or r.subject like '%"isApart":true%')`
+const isReviewRow = sql`r.kind in ('review', 'sum')`
 const isPublicLine = sql<boolean>`incident is null and removed = 0 and private_to is null and kind <> 'unsorted'`
 
 export function storedChannelReviews(db: Db) {
   const reviews = table(db, 'channelReviews', 'place', 'review')
-  const listedIf = (test: (place: string) => RawBuilder<boolean>) =>
-    readOnce(
-      db.withoutPlugins(),
-      ['channel_reviews', 'unlogged_incidents', 'review_lines'],
-      (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
-      select r.review, r.thread, r.subject, r.told_by as "toldBy", r.is_counted as "isCounted",
+  const listed = readOnce(
+    db.withoutPlugins(),
+    ['channel_reviews', 'unlogged_incidents', 'review_lines'],
+    (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
+      select r.place, r.review, r.kind, r.of_review as "ofReview", r.counts_in as "countsIn", r.thread, r.subject,
+        r.told_by as "toldBy", r.is_counted as "isCounted", r.is_lasting as "isLasting",
         r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages
-      from channel_reviews r left join unlogged_incidents u
-        on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.removed = 0 and u.at >= ${oldest}
-      where r.workspace = ${workspace} and ${test(place)} and r.told_by <> 'guests' and (u.outages like '%"from"%'
-        or (u.outages is not null and ${isCompared})
-        or (r.told_by = 'overheard' and r.listed_at >= ${oldest})
-        or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and at >= ${oldest}))
+      from channel_reviews r left join unlogged_incidents u on ${isReviewRow} and u.workspace = r.workspace
+        and u.place = r.place and u.review = r.review and u.removed = 0 and (r.is_lasting = 1 or u.at >= ${oldest})
+      where r.workspace = ${workspace} and (r.place = ${place} or r.counts_in = ${place})
+        and r.told_by <> 'guests' and case when ${isReviewRow}
+        then (r.kind = 'review' and u.outages is not null)
+          or exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine} and (r.is_lasting = 1 or at >= ${oldest}))
+        else r.is_lasting = 1 or r.listed_at >= ${oldest} end
       order by r.changed_at desc, r.review, u.number desc`,
-    )
-  const listed = listedIf((place) => sql`r.place = ${place}`)
-  const listedElsewhere = listedIf((place) => sql`r.place <> ${place} and r.subject like '%"countsIn"%'`)
+  )
   return {
     find: (key: ReviewKey): Promise<ChannelReviewRow | undefined> => reviews.find(key),
-    /** An existing row keeps its `isCounted` and `listedAt`. */
-    put({ isCounted, listedAt, ...changed }: ChannelReviewRow): Promise<unknown> {
-      return reviews.put({ ...changed, isCounted, listedAt }, changed)
+    /** An existing row keeps its `isCounted`, its `listedAt` and any reminder that it has. */
+    async put({ isCounted, listedAt, remindAt, ...changed }: ChannelReviewRow): Promise<void> {
+      await reviews.put({ ...changed, isCounted, listedAt, remindAt }, changed)
+      const { workspace, place, review } = changed
+      if (typeof remindAt === 'number') await reviews.update({ workspace, place, review, remindAt: null }, { remindAt })
+    },
+    /** The rows of all workspaces whose reminder is due. */
+    toRemind: (now: Ms): Promise<ChannelReviewRow[]> =>
+      db
+        .selectFrom('channelReviews')
+        .selectAll()
+        .where(sql<boolean>`remind_at between 1 and ${now}`)
+        .where(HAS_THE_APP)
+        .execute(),
+    /** True for whoever is the first to change a reminder from one time to another. */
+    async moveReminder({ workspace, place, review }: ReviewKey, from: Ms, to: Ms): Promise<boolean> {
+      const moved = reviews.updating({ workspace, place, review, remindAt: from }).set({ remindAt: to })
+      return (await moved.executeTakeFirst()).numUpdatedRows > 0n
     },
     remove: (key: ReviewKey): Promise<boolean> => reviews.remove(key),
     count: (key: ReviewKey, isCounted: boolean): Promise<unknown> =>
       reviews.update(key, { isCounted: isCounted ? 1 : 0 }),
-    /** What is neither logged, removed nor expired, the last changed first. Every budget reads this, so it's one query. */
+    /** The channel's own rows and those that count in it, the last changed first. Every budget reads this, so it's one query. */
     outages: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
       listed(workspace, place, now - THREAD_RETENTION_MS),
-    /** The same of the other channels, if it's marked to count outside its own. */
-    outagesElsewhere: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
-      listedElsewhere(workspace, place, now - THREAD_RETENTION_MS),
     /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
     lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')
@@ -66,14 +77,15 @@ export function storedChannelReviews(db: Db) {
       const { rows } = await sql<ReviewKey & { at: Ms }>`
         select workspace, place, review, min(at) as at from unlogged_incidents r
         where at between ${from} and ${to} and removed = 0 and ${HAS_THE_APP}
-          and exists (select 1 from channel_reviews where ${isOfReview})
+          and exists (select 1 from channel_reviews where ${isOfReview}) and not ${isLasting('r')}
         group by workspace, place, review`.execute(db)
       return rows
     },
-    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. One that was only overheard goes by its age. */
+    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. Other rows go by their age. */
     async deleteEmpty(before: Ms): Promise<number> {
       await sql`delete from channel_reviews as r
-        where (told_by <> 'overheard' or listed_at < ${before}) and not exists (select 1 from unlogged_incidents where ${isOfReview})
+        where (${isReviewRow} or (listed_at < ${before} and coalesce(is_lasting, 0) = 0))
+          and not exists (select 1 from unlogged_incidents where ${isOfReview})
           and not exists (select 1 from review_lines where ${isOfReview} and incident is null)`.execute(db)
       return 0
     },

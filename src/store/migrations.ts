@@ -34,6 +34,7 @@ export const STEPS: readonly Step[] = [
   wordedLines,
   channelReviews,
   tokensAndTrackers,
+  pendingKinds,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -616,4 +617,29 @@ async function tokensAndTrackers(db: Db, { ms, end }: Types): Promise<void> {
   await db.schema.createIndex('tokensByHash').unique().on('tokens').column('hash').execute()
   const trackers = withTexts('trackers', ['workspace', 'place', 'address', 'setBy'])
   await end(trackers.addPrimaryKeyConstraint('trackersKey', ['workspace', 'place']))
+}
+
+/** Until here, a row's kind only showed in its key's prefix and its JSON. The keys stay, because old buttons hold them. */
+async function pendingKinds(db: Db, { ms }: Types): Promise<void> {
+  const table = db.schema.alterTable('channelReviews')
+  await table.addColumn('kind', 'text', (column) => column.notNull().defaultTo('review')).execute()
+  for (const name of ['ofReview', 'countsIn']) await table.addColumn(name, 'text').execute()
+  await table.addColumn('isLasting', 'integer').execute()
+  await table.addColumn('remindAt', ms).execute()
+  await db.schema.alterTable('incidents').addColumn('linesFrom', 'text').execute()
+  const index = (name: string) => db.schema.createIndex(name).on('channelReviews')
+  await index('channelReviewsByOwner').columns(['workspace', 'countsIn']).execute()
+  await index('channelReviewsByReminder').column('remindAt').execute()
+  await sql`update channel_reviews as r set of_review = case when review like 'open/%' then substr(review, 6) end, kind = case
+    when review like 'later/%' then 'talk' when review like 'reported/%' then 'report'
+    when review like 'corrected/%' then 'correction' when review like 'open/%' then 'doubt' when told_by = 'overheard' then 'guess'
+    when subject like '%"joined":%' or subject like '%"isApart":true%' or exists (select 1 from unlogged_incidents
+      where workspace = r.workspace and place = r.place and review = r.review and outages like '%"from"%') then 'review'
+    else 'sum' end`.execute(db)
+  const { rows } = await sql<{ subject: string }>`
+    select subject from channel_reviews where subject like '%"countsIn"%'`.execute(db)
+  for (const { subject } of rows)
+    await sql`update channel_reviews set counts_in = ${JSON.parse(subject).countsIn ?? null} where subject = ${subject}`.execute(
+      db,
+    )
 }

@@ -1,6 +1,7 @@
 // Finds the unlogged reviews that are about to expire, and keeps one for longer.
 
 import { sql } from 'kysely'
+import { isLasting } from './expiring.ts'
 import type { ReviewKey } from './reviews.ts'
 import { type Db, HAS_THE_APP, type Ms, type ReviewLine } from './schema.ts'
 import { table } from './table.ts'
@@ -18,6 +19,7 @@ export function storedReviewExpiry(db: Db) {
         .selectFrom('reviewLines')
         .selectAll()
         .where(sql<boolean>`at between ${from} and ${to} and removed = 0 and kind <> 'unsorted'`)
+        .where(sql<boolean>`not ${isLasting('review_lines')}`)
         .where(isChecked)
         .where(HAS_THE_APP)
         .orderBy('id')

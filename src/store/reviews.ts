@@ -35,8 +35,8 @@ export interface Writes {
   readonly added?: readonly ReviewLine[]
   /** The review's lines that have no incident get this one. With a time, they stay without, and expire from then on. */
   readonly attach?: { readonly review: ReviewKey; readonly to: IncidentKey | Ms } | undefined
-  /** Incidents that become one outage. */
-  readonly link?: readonly Pick<IncidentRow, 'workspace' | 'place' | 'number' | 'outage'>[]
+  /** Incidents that become one outage, or get another channel's lines. */
+  readonly link?: readonly Pick<IncidentRow, 'workspace' | 'place' | 'number' | 'outage' | 'linesFrom'>[]
   /** The thread that leads to these rows. */
   readonly thread?: ThreadWrite | undefined
 }
@@ -45,7 +45,7 @@ export interface Writes {
 async function attach(db: Db, { workspace, place, review }: ReviewKey, to: IncidentKey | Ms): Promise<number> {
   const set =
     typeof to === 'number'
-      ? { incidentPlace: null, incident: null, at: to }
+      ? { incidentPlace: null, incident: null, sharedWith: null, at: to }
       : { incidentPlace: to.place, incident: to.number, at: null }
   const update = table(db, 'reviewLines').updating({ workspace, place, review }).set(set).where(hasNoIncident)
   return Number((await update.executeTakeFirst()).numUpdatedRows)
@@ -86,7 +86,8 @@ async function write(db: Db, writes: Writes): Promise<void> {
     await must(table(db, 'unloggedIncidents', 'place', 'review', 'number').put(row, row, isAsRead))
   }
   for (const line of lines) await must(changeLine(db, line))
-  for (const { outage, ...key } of link) await table(db, 'incidents').update(key, { outage })
+  for (const { workspace, place, number, ...set } of link)
+    await table(db, 'incidents').update({ workspace, place, number }, set)
   for (const row of incidents) if (row.removed && row.outage) await handOver(db, row)
   if (writes.attach) await attach(db, writes.attach.review, writes.attach.to)
 }

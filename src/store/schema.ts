@@ -209,6 +209,8 @@ export const detailsOf = (incident: Details): { [Name in Detail]?: string } =>
 
 /** An incident that spent some of an SLO's budget. If it has several phases, it has their first start, last end and worst share. */
 export interface IncidentRow extends InPlace, RevisedRow, Phase, Details {
+  /** The channel whose lines on it are shared with the SLO's channel as they're written. */
+  readonly linesFrom?: string | null | undefined
   /** Its number in the lists of the channel. */
   readonly number: number
   /** The key of its SLO. */
@@ -243,9 +245,41 @@ export interface UnloggedRow extends InPlace, RevisedRow {
   readonly at: Ms
 }
 
-/** An unlogged review that the other threads of its channel may see. */
+/**
+ * - `review`: an outage that people have told Nines, with its lines. A `sum` only has a length, and is hidden until it has a line.
+ * - `counted`: the figures that a language model has had counted from a thread.
+ * - `guess`: an outage that the built-in reader has found in a thread.
+ * - `unread`: possible trouble in a thread that couldn't be read in full.
+ * - `talk`: later messages that put a known outage in doubt, such as a relapse.
+ * - `report` and `correction`: a new outage, or a change to one, that waits for a yes.
+ * - `doubt`: a review's unresolved questions.
+ * - `dismissal`: this channel doesn't count a row of another channel.
+ */
+export type PendingKind =
+  | 'review'
+  | 'sum'
+  | 'counted'
+  | 'guess'
+  | 'unread'
+  | 'talk'
+  | 'report'
+  | 'correction'
+  | 'doubt'
+  | 'dismissal'
+
+/** Something unconfirmed that may have spent budget, which the other threads of its channel may see. */
 export interface ChannelReviewRow extends InPlace {
+  /** The row's key. For a `review` or a `sum`, it's the key of that review. */
   readonly review: string
+  readonly kind: PendingKind
+  /** The key of the review that a `counted` outage or a `doubt` belongs to. */
+  readonly ofReview?: string | null | undefined
+  /** Another channel that counts it too, because the SLO is there. */
+  readonly countsIn?: string | null | undefined
+  /** 1 if it never expires. It's null for a row from before 1.9, which keeps the date that people were given. */
+  readonly isLasting: Flag | null
+  /** When to ask its thread about it. It's 0 once that's done, and null if there's nothing to ask yet. */
+  readonly remindAt?: Ms | null | undefined
   /** The conversation that last worked on it. */
   readonly thread: string
   /** JSON of its service, target, zone and day. */

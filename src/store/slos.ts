@@ -23,7 +23,7 @@ import { forgetReads, readOnce } from './turn-reads.ts'
 /** What answers need of an incident. Reading thousands of them takes time for each column. */
 export type Incident = Pick<
   IncidentRow,
-  'number' | 'slo' | 'outage' | 'phases' | 'planned' | 'note' | keyof Phase | Detail
+  'number' | 'slo' | 'outage' | 'linesFrom' | 'phases' | 'planned' | 'note' | keyof Phase | Detail
 > &
   Assumptions
 
@@ -81,6 +81,9 @@ export function storedSlos(db: Db) {
     list: readOnce(db, ['slos'], (workspace: string, place: string) =>
       slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key'),
     ),
+    /** Those of all channels, private ones too. */
+    ofWorkspace: (workspace: string): Promise<SloRow[]> =>
+      slos.select({ workspace, removed: 0 }).orderBy('key').execute(),
     /** Inserts revision 1, or replaces the revision before. False if somebody else was faster. */
     put: async (row: SloRow): Promise<boolean> => (row.revision === 1 ? (await slos.add(row)) > 0 : slos.revise(row)),
     /** Incidents of an SLO of a place, or of all of them, that touch the time from `from` to `to`, the earliest first. */

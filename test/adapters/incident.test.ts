@@ -51,7 +51,7 @@ test.each(PLATFORMS)(
     expect(textOf(await team.ask('incident', '/slo review'))).toMatch(
       /14:03 to 14:31.*15:05 to 15:52.*v412.*pool saturation/s,
     )
-    expect(textOf(await team.ask('incident', '/slo incidents')).match(/Not logged/g)).toHaveLength(1)
+    expect(textOf(await team.ask('incident', '/slo incidents')).match(/Unconfirmed/g)).toHaveLength(1)
     const last = await verdict()
     expect(last).toMatch(/over budget by 15 minutes.*an outage from another channel/is)
     expect(last).not.toMatch(/^Yes|v412|5xx|have written/)

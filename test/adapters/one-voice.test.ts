@@ -40,7 +40,7 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and
   const [cost] = await team.say('what did that cost us?')
   const [keep = '', change] = labelsOf(cost)
   expect(cost?.text).toMatch(/^It took 28% of the budget\.\s+31\.3 minutes are left\.[\s#-]+A language model wrote/)
-  expect([keep, change]).toEqual([expect.stringMatching(/^Keep .*14:05–14:41, 33%$/), 'Change'])
+  expect([keep, change]).toEqual([expect.stringMatching(/^Log .*14:05–14:41, 33%$/), 'Change'])
   expect(JSON.stringify(await team.press(cost, 'Change'))).toContain('14:05-14:41 UTC 33%')
 
   const blank = { time: '', owner: '', due: '', ticket: '', done: false }

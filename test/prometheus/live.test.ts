@@ -60,7 +60,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const { answer, text } = await say("what's left for checkout?", next)
     expect(Math.sign(Number(answer.spentRatio) - measured)).toBe(Number(counts))
     expect(text.includes('nobody has logged')).toBe(counts)
-    expect((await say('/slo incidents', next)).text).toContain('Not logged')
+    expect((await say('/slo incidents', next)).text).toContain('Unconfirmed')
   })
 
   test.each([

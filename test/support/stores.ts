@@ -191,7 +191,7 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
     unlogged: [{ ...told, removed: 0, revision: 1, history: '[]', at: 1, readAt: 0 }],
   })
   const listed = { workspace, place, review: 'r', thread: 'T1', subject: '{}', listedAt: 1, changedAt: 1 }
-  await store.channelReviews.put({ ...listed, toldBy: 'members', isCounted: 1 })
+  await store.channelReviews.put({ ...listed, kind: 'review', isLasting: null, toldBy: 'members', isCounted: 1 })
   const card = { workspace, place, id: 'r', names: '', room: '', thread: null, zone: 'UTC', call: '{}', ref: null }
   await store.reviewCards.add({ ...card, shown: '', revision: 0, dueAt: null, claimedAt: null, at: 1 })
   await store.actions.mute(workspace, place, true)

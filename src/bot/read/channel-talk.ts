@@ -2,29 +2,27 @@
 
 import type { Asker } from '../../declarations/context.ts'
 import {
+  beginsAsIncident,
   type ChannelReader,
   cannotRead,
   type History,
   mergeMessages,
+  nameParts,
   RECENT_MS,
   type Recent,
+  type ThreadMessage,
 } from '../../declarations/history.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 
-const PREFIXES = ['inc', 'incident', 'outage', 'sev', 'sev0', 'sev1', 'sev2', 'sev3', 'sev4', 'sev5']
-
 /** As incident tools name them: `inc-2026-12-21-checkout` and `incident-123`, but not `incident-response` or `sev-1-alerts`. */
 export function isIncidentChannel(name: string): boolean {
-  const [prefix = '', ...rest] = name
-    .toLowerCase()
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter(Boolean)
+  const [prefix = '', ...rest] = nameParts(name)
   const parts = prefix === 'sev' ? rest.slice(1) : rest
   const numbers = parts.filter((part) => /^\d+$/.test(part))
   // A year alone isn't a date, as in `incident-reviews-2026`.
-  return PREFIXES.includes(prefix) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
+  return beginsAsIncident(name) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
 }
 
 /** Catching up is acknowledged first, so it may wait longer than a question. */
@@ -55,6 +53,19 @@ async function withDayBefore(readThread: () => Promise<Recent>, channel: Channel
   const messages = mergeMessages(day.messages, thread.messages)
   const missing = thread.missing ?? day.missing
   return { messages, ...(missing && { missing: messages[0] ? 'part' : missing }) }
+}
+
+/** A retro also reads the thread of its outage. If that fails, it still has its own. */
+export async function withOutageThread(
+  own: Recent,
+  { channelReader }: Asker,
+  { looksBackOn, subject }: Thread,
+): Promise<Recent> {
+  const earlier =
+    looksBackOn && looksBackOn.review === subject?.review && (await channelReader?.readThread?.(looksBackOn.room))
+  if (!earlier) return own
+  const marked = earlier.messages.map((message): ThreadMessage => ({ ...message, isEarlier: true }))
+  return { ...own, messages: mergeMessages(marked, own.messages) }
 }
 
 /** @param loadThread loads what the asker's own thread remembers */

@@ -49,16 +49,20 @@ function labelKey(label: string): string {
   return hash('sha256', bare, 'base64url').slice(0, 8)
 }
 
+const isLogLabel = (label: string): boolean => label.startsWith('Log ') && /\d:\d/.test(label)
+
 /**
- * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more", and any Undo as "undo". A label that two buttons
+ * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more", any Undo as "undo", and "Log 14:05–14:41" as "log it". A label that two buttons
  * share is left out, since it could mean either.
  */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
-    [label, isUndo({ label }) ? 'Undo' : (label.split(': ')[0] ?? label)].map((each) => ({
-      key: labelKey(each),
-      token,
-    })),
+    [label, isUndo({ label }) ? 'Undo' : isLogLabel(label) ? 'Log it' : (label.split(': ')[0] ?? label)].map(
+      (each) => ({
+        key: labelKey(each),
+        token,
+      }),
+    ),
   )
   const byKey = Map.groupBy(named, ({ key }) => key)
   const isClear = ({ key, token }: (typeof named)[number]) => byKey.get(key)?.every((each) => each.token === token)
@@ -70,6 +74,8 @@ const fixedTokens = (calls: Readonly<Record<string, Call>>): Record<string, stri
     Object.entries(calls).map(([label, call]) => ({ label, token: encodePress({ act: 'call', call }) ?? '' })),
   )
 
+/** No button has this label any more, but its words still save a review without logging it. */
+const KEEP_KEY = labelKey('Keep this review')
 const HELP_TOKENS = fixedTokens(HELP_BUTTONS)
 /** The card's other labels need no entry, because the reader understands them as sentences. */
 const CARD_TOKENS = fixedTokens({ Edit: sloCall('record'), Add: sloCall('add') })
@@ -99,6 +105,8 @@ export async function typedPress(turn: Turn): Promise<Input | undefined> {
   const couldBeLabel = 'say' in input && !input.edited && !input.files?.length && input.say.length <= LONGEST_LABEL
   if (!couldBeLabel || asker.forwarded) return undefined
   const key = labelKey(input.say)
+  if (key === KEEP_KEY && thread.keep && !hasQuestionMark(input.say))
+    return { press: encodePress({ act: 'answer', call: thread.keep }) ?? '', on: 'public' }
   const mine = thread.privateButtons?.waitsFor === asker.person ? thread.privateButtons : undefined
   const shown = [mine, thread.buttons].find((each) => each?.tokens[key])
   const token = shown?.tokens[key] ?? HELP_TOKENS[key] ?? (isReview(thread) ? CARD_TOKENS[key] : undefined)

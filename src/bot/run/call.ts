@@ -99,7 +99,7 @@ async function afterChange(reply: Reply, { call, next }: CallRequest, { context 
  */
 function seenOutside(reply: Reply, asker: Asker): string | undefined {
   const isGuest = reply.notices?.some(({ place }) => place !== placeOf(asker))
-  if (!changesLedger(reply) || !(isGuest || asker.isPrivateThread)) return undefined
+  if (!changesLedger(reply) || reply.saysWhoSees || !(isGuest || asker.isPrivateThread)) return undefined
   const who = asker.isPrivateThread ? 'People outside this thread' : 'Other channels'
   return `${who} can see the incident's times, share, severity, lead and note. The review's lines stay in here.`
 }

@@ -2,6 +2,7 @@
 //
 // A call that asks back or is refused only holds up the calls that depend on it. A reply asks one question, so a second one waits too.
 
+import { isDeepStrictEqual } from 'node:util'
 import { type Call, callsIn, isSeveral, MOST_CALLS } from '../../declarations/call.ts'
 import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -109,6 +110,8 @@ function resumeAfter(made: TurnResult, run: Run): void {
 function record(made: TurnResult, run: Run): void {
   resumeAfter(made, run)
   run.made.push(made)
+  for (const call of made.whole?.nextCalls ?? [])
+    if (!run.queue.some((each) => isDeepStrictEqual(each.call, call))) run.queue.push({ call, isCommand: true })
   const asks = isQuestion(made) && !run.question
   if (asks) run.question = made
   if (made.request && (asks || isRefused(made)))

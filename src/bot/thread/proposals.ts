@@ -12,6 +12,7 @@ import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
+import { releaseAsked } from '../../english/yes-or-no/question.ts'
 import { mayReadBackwards } from '../../english/yes-or-no/verdict.ts'
 import { hasDoubts } from '../../values/outage/extent.ts'
 import { isAboutSame, isSameOutage, toldIn } from '../../values/outage/known.ts'
@@ -107,7 +108,8 @@ export async function answerKnowing(
   const { context, copy, hearing } = turn
   const omitsYesOrNo = request.message && mayReadBackwards(request.call, request.message)
   const isInWords = !isTyped(request, turn) && request.act !== 'share'
-  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, isInWords }
+  const asksDeploy = context.model && request.message && releaseAsked(request.message) !== undefined
+  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, asksDeploy, isInWords }
   async function answer(within: Context, bare: boolean): Promise<Reply> {
     const made = await run(within)
     if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made

@@ -21,7 +21,7 @@ import { type Ends, isAlert, relapsesIn, type Spell, spellsOf, withAlertEnd, wit
 import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
 import { linesOf } from './lines.ts'
 import { sift } from './sift.ts'
-import { type JudgedItem, reportsTrouble, strongest, surroundings } from './signs.ts'
+import { type JudgedItem, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
 import {
   endCandidates,
   noEndFeatures,
@@ -148,7 +148,10 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   const lines = await linesOf(models.heading, thread, span, edges, zone)
   await turn()
   const fired = firings.find(({ from }) => from)?.items[0]
-  const phases = spells.length > MOST_PHASES ? fired : spells[1] ? undefined : phasesIn(models.phases, thread)
+  const downAgain = all.findLast(reportsRelapse)?.item
+  const isAfterEnd = downAgain && hasEnd && downAgain.at > (ends[0]?.source.at ?? Infinity)
+  const ofAlerts = spells.length > MOST_PHASES ? fired : undefined
+  const phases = isAfterEnd ? downAgain : spells[1] ? ofAlerts : phasesIn(models.phases, thread)
   await turn()
   // A bare time only answers a question, and reports nothing.
   const worded = all.filter(({ tokens, values }) => tokens.length > values.length)
@@ -160,6 +163,8 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   return {
     chance: fired ? 1 : isHinted ? (chancesOf(models.outage, outageFeatures(thread))[1] ?? 0) : 0,
     report: report && reportsTrouble(report) ? report.item : fired,
+    lastReport: worded.findLast(reportsTrouble)?.item ?? fired,
+    downAgain,
     starts: withOthers(starts),
     ends: withOthers(ends),
     hasEnd,

@@ -3,6 +3,7 @@
 import type { Item } from '../../features/review/transcripts.ts'
 import { cut } from '../../format/text.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { stateOfAlert } from '../../values/review/alert.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
@@ -103,6 +104,16 @@ export function signsOf(model: LinearModel, features: readonly number[]): Signs 
 const REPORTS = 0.5
 
 export const reportsTrouble = ({ signs }: JudgedItem): boolean => signs.trouble >= REPORTS
+/** Right after a first report, the signs take even "it's down again" for more of the same, so those words count by themselves. */
+export function reportsRelapse(message: JudgedItem): boolean {
+  const { item, text, signs, parts } = message
+  if (item.isApp || item.isLog || text.includes('?')) return false
+  const saysAgain = text.toLowerCase().includes(' again')
+  return (
+    signs.relapse >= REPORTS || (saysAgain && (reportsTrouble(message) || (TROUBLE.test(text) && isLive(parts, text))))
+  )
+}
+
 export const reportsRecovery = ({ signs, text }: JudgedItem): boolean =>
   signs.end >= REPORTS || (signs.end >= REPORTS / 5 && cuesOf(text).end >= END.service)
 /** It says that something is broken right now. */

@@ -129,7 +129,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     read: (_, __, { thread }) => thread.verdict && sloCall('why'),
   },
   {
-    does: "Keeps this thread's unlogged review out of the channel's budgets",
+    does: "Keeps this thread's unconfirmed outage out of the channel's budgets",
     templates: [
       "[(it|this|that) was [only|just] a (drill|test) [,] [so]] (don't|do not) count (it|this|that) [one|review]",
     ],

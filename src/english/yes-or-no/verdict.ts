@@ -4,8 +4,8 @@ import { type Call, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Reply } from '../../declarations/reply.ts'
-import { dependsText } from '../../features/slo/assumptions.ts'
 import { isUntracked } from '../../features/slo/ledger.ts'
+import { dependsText } from '../../features/slo/pending/text.ts'
 import { type Claim, claimAsked, releaseAsked } from './question.ts'
 
 /** The fields of an answer that settle a question. */

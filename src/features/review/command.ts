@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import type { Call } from '../../declarations/call.ts'
 import { type Command, command } from '../../declarations/command.ts'
+import type { Reply } from '../../declarations/reply.ts'
 import { storedAnswer } from '../documents/stored.ts'
 import { slo } from '../slo/command.ts'
 import { isDocumentFile } from '../slo/import/recognise.ts'
@@ -15,6 +16,8 @@ import { afterReport } from './channel/find-same.ts'
 import { rememberReview } from './channel/remember.ts'
 import { countListed, logListed } from './channel/settle.ts'
 import { withChannelReviews } from './channel/subcommands.ts'
+import { findPendingInThread } from './channel/thread-pending.ts'
+import { listWaiting } from './channel/waiting-rows.ts'
 import { balanceSubcommand } from './cost/unsaved-budget.ts'
 import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
 import { deleteReview } from './editing/delete-review.ts'
@@ -34,11 +37,13 @@ import { startOver } from './editing/start-over.ts'
 import { tell } from './editing/tell.ts'
 import { undoLines } from './editing/undo.ts'
 import { changeHeard, keepHeard } from './heard/keep.ts'
-import { changeOutage, keepOutage, offerLines } from './heard/keep-outage.ts'
 import { settleTalk } from './heard/later-talk.ts'
+import { withOwnLogButton } from './heard/log-buttons.ts'
+import { changeOutage, keepOutage, logCounted } from './heard/log-outage.ts'
 import { outageLookup } from './heard/outage.ts'
 import { overhearing } from './heard/overhear.ts'
-import { updateTraces } from './heard/trace.ts'
+import { openSlo, teamSlo } from './heard/team-slo.ts'
+import { addLines, offerLines } from './heard/thread-lines.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
 import { report, reportAnswer } from './history/report.ts'
@@ -84,7 +89,7 @@ import { startReview } from './views/start-form.ts'
 import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
-const FOR_OLD_BUTTONS = { settle }
+const FOR_OLD_BUTTONS = { settle, 'keep-outage': keepOutage }
 
 export const sloWithReviews = command({
   ...slo,
@@ -141,7 +146,10 @@ export const sloWithReviews = command({
     'keep-heard': keepHeard,
     'change-heard': changeHeard,
     outage: outageLookup,
-    'keep-outage': keepOutage,
+    'log-outage': logCounted,
+    'add-lines': addLines,
+    'team-slo': teamSlo,
+    'open-slo': openSlo,
     'settle-talk': settleTalk,
     'change-outage': changeOutage,
     'offer-lines': offerLines,
@@ -185,14 +193,19 @@ export const sloWithReviews = command({
     askForShare(call, context)
     return askIfOldIncident(call, context)
   },
-  proposals,
+  proposals: {
+    ...proposals,
+    withConditions: async (reply, candidate, context): Promise<Reply> =>
+      withOwnLogButton(await proposals.withConditions(reply, candidate, context), candidate.call, context),
+  },
+  findPending: findPendingInThread,
   overhearing,
   keepOutages,
   afterChange: withCard,
   afterReport,
   async afterSave(turn, context) {
     await rememberReview(turn, context)
-    await updateTraces(turn, context)
+    await listWaiting(turn, context)
   },
   drawReceipts,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),

@@ -1,5 +1,6 @@
 // For the rest of the source: the searches and lists across a team's incidents.
 
+export { whyNotFromHere } from './channel/subcommands.ts'
 export { mentions } from './history/filter.ts'
 export { isStandout } from './history/incidents.ts'
 export { loadHistory } from './history/load-period.ts'

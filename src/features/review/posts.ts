@@ -2,4 +2,5 @@
 
 export { sendExpiryNotices } from './actions/expiry.ts'
 export { sendReminders } from './actions/reminders.ts'
+export { askAboutUnconfirmed } from './heard/remind.ts'
 export { askStillDown } from './offers/still-down.ts'

@@ -8,12 +8,14 @@ import type { SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { fractionOf } from '../../values/outage/share.ts'
-import type { SloStatus } from './ledger.ts'
+import type { BudgetStatus, SloStatus } from './ledger.ts'
 import { withIncidents } from './measured.ts'
 import { splitIntoPhases } from './phases.ts'
 
 declare module '../../declarations/reply.ts' {
   interface Reply {
+    /** The budgets that it states, if that's not just `restsOn.status`. A sentence then says what they leave out. */
+    readonly budgets?: readonly BudgetStatus[] | undefined
     /** What its figures come from, so that their assumptions can be said. */
     readonly restsOn?: {
       readonly incidents: readonly Incident[]
@@ -82,19 +84,6 @@ export function withoutProposals(status: SloStatus, isMeant = (_: Incident) => t
     status,
     incidents.sort((a, b) => a.startsAt - b.startsAt),
   )
-}
-
-/** Says what it depends on whether the budget is met. Empty if that holds either way, so that a plain yes or no can be given. */
-export function dependsText(status: SloStatus): string {
-  const likely = (each: SloStatus): SloStatus =>
-    isUpperBound(each) ? atShare(each, mentionedShare(each.incidents)?.percent ?? 0) : each
-  if (likely(status).met !== status.met) return 'That depends on how many requests failed'
-  if (status.met && status.dependsOn) return `That depends on ${status.dependsOn}`
-  const confirmed = withoutProposals(status)
-  const isSettled = !confirmed || [confirmed, likely(confirmed)].every(({ met }) => met === status.met)
-  const what = status.incidents.some(({ proposed }) => proposed?.instead[0]) ? 'a correction' : 'an outage'
-  const isOfThread = status.incidents.some(waitsInThread)
-  return isSettled ? '' : `That depends on ${what} that nobody has ${isOfThread ? 'confirmed' : 'logged'}`
 }
 
 /** A thread's unlogged outages on one SLO. */

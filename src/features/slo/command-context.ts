@@ -106,3 +106,16 @@ export function writableSlo(slo: SloRow, asker: Asker): SloRow {
     '/slo',
   )
 }
+
+/**
+ * Names the SLO's channel, if a review's lines may go there without a press of their own. They never do from a private place, or to where
+ * another company reads along.
+ */
+export async function channelToShareWith(slo: SloRow, asker: Asker): Promise<string | undefined> {
+  const { channelReader: reader, isPrivateThread } = asker
+  if (!reader || isPrivateThread || slo.place === placeOf(asker) || !mayLog(slo, asker)) return undefined
+  const [here, there] = await Promise.all([reader.describe(), reader.describe(slo.place)])
+  if (here?.isPrivate !== false || !there || there.isShared) return undefined
+  // A private channel's name is only for its members.
+  return there.isPrivate || !there.name ? `${slo.name}’s channel` : `#${there.name}`
+}

@@ -49,7 +49,7 @@ export interface OtherObjective {
   readonly window?: string | Period | undefined
 }
 
-type Sources = Pick<Context, 'store' | 'prometheus' | 'budgets'>
+type Sources = Pick<Context, 'store' | 'prometheus'>
 
 /** An incident that was left running for months touches many windows, and each may need a query to Prometheus, so only the latest count. */
 const MOST_WINDOWS = 12
@@ -124,7 +124,6 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
   const stored = await loadBudgetStatusForPeriod(slo, sources, clock, period)
   if ('problem' in stored) return { ...of, problem: stored.problem }
   const window = statusWithIncidents(stored, incidents, target)
-  sources.budgets?.stated.push(window)
   const inside = sortedPhases(incidents).filter(
     (phase) => phase.startsAt < exclusiveEnd(period) && overAt([phase], now) >= period.from,
   )

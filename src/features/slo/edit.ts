@@ -136,7 +136,6 @@ export async function ledgerChange(
   const { revision, removed, ...incident } = all.at(-1) as LoggedIncident
   const clock = more.clock ?? (await clockOf(context))
   const status = await loadBudgetStatusForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
-  context.budgets?.stated.push(status)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.
@@ -155,6 +154,7 @@ export async function ledgerChange(
   ]
   const reply: LedgerChange['reply'] = {
     public: true,
+    budgets: [status],
     notices: [{ place: slo.place, blocks: notice }],
     changed: { by: context.asker.person, what: numbers, isMajor: true, undo },
     blocks: buttons([undo && context.button('Undo', undo), working]),
@@ -195,6 +195,7 @@ export function combinedReply(changes: readonly LedgerChange[], undo: Call | und
   return {
     ...first,
     blocks: buttons([undo && context.button('Undo', undo)]),
+    budgets: replies.flatMap(({ budgets = [] }) => budgets),
     notices: replies.flatMap(({ notices = [] }) => notices),
     changed: first.changed && { ...first.changed, what, undo },
     thread: { ...first.thread, undo },

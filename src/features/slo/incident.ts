@@ -161,7 +161,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
 /** Like `incidentText`, with the incident's number and note. Give `name` in a list that has several SLOs. */
 export function incidentLine(incident: Incident, clock: Clock, name?: string): string {
   const { number, note } = incident
-  return `${number === 0 ? 'Not logged' : `#${number}`}${name ? ` on ${name}` : ''}: ${incidentText(incident, clock)}${note && ` – ${note}`}`
+  return `${number === 0 ? 'Unconfirmed' : `#${number}`}${name ? ` on ${name}` : ''}: ${incidentText(incident, clock)}${note && ` – ${note}`}`
 }
 
 /** The thread's state for follow-up questions about this SLO. `last` is the incident that "would that have paged us?" refers to. */

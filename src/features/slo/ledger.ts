@@ -198,8 +198,6 @@ export interface Spending {
   /** Share of the window without trouble. */
   readonly availability: Ratio
   readonly met: boolean
-  /** What these figures leave out that may overspend the budget, or is still running. It follows "That depends on". */
-  readonly dependsOn?: string | undefined
 }
 
 /** An SLO in a period, before anything is added up. */

@@ -235,7 +235,7 @@ export function withIncidents(
   target = status.target,
   isWhatIf = false,
 ): SloStatus {
-  const changed = { ...status, target, incidents }
+  const changed = { ...status, target, incidents, assessment: undefined }
   const now = status.clock.now.epochMilliseconds
   if (!isMeasured(status)) return { ...changed, ...computeSpending(changed) }
   const [before, after] = [sortedPhases(status.incidents), sortedPhases(incidents)]

@@ -34,6 +34,9 @@ export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Ph
 export const haveSamePhases = (a: Incident, b: Incident): boolean =>
   isDeepStrictEqual(splitIntoPhases(a).map(barePhase), splitIntoPhases(b).map(barePhase))
 
+export const haveSameCost = (a: Incident, b: Incident): boolean =>
+  haveSamePhases(a, b) && a.planned === b.planned && (a.failed ?? null) === (b.failed ?? null)
+
 const endOrNever = ({ endsAt }: Phase): Ms => endsAt ?? Number.POSITIVE_INFINITY
 
 /** Throws a Refusal unless these phases, which are in the order of their starts, can be one incident. */

@@ -6,7 +6,7 @@ import type { Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, list, type Reply, type Span, spans, type Text, text } from '../../declarations/reply.ts'
+import { bold, compact, list, type Reply, type Span, spans, type Text, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { aboutShare } from '../../format/numbers.ts'
 import { capitalized, listText } from '../../format/text.ts'
@@ -15,7 +15,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { balanceWords, isBounded } from './amounts.ts'
-import { dependsText, toldOn } from './assumptions.ts'
+import { toldOn } from './assumptions.ts'
 import { loadBudgetStatusForPeriod, requireData } from './budget-status.ts'
 import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-context.ts'
 import { statusWithIncidents } from './cost.ts'
@@ -23,21 +23,14 @@ import { threadAboutSlo } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
 import { type BudgetStatus, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
-import {
-  coverageText,
-  gapsText,
-  impactText,
-  measuredTrouble,
-  periodText,
-  type Trouble,
-  unloggedGaps,
-} from './measured-text.ts'
-import { findDecisivePart } from './open-parts.ts'
+import { coverageText, gapsText, impactText, periodText, unloggedGaps } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
+import { withPending } from './pending/load.ts'
+import { atRiskText, reasonText, withFigures } from './pending/text.ts'
+import { assessmentOf, currentTrouble, decideDeploy, hasEnough, holdsEitherWay } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
-import { withUnlogged } from './unlogged-budget.ts'
 import { leftOut, withoutReply } from './without.ts'
 
 export const slosAnswer = z.strictObject({
@@ -72,7 +65,8 @@ async function loadWithProposals(slo: SloRow, over: string | undefined, context:
   const proposed = incidentsOfOutages(toldOn(slo, context.thread.subject), status.clock).filter(
     ({ proposed }) => proposed?.instead.length === 0,
   )
-  return withUnlogged('problem' in status || !proposed[0] ? status : statusWithIncidents(status, proposed), context)
+  const whole = 'problem' in status || !proposed[0] ? status : statusWithIncidents(status, proposed)
+  return withPending(whole, context, { isOfLedger: true })
 }
 
 export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
@@ -88,13 +82,6 @@ export function worstFirst<T extends BudgetStatus>(all: readonly T[]): readonly 
 const isMissed = (each: BudgetStatus): boolean => 'met' in each && !each.met
 const sloNamesText = (all: readonly BudgetStatus[]): string => listText(all.map(({ slo }) => slo.name))
 
-/** Finds what's wrong right now, whatever the budget says. */
-function currentTrouble(each: BudgetStatus): Trouble | undefined {
-  if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned))
-    return { verb: 'is', what: 'still down' }
-  return isMeasured(each) ? measuredTrouble(each) : undefined
-}
-
 export function overviewLine(status: BudgetStatus): Text {
   if ('problem' in status) return spans(bold(status.slo.name), `: unknown. ${status.problem}`)
   const { slo, target, met } = status
@@ -109,12 +96,12 @@ export function overviewLine(status: BudgetStatus): Text {
 }
 
 export function overviewLead(all: readonly BudgetStatus[]): string {
-  const [first, ...others] = all.filter(isMissed)
+  const [first, ...others] = all.filter((each) => isMissed(each) && !atRiskText(each))
   const unknown = all.filter((each) => 'problem' in each || isUntracked(each))
-  if (!first) return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
-  return others.length === 0
-    ? `${first.slo.name} is over budget.`
-    : `${others.length + 1} of ${all.length} SLOs are over budget.`
+  const missed = others[0] ? `${others.length + 1} of ${all.length} SLOs are` : `${first?.slo.name} is`
+  const trouble = compact([first && `${missed} over budget`, ...all.map((each) => atRiskText(each))])
+  if (trouble[0]) return `${trouble.slice(0, 3).join('; ')}.`
+  return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
 }
 
 function overviewReply(
@@ -123,6 +110,7 @@ function overviewReply(
 ): Reply<z.infer<typeof slosAnswer>> {
   return {
     blocks: [text(...lead), list(all.map(overviewLine))],
+    budgets: all,
     restsOn: { incidents: all.flatMap(({ incidents }) => incidents), needsNoShare: true },
     answer: {
       type: 'slos',
@@ -170,6 +158,7 @@ export const show = subcommand({
     const one = name === undefined ? undefined : all.map(requireData)[0]
     const reply = one
       ? statusReply(one, context, [
+          one.met && atRiskText(one) ? `${atRiskText(one)}.\n` : '',
           ...statusLine(one),
           correctedNameText(name, one.slo),
           await hiddenSloText(one.slo, context),
@@ -202,16 +191,19 @@ export function deployVerdict(
   policy: string | undefined,
 ): string {
   const { omitsYesOrNo } = context
-  const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
-  const isOver = all.some((each, at) => isMissed(each) && !depends[at])
-  if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
-  if (isOver) return omitsYesOrNo ? 'Hold releases.' : `${isFreeze ? 'Yes' : 'No'}, hold releases.`
+  const held = withFigures(all)
+    .map(assessmentOf)
+    .filter((each) => decideDeploy(each) !== 'enough')
+  // A spent budget says more than that an incident is still running.
+  if (held.some((each) => holdsEitherWay(each, hasEnough) === false))
+    return omitsYesOrNo ? 'Hold releases.' : `${isFreeze ? 'Yes' : 'No'}, hold releases.`
+  const open = held.find(
+    (each) => !holdsEitherWay(each, hasEnough) && !(hasEnough(each.likely) && currentTrouble(each.logged)),
+  )
+  if (open) return `That depends on ${reasonText(open)}.`
   if (all.some((each) => 'problem' in each)) return "I can't tell."
-  const troubled = all.find(currentTrouble)
-  const trouble = troubled && currentTrouble(troubled)
-  if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
-  const [open] = all.flatMap((each) => findDecisivePart(requireData(each), context) ?? [])
-  if (open) return `That depends on ${open.what}.`
+  const trouble = held[0] && currentTrouble(held[0].logged)
+  if (trouble) return `There's budget, but ${held[0]?.logged.slo.name} ${trouble.verb} ${trouble.what}.`
   if (policy) return shareLeftText(all)
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
@@ -227,7 +219,8 @@ export async function withVerdict(
   isFreeze: boolean,
 ): Promise<readonly (Span | string)[]> {
   const own = await ownPolicyText(context)
-  const policy = own ?? (all.some((each) => 'met' in each && !each.met && !dependsText(each)) ? EXAMPLE_POLICY : '')
+  const policy =
+    own ?? (withFigures(all).some((each) => holdsEitherWay(assessmentOf(each)) === false) ? EXAMPLE_POLICY : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
   // Skip an SLO that includes an unlogged outage, because its own line already says what it counted.

@@ -1,11 +1,12 @@
 // Decides whether two accounts from different threads tell of one outage.
 
 import type { Clock } from '../../declarations/values.ts'
+import type { Phase } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
-import { incidentLength } from './ledger.ts'
+import { incidentLength, timeToRecover } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
-import { phasesBetween, splitIntoPhases } from './phases.ts'
+import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
 
 /** It's only `assumed` if a second outage would have been told in the same way. */
 export type Sameness = 'same' | 'assumed'
@@ -15,6 +16,11 @@ export const LEEWAY_MS = 30 * 60_000
 
 export const isSameDay = (a: number, b: number, { zone }: Clock): boolean =>
   localOf(a, zone).toPlainDate().equals(localOf(b, zone).toPlainDate())
+
+type Stretch = Pick<Phase, 'startsAt' | 'endsAt'>
+
+export const overlap = (a: Stretch, b: Stretch, margin = 0): boolean =>
+  a.startsAt < (b.endsAt ?? Infinity) + margin && b.startsAt < (a.endsAt ?? Infinity) + margin
 
 /** Undefined if they're apart. Both are on one SLO. */
 export function sameness(report: Incident, known: Incident, clock: Clock): Sameness | undefined {
@@ -47,4 +53,37 @@ export function haveSameClockTimes(a: Incident, b: Incident, { zone }: Clock): b
   const times = ({ startsAt, endsAt }: Incident): string =>
     [startsAt, endsAt ?? 0].map((at) => localOf(at, zone).toPlainTime().toString({ smallestUnit: 'minute' })).join()
   return Boolean(a.clocked && b.clocked && a.endsAt && b.endsAt) && times(a) === times(b)
+}
+
+/** An incident counts as the same outage as others if they cover at least this share of its time. */
+export const SAME_OUTAGE = 0.8
+
+/** The part of an incident that the others don't have. Undefined if it's the same outage. */
+export function uncoveredPart(
+  incident: Incident,
+  others: readonly Incident[],
+  clock: Clock,
+  same = SAME_OUTAGE,
+): Incident | undefined {
+  const { clocked } = incident
+  const overlapping: Incident[] = []
+  for (const other of others) {
+    if (!clocked || !other.clocked) {
+      if (isAlike(incident, other, clock.zone)) return undefined
+    } else if (overlap(incident, other)) overlapping.push(other)
+  }
+  if (overlapping.length === 0) return incident
+  let rest: readonly Phase[] = splitIntoPhases(incident)
+  for (const taken of overlapping.flatMap(splitIntoPhases))
+    rest = [...phasesBetween(rest, 0, taken.startsAt), ...phasesBetween(rest, taken.endsAt ?? Infinity, Infinity)]
+  const now = clock.now.epochMilliseconds
+  const length = rest.reduce((total, phase) => total + timeToRecover(phase, now), 0)
+  if (length <= (1 - same) * incidentLength(incident, now)) return undefined
+  const part = withPhases(incident, rest)
+  if (!incident.failed) return part
+  // What the others haven't counted of its failed events is left, or else its share of the time.
+  const taken = overlapping.reduce((total, { failed }) => total + Number(failed ?? Number.NaN), 0)
+  const left = Number(incident.failed) - taken
+  const failed = left > 0 ? left : Math.ceil((Number(incident.failed) * length) / incidentLength(incident, now))
+  return { ...part, failed: `${failed}` }
 }

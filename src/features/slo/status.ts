@@ -52,6 +52,7 @@ import {
   troubleText,
   unloggedGaps,
 } from './measured-text.ts'
+import { unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
 /** Set if an incident counts as a full outage because nobody has given its share, so that less may have been spent. */
@@ -69,6 +70,7 @@ export const remainingAnswer = z.strictObject({
   source: z.enum(['ledger', 'prometheus']),
   ...eventsAnswer.shape,
   upperBound,
+  unconfirmed: unconfirmedAnswer,
   basis: z.enum(['time', 'events']),
   coveredRatio: z.number().optional(),
   budgetSeconds: z.number(),
@@ -92,6 +94,7 @@ export const secondsAnswer = z.strictObject({
   remainingSeconds: z.number().nullable(),
   ...eventsAnswer.shape,
   upperBound,
+  unconfirmed: unconfirmedAnswer,
 })
 type Seconds<T> = Record<'budgetSeconds' | 'spentSeconds' | 'remainingSeconds', T> &
   z.infer<typeof eventsAnswer> & { upperBound?: true }
@@ -106,6 +109,7 @@ export function balanceInSeconds(status: Spending | BudgetStatus): Seconds<numbe
     remainingSeconds: seconds('left'),
     ...eventFields(status),
     ...('slo' in status && 'spent' in status && isUpperBound(status) && { upperBound: true }),
+    ...('met' in status && unconfirmedFields(status)),
   }
 }
 

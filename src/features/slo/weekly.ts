@@ -16,11 +16,12 @@ import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { usualSlos } from './command-context.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
 import { incidentLength } from './ledger.ts'
+import { readChannelList } from './pending/channel-list.ts'
+import { assessed } from './pending/load.ts'
+import { pendingText } from './pending/text.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
 import { backText } from './status.ts'
-import { unloggedEffect, unloggedText } from './unlogged-budget.ts'
-import { readBudgetOutages } from './unlogged-reviews.ts'
 
 const MOST_NAMED = 3
 const MOST_OVERDUE = 10
@@ -57,12 +58,12 @@ export const weeklySlos: WeeklyPost = {
   async write(store, { workspace, place, zone }, now, prometheus) {
     const slos = usualSlos(readable(await store.slos.list(workspace, place), place), place)
     if (slos.length === 0) return 'there was no SLO here'
-    const all = worstFirst(
-      await Promise.all(
-        slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
-      ),
-    )
     const at = now.epochMilliseconds
+    const pending = await readChannelList(store, { workspace, place }, at)
+    const statuses = await Promise.all(
+      slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
+    )
+    const all = worstFirst(statuses.map((status) => assessed(status, pending)))
     const lines = await Promise.all(
       all.map(async (status) => {
         const week = await store.slos.incidents(workspace, status.slo.place, status.slo.key, at - 7 * DAY_MS, at)
@@ -75,8 +76,7 @@ export const weeklySlos: WeeklyPost = {
         return spans(...overviewLine(status), ['.', ...sentences].filter(Boolean).join(' '))
       }),
     )
-    const outages = await readBudgetOutages(store, { workspace, place }, at)
-    const unlogged = unloggedText(all.map((status) => unloggedEffect(status, outages)))
+    const unlogged = pendingText(all)
     const open = await store.actions.open({ workspace, place })
     const overdue = open.filter((action) => isOverdue(action, { now, zone }))
     const token = encodePress({ act: 'call', call: sloCall('actions', { incident: 'all' }) })

@@ -29,6 +29,7 @@ import { applyIncidentChange, incidentsOfOutages, outageToIncident, type Reporte
 import { incidentLength, type SloStatus } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
+import { withPending } from './pending/load.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
 import { ownPolicyText } from './policy.ts'
 import { recoveryText } from './recovery.ts'
@@ -36,7 +37,6 @@ import { loadStatusOver, withVerdict } from './remaining.ts'
 import { targetToPercent } from './set.ts'
 import { statusLine, statusReply, uptimeText } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
-import { withUnlogged } from './unlogged-budget.ts'
 
 /** The value "yes" makes the subcommand ask how long the outage was, and the answer then replaces it. */
 const anotherOutage: ValueKind<string> = {
@@ -250,7 +250,9 @@ export const would = subcommand({
     const change = readChange(args.as ?? '', clock)
     const supposition = suppose(whatIf, change, context.thread)
     const { target, changed: imagined } = supposition
-    const status = withUnlogged(supposedStatus(supposition), context, [...real.incidents, ...supposition.happened])
+    const status = await withPending(supposedStatus(supposition), context, {
+      real: [...real.incidents, ...supposition.happened],
+    })
 
     const logged = real.incidents.flatMap((each) =>
       each.number === imagined?.number ? (imagined.instead ?? []) : each,

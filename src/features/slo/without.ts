@@ -14,8 +14,8 @@ import { valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
 import { exclusiveEnd, type SloStatus, targetAsRatio } from './ledger.ts'
 import { withIncidents } from './measured.ts'
+import { withPending } from './pending/load.ts'
 import { statusLine, statusReply } from './status.ts'
-import { withUnlogged } from './unlogged-budget.ts'
 
 const EXAMPLE = '/slo incidents'
 
@@ -81,13 +81,14 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
     real.target,
     true,
   )
-  const status = withUnlogged(supposed, context, real.incidents)
+  const status = await withPending(supposed, context, { real: real.incidents, isOfLedger: true })
+  const before = await withPending(real, context, { isOfLedger: true })
   const names = [...gone].map(
     (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
   )
   const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetAsRatio(target))
   const reply = statusReply(status, context, [
-    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(withUnlogged(real, context))}. `,
+    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(before)}. `,
     ...statusLine(status),
     "\nThat's a what-if, so I haven't changed anything.",
   ])

@@ -4,6 +4,7 @@ import { type Call, defined } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { pinRaw, readArgs } from '../../declarations/subcommand.ts'
+import { whyNotFromHere } from '../../features/review/lookup.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -32,6 +33,8 @@ async function validateProposal(proposal: Proposal, sources: Sources, context: C
   if (!subcommand) return "there's no such call"
   const { call, faults } = check(proposal, subcommand, sources)
   if (Object.keys(faults).length > 0) return Object.values(faults).join('. ')
+  const refusal = await whyNotFromHere(call, context)
+  if (refusal) return refusal
   const line = call.raw.wording === 'model' ? checkText('text', proposal, sources) : {}
   if ('doubt' in line) return 'its text has to rest on what people wrote'
   const mine = (['owner', 'lead'] as const).filter((name) => call.raw[name]?.toLowerCase() === 'me')

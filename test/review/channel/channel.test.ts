@@ -68,9 +68,9 @@ describe('a budget', () => {
 
   test("on a card says that it leaves others out, and names none, since it isn't redrawn when they go", async () => {
     const chat = await reviewed()
-    expect((await chat.say('/slo review card')).text).not.toContain('other unlogged')
+    expect((await chat.say('/slo review card')).text).not.toContain('other unconfirmed')
     const { text } = await chat.say(`^${told('10:00-10:05')} || /slo review card`)
-    expect(text).toContain('other unlogged')
+    expect(text).toContain('other unconfirmed')
     expect(text).not.toMatch(/zebra|50 min/)
   })
 
@@ -86,7 +86,7 @@ describe('a budget', () => {
   test("doesn't warn of an outage that was removed from its review", async () => {
     const chat = await reviewed()
     await chat.say('/slo remove || lesson: it was a false alarm')
-    expect((await chat.say('^/slo incidents')).text).toContain('Not logged or counted: shop, yesterday')
+    expect((await chat.say('^/slo incidents')).text).toContain('Not counted: shop, yesterday')
     expect((await chat.say('^can we deploy?')).text).not.toMatch(TRACE)
   })
 
@@ -102,7 +102,8 @@ describe('a budget', () => {
         await (await reviewed()).say(`^${line}`),
         await openChat().say(`${SLO} || ^${line}`),
       ]
-      expect({ ...answer, markdown: '' }).toEqual({ ...plain.answer, markdown: '' })
+      expect({ ...answer, markdown: '' }).toMatchObject({ ...plain.answer, markdown: '' })
+      expect(JSON.stringify(answer)).toContain('"unconfirmed":{"count":1,"remainingSeconds":-408,')
       expect(text).toMatch(/50 minutes.*With it, shop is over budget by 7 minutes/)
       expect(text).not.toMatch(/^Yes/)
     },
@@ -142,7 +143,7 @@ describe('a budget', () => {
     const settled = await chat.press((await chat.say(BUDGET)).tokenOf("Don't count it"))
     await chat.say('lesson: it was a drill', OWN)
     expect((await chat.say('^can we deploy?')).text).toMatch(/^Yes/)
-    expect((await chat.say('^/slo incidents')).text).toContain('Not logged or counted')
+    expect((await chat.say('^/slo incidents')).text).toContain('Not counted')
     await chat.press(settled.tokenOf('Undo'))
     expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(3000)
   })
@@ -172,10 +173,10 @@ describe('a budget', () => {
 
 describe('another thread', () => {
   test.each([
-    ['what happened yesterday?', /Not logged: shop, 50 minutes.*zebra/],
+    ['what happened yesterday?', /Unconfirmed: shop, 50 minutes.*zebra/],
     ['/slo similar disk', /^Yes.*zebra/],
-    ['/nines search disk', /^Not logged.*zebra/],
-    ['[FIRING:1] DiskSpaceLow (shop critical) what do I do?', /Seen before in an unlogged review.*50 minutes/],
+    ['/nines search disk', /^Unconfirmed.*zebra/],
+    ['[FIRING:1] DiskSpaceLow (shop critical) what do I do?', /Seen before in an unconfirmed outage.*50 minutes/],
     ['/slo similar alertname: DiskSpaceLow', /^Yes.*50 minutes/],
     ['/slo incidents about=disk', /zebra/],
     ['/slo incidents || what was the root cause?', /zebra/],
@@ -189,7 +190,7 @@ describe('another thread', () => {
     const before = (await chat.say('/slo review summary')).answer
     expect((await chat.say(`^${question}`)).text).toMatch(expected)
     await chat.say('cause: an okapi || /slo edit share=10%')
-    expect((await chat.say('/slo review summary', OWN)).answer).toEqual(before)
+    expect((await chat.say('/slo review summary', OWN)).answer).toMatchObject(before)
   })
 
   test.each(['/slo postmortem', '/slo review summary', '/slo write managers'])(
@@ -203,7 +204,7 @@ describe('another thread', () => {
   test('is asked which, and the latest is the one that happened last', async () => {
     const chat = await reviewed(`${SLO} || ${REVIEW} || ^/slo log shop Monday 10:00-10:05`)
     const which = await chat.say('^write the postmortem')
-    expect(which.labels).toEqual([expect.stringMatching(/^Not logged/), expect.stringMatching(/^#1/)])
+    expect(which.labels).toEqual([expect.stringMatching(/^Unconfirmed/), expect.stringMatching(/^#1/)])
     expect((await chat.say('^write the postmortem for the last incident')).text).toContain('zebra')
   })
 
@@ -221,7 +222,7 @@ describe('another thread', () => {
     await chat.say('shop || 99.9')
     expect(await chat.spent('shop')).toBe(50)
     await chat.say('undo')
-    expect((await chat.say('^/slo incidents')).text).toMatch(/^Not logged: 50 minutes.*zebra$/)
+    expect((await chat.say('^/slo incidents')).text).toMatch(/^Unconfirmed: 50 minutes.*zebra$/)
   })
 
   test.each(['', `${told('10:00-10:05')} || `])('can undo Log it, also after “%s”', async (own) => {
@@ -350,8 +351,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(JSON.stringify(post)).toMatch(/43 minutes left.*With it, shop is over budget by 7 minutes/)
   })
 
-  test('one without lines is warned of while it counts, and is then gone', async () => {
+  const AS_OF_1_8 = 'update channel_reviews set is_lasting = null, remind_at = null'
+
+  test('one of 1.8 without lines is warned of while it counts, and is then gone', async () => {
     const { chat, parts, posts, config } = await open(`/slo set shop 99.9 90d || ${told('09:02-09:52')}`)
+    await direct(config, AS_OF_1_8)
     for (const days of [28, 29]) await parts.tick(later(days).now)
     expect(posts).toEqual([expect.stringContaining('still counts against shop')])
     expect(await allViews(chat, later(31))).not.toMatch(TRACE)
@@ -362,8 +366,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each([
     ['90d', 1],
     ['7d', 0],
-  ])('with reminders off and a window of %s, it gets %i warnings', async (window, count) => {
-    const { parts, posts } = await open(`/slo set shop 99.9 ${window} || /slo reminders off || ${REVIEW}`)
+  ])('with reminders off and a window of %s, one of 1.8 gets %i warnings', async (window, count) => {
+    const { parts, posts, config } = await open(`/slo set shop 99.9 ${window} || /slo reminders off || ${REVIEW}`)
+    await direct(config, AS_OF_1_8)
     for (const days of [28, 29]) await parts.tick(later(days).now)
     expect(posts).toHaveLength(count)
   })
@@ -390,10 +395,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       isPrivateThread: true,
     })
     for (const table of ['channel_reviews', 'tokens', 'trackers']) await direct(old.config, `drop table ${table}`)
+    await direct(old.config, 'alter table incidents drop column lines_from')
     await direct(old.config, 'update nines_schema set version = 17')
     const { chat } = await old.start()
     const aside = { conversation: { id: 'aside' } }
-    expect((await chat.say('/slo incidents', aside)).text.match(/Not logged.*/g)).toEqual([
+    expect((await chat.say('/slo incidents', aside)).text.match(/Unconfirmed.*/g)).toEqual([
       expect.stringContaining('zebra'),
     ])
     expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*who reported it/s)
@@ -407,7 +413,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 test("a report that nobody has confirmed doesn't hide the review", async () => {
   const { text } = await (await reviewed()).say('^shop was down for 50 minutes yesterday, what does that cost?')
 
-  expect(text).toMatch(/nobody has logged|unlogged/)
+  expect(text).toMatch(/nobody has logged|an unconfirmed outage/)
 })
 
 test("an outage that was logged elsewhere and removed doesn't count again", async () => {

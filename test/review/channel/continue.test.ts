@@ -277,7 +277,8 @@ describe('Keep this review', () => {
     const lines = ['checkout was down from 14:00 today', 'it was back at 14:30', 'the root cause was an expired cert']
     const messages = lines.map((text, nth) => ({ at: at(`10T15:5${nth}`).epochMilliseconds, author: 'Raj', text }))
     const heard = thread('heard', LIVE, { parent: async () => messages[0], recent: async () => ({ messages }) })
-    return heard.press(await heard.say('what did that cost us?'), 'Keep this review')
+    await heard.say('what did that cost us?')
+    return heard.say('keep this review')
   }
 
   test('counts in other threads', async () => {
@@ -338,7 +339,7 @@ test("another subject's outage is only named in other threads", async () => {
   const { thread, verdict } = await open()
   const doubts = JSON.stringify([{ service: 'github' }])
   await thread('live', LIVE).call(sloCall('facts', { start: '10:00', end: '12:00', share: '100%', doubts }))
-  expect((await verdict()).text).toMatch(/^Yes.*43 minutes left.*\(github, 2 hours/s)
+  expect((await verdict()).text).toMatch(/^That depends.*43 minutes left.*\(github, 2 hours/s)
 
   await thread('live', LIVE).call(sloCall('facts', { settled: 'yes' }))
   expect((await verdict()).text).toContain('120 spent')

@@ -97,13 +97,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await seconds()).toEqual([5 * 60])
   })
 
-  test('it expires with its lines', async () => {
+  test('it stays until somebody logs or dismisses it', async () => {
     const { call, store, rows } = await open(await fresh())
     await call('tell', { when: '14:02-14:49' })
-    await store.deleteExpired(NOW + 29 * DAY_MS)
+    await store.deleteExpired(NOW + 400 * DAY_MS)
     expect(await rows()).toHaveLength(1)
-    await store.deleteExpired(NOW + 31 * DAY_MS)
-    expect(await rows()).toEqual([])
   })
 
   describe('a thread of 1.2.0, which holds it itself', () => {

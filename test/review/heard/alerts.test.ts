@@ -66,7 +66,7 @@ describe('an alert', () => {
     )
     const between = await chat.askAt('14:42', 'what did that cost us?')
     const after = await chat.askAt('15:00', 'what did that cost us?')
-    await chat.pressAt('15:00', after.tokenOf('Keep this review'))
+    await chat.askAt('15:00', 'keep this review')
 
     expect(between.text).toContain('When was it back?')
     expect(between.answer.spentSeconds).toBeUndefined()
@@ -92,7 +92,8 @@ describe('an alert', () => {
 
   test('that fires again after Keep gets no plain yes', async () => {
     const chat = await openThread(`${FIRING}\n${RESOLVED}\n${FIRING.replace('14:02', '15:10')}`)
-    await chat.pressAt('14:40', (await chat.askAt('14:40', 'what did that cost us?')).tokenOf('Keep this review'))
+    await chat.askAt('14:40', 'what did that cost us?')
+    await chat.askAt('14:40', 'keep this review')
     const { text } = await chat.askAt('15:15', 'can we deploy?')
 
     expect(text).toContain('15:10')
@@ -145,7 +146,7 @@ describe("people's own report wins over", () => {
     const chat = await openThread(`${REPORT}\n14:08 Mia same as this one?\n${RECOVERY}`)
     chat.edit(2, { forwarded: 'checkout was down from 09:10 to 10:40, the certificate expired' })
     const reply = await chat.askAt('16:00', 'what did that cost us?')
-    const { form } = await chat.pressAt('16:00', reply.tokenOf('Change'))
+    const { form } = await chat.pressAt('16:00', reply.tokenOf('Log…'))
 
     expect(reply.answer.spentSeconds).toBe(20 * 60)
     expect(form?.fields[0]?.options?.map(({ label }) => label.slice(0, 5))).toContain('09:10')

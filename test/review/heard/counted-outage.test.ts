@@ -43,7 +43,7 @@ describe('a time without a day', () => {
   test('is on the day of the zone that it names', async () => {
     const { labels } = await (await open('00:55 Raj down 23:05 to 23:41 UTC')).count('phases="100% 23:05-23:41 UTC"')
 
-    expect(labels[0]).toBe('Keep 00:05–00:41, 100%')
+    expect(labels[0]).toBe('Log 00:05–00:41, 100%')
   })
 })
 
@@ -97,7 +97,7 @@ describe("a target that isn't saved", () => {
   test('is on the button, and a corrected window counts', async () => {
     const chat = await open(TOLD, 'set billing 99')
     const reply = await chat.count(`${COUNT} target=99.95 window=7d`)
-    expect(reply.labels[0]).toBe('Keep 14:05–14:41, 33% (99.95% over 7d)')
+    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% (99.95% over 7d)')
 
     await chat.pressFirst(reply)
     chat.tell('15:00 Ana sorry, over 28 days')
@@ -110,17 +110,17 @@ describe('with several SLOs', () => {
   test('the button names the one that was counted, whose own target needs no backing', async () => {
     const { labels } = await (await open(OUTAGE, 'set search 99.5')).count(`${COUNT} name=search target=99.5`)
 
-    expect(labels[0]).toBe('Keep 14:05–14:41, 33% on search')
+    expect(labels[0]).toBe('Log 14:05–14:41, 33% on search')
   })
 
   test('an outage that was kept without one can be put on one', async () => {
     const chat = await open(OUTAGE, 'set search 99.5')
     await chat.keep()
     const reply = await chat.count(`${COUNT} name=search`)
-    expect(reply.labels[0]).toBe('Update to 14:05–14:41, 33% on search')
+    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% on search')
 
-    expect((await chat.pressFirst(reply)).text).toContain('It now counts against search.')
-    expect((await chat.say('/slo deploy search', ELSEWHERE)).text).toContain('(search, 36 minutes')
+    expect((await chat.pressFirst(reply)).text).toContain('Logged #1 on search')
+    expect(await chat.spent('search')).toBeCloseTo(11.88)
   })
 
   test("a second service's logged outage isn't said to have cost nothing", async () => {
@@ -152,7 +152,7 @@ describe('the cost', () => {
     await chat.pressFirst(reply)
     const fields = { spentSeconds: 1912.8, upperBound: true }
 
-    expect(reply.labels[0]).toBe('Update to 14:05–14:41, 33%; 15:05–15:25')
+    expect(reply.labels[0]).toBe('Update…')
     expect([reply.answer, (await chat.count('phases="15:05-15:25"')).answer]).toMatchObject([fields, fields])
   })
 
@@ -212,30 +212,26 @@ describe('Keep', () => {
     const reply = await chat.count('phases="14:05-14:41 planned"')
     await chat.pressFirst(reply)
 
-    expect(reply.labels[0]).toBe('Keep 14:05–14:41, 100%, planned')
+    expect(reply.labels[0]).toBe('Log 14:05–14:41, 100%, planned')
     expect(await chat.record()).toMatchObject({ incidents: [{ planned: true }] })
   })
 
   test("doesn't store an outage as running once the thread has long gone on", async () => {
     const chat = await open('14:09 Raj down since 14:05\n14:41 Raj back')
     model.says(calls('slo ask'), calls('slo outage phases="since 14:05 100%"'), wrote('Words.'))
-    const token = (await chat.askAt('14:10', 'so what about that?')).tokenOf('Keep since 14:05, 100%')
+    const token = (await chat.askAt('14:10', 'so what about that?')).tokenOf('Log since 14:05, 100%')
 
     expect((await chat.pressAt('16:30', token)).text).toContain('Ask me again')
     expect((await chat.say('/slo deploy', { ...ELSEWHERE, ...when('16:31') })).answer.spentSeconds).toBe(0)
   })
 
-  test.each([[[]], [['log checkout 14:02-14:41']]])(
-    'leaves the talk unsettled once it is undone: %s',
-    async (typed) => {
-      const chat = await open(OUTAGE, ...typed)
-      await chat.press((await chat.keep()).tokenOf('Undo'))
-      const { labels } = await chat.ask('slo ask', wrote('Words.'))
+  test.each([[[]], [['log checkout 14:02-14:41']]])('is offered again once it is undone: %s', async (typed) => {
+    const chat = await open(OUTAGE, ...typed)
+    await chat.press((await chat.keep()).tokenOf('Undo'))
+    const { labels } = await chat.count()
 
-      expect(labels).toContain('Keep this review')
-      expect(model.requests[1]?.join()).toContain('without what is only in the thread')
-    },
-  )
+    expect(labels[0]).toMatch(/^(Log|Update to) 14:05–14:41, 33%/)
+  })
 
   test('and then Change corrects the outage, and adds no second phase', async () => {
     const chat = await open()

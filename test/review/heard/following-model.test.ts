@@ -51,13 +51,13 @@ test('a relapse that the model has counted stops a yes in other threads, and Upd
   await chat.keep(await chat.count(`phases="${PHASES}"`))
   chat.thread.messages.push(...said('15:55 Raj everything was down again from 15:05 to 15:52'))
   const relapse = await chat.count(`phases="${PHASES}; 15:05-15:52 100%"`)
-  expect(await chat.verdict()).toMatch(/^That depends.*written more/s)
+  expect(await chat.verdict()).toMatch(/^That depends.*47 minutes, today 15:05/s)
 
   await chat.keep(relapse)
-  expect(await chat.verdict()).toMatch(/^(?!.*written more).*With it, checkout is over budget/s)
+  expect(await chat.verdict()).toMatch(/^No, hold releases(?!.*nobody has logged)/s)
 })
 
-test("an incident's channel says that its SLO's channel will count it, and that does", async () => {
+test("an incident's channel says that Log shares its lines, and counts without a press", async () => {
   const chat = await open()
   await chat.send({ command: '/slo set checkout 99.9 30d shared=open' }, ELSEWHERE)
   const describe = async () => ({ name: 'inc-7', isPrivate: false })
@@ -66,19 +66,18 @@ test("an incident's channel says that its SLO's channel will count it, and that 
     channelReader: { isTopLevel: true, describe, read: async () => ({ messages: said(OUTAGE) }) },
   }
   const answer = await chat.count(`phases="${PHASES}" name=checkout`, inc)
-  await chat.keep(answer, inc)
 
-  expect(answer.text).toContain('the channel that has checkout counts it too')
+  expect(answer.labels[0]).toContain('and share with')
   expect(await chat.verdict()).toMatch(/an outage from another channel.*36 minutes/s)
 })
 
-test("the receipt of Keep names what an incident's channel has kept", async () => {
+test("the receipt of Log names what an incident's channel has had counted", async () => {
   const chat = await open()
   await chat.send({ command: '/slo set checkout 99.9 30d shared=open' }, ELSEWHERE)
   const describe = async () => ({ name: 'inc-7', isPrivate: false })
   const read = async () => ({ messages: said('09:25 Ana checkout was down for everybody from 09:00 to 09:20') })
   const inc = { place: 'C7', channelReader: { isTopLevel: true, describe, read } }
-  await chat.keep(await chat.count('phases="09:00-09:20 100%" name=checkout', inc), inc)
+  await chat.count('phases="09:00-09:20 100%" name=checkout', inc)
   const { labels, tokenOf } = await chat.count(`phases="${PHASES}"`)
   model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
 

@@ -71,14 +71,14 @@ async function openTeam(setting: keyof typeof bots = 'channels', slo = 'checkout
     async ask(where: string, time: string, say: string, more?: Partial<Asker>) {
       const reply = await send(where, time, { say }, more)
       const press = (label: string) => send(where, time, { press: reply.tokenOf(label), on: 'public' }, more)
-      return { ...reply, press }
+      return { ...reply, press, keep: () => send(where, time, { say: 'keep this review' }, more) }
     },
     fill: (where: string, time: string, token = '', values: Record<string, string>) =>
       send(where, time, { fill: token, values }),
     async keep(where: string, lines = OUTAGE, time = '14:40', more?: Partial<Asker>) {
       team.talk(where, lines)
       const answer = await team.ask(where, time, 'what did this cost?', more)
-      await answer.press('Keep this review')
+      await answer.keep()
       return answer
     },
     verdict: (time = '30/12:00') => team.ask(`team/verdict-${teams++}`, time, 'can we deploy?'),
@@ -156,7 +156,7 @@ describe('after Keep', () => {
     const team = await openTeam()
     await team.keep('team/live')
     team.talk('team/live', `${RELAPSE}\n15:58 action: add an alert on the pool`)
-    await team.ask('team/live', '16:00', 'what are the action items?').then(({ press }) => press('Keep this review'))
+    await team.ask('team/live', '16:00', 'what are the action items?').then(({ keep }) => keep())
 
     expect((await team.ask('team/live', '16:02', 'can we deploy?')).text).toMatch(/^That depends.*15:05/s)
   })
@@ -198,12 +198,12 @@ describe('one outage and two', () => {
     team.talk('team/echo', ECHO)
     await team.ask('team/echo', '14:35', 'what did this cost?')
     await team.keep('team/evening', EVENING, '20:20')
-    expect((await team.verdict()).text).toContain('nobody has kept it')
+    expect((await team.verdict()).text).toContain('nobody has confirmed it')
 
     await team.keep('team/one', TYPED, '21:00')
     const { text } = await team.verdict()
     expect(text).toMatch(/\b35 spent/)
-    expect(text).not.toContain('nobody has kept it')
+    expect(text).not.toContain('nobody has confirmed it')
   })
 
   test('the same hours on two nights are two outages', async () => {
@@ -219,7 +219,7 @@ describe('one outage and two', () => {
     team.talk('team/live', OUTAGE)
     await team.ask('team/live', '14:45', 'we were down 47 minutes, our SLO is 99.9% over 30 days')
     const answer = await team.ask('team/live', '14:49', 'what did this cost?')
-    await answer.press('Keep this review')
+    await answer.keep()
 
     expect(answer.text).toMatch(/26% of the budget/)
     expect((await team.verdict()).text).toMatch(/11\.2 spent/)
@@ -252,7 +252,7 @@ describe('the retro', () => {
     async (isLogged) => {
       const team = await nextDay(RETRO, isLogged)
       const cost = await team.ask('team/retro', '29/10:10', 'what did this cost?')
-      await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).press('Keep this review')
+      await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).keep()
 
       expect(cost.text).toMatch(
         /^It took 26%.*I take this thread to be about an earlier outage \(checkout, 28 minutes/s,
@@ -316,7 +316,7 @@ describe("an incident's channel", () => {
     const answer = await team.keep('inc-7')
     const verdict = await team.verdict()
 
-    expect(answer.text).toMatch(/26% of the budget.*channel that has checkout/s)
+    expect(answer.text).toContain('26% of the budget')
     expect(verdict.text).toMatch(/11\.2 spent.*an outage from another channel/s)
     for (const question of ['what was the root cause?', '/slo incidents', 'has the db pool failed before?'])
       expect((await team.ask('team/other', '30/12:00', question)).text).not.toContain('v412')
@@ -384,18 +384,18 @@ describe("an SLO's own channel and those of its incidents", () => {
       /leaves out an outage from another channel.*20 minutes.*With it, checkout has at least 12 minutes left/s
 
     expect(answer.text).toMatch(/12 minutes left.*counts an outage from another channel/s)
-    expect((await answer.press('Keep this review')).text).toMatch(leftOut)
+    expect((await answer.keep()).text).toMatch(leftOut)
     expect((await team.ask(second, '14:50', 'write the postmortem')).text).toMatch(leftOut)
   })
 
-  test("an incident's channel learns nothing of an SLO that isn't open, and other channels nothing at all", async () => {
+  test("an incident's channel learns nothing of an SLO that isn't open, and every channel counts an open one's outages", async () => {
     const team = await open()
     await team.keep('team/live', MORNING, '09:30')
     await team.ask('team/setup', '10:00', '/slo set billing 99.9 30d shared')
     await team.keep('team/other', OUTAGE.replace('checkout', 'billing'))
 
     expect((await team.ask('inc-7', '15:00', '/slo billing')).text).toMatch(/43 minutes left(?!.*outage)/s)
-    expect((await team.ask('sales/one', '15:00', '/slo checkout')).text).toMatch(/43 minutes left(?!.*outage)/s)
+    expect((await team.ask('sales/one', '15:00', '/slo checkout')).text).toContain('an outage from another channel')
   })
 
   test.each(['can we deploy?', 'what was the root cause?', 'what are the action items?'])(
@@ -416,10 +416,10 @@ describe("an SLO's own channel and those of its incidents", () => {
     await team.keep('inc-7')
     const list = await team.ask('team/list', '15:00', '/slo incidents')
 
-    expect(list.text).toMatch(/Not logged, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected\n/)
+    expect(list.text).toMatch(/Unconfirmed, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected\n/)
     expect(list.labels).toEqual(['This month', 'This year'])
     await team.ask('inc-7', '15:10', '/slo log')
-    expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toContain('Not logged')
+    expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toContain('Unconfirmed')
   })
 
   async function nextDay(lines = RETRO) {
@@ -431,7 +431,7 @@ describe("an SLO's own channel and those of its incidents", () => {
 
   test("a retro gets the outage's times and none of its lines, and it counts once everywhere", async () => {
     const { team, cost } = await nextDay()
-    await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).press('Keep this review')
+    await (await team.ask('team/retro', '29/10:11', 'what are the action items?')).keep()
 
     expect(cost.text).toMatch(/^It took 26%.*an earlier outage \(checkout, 28 minutes.*another channel/s)
     expect((await team.ask('team/retro', '29/10:20', 'write the postmortem')).text).toMatch(
@@ -441,7 +441,7 @@ describe("an SLO's own channel and those of its incidents", () => {
       expect((await team.ask(where, '29/10:30', 'can we deploy?')).text).toMatch(
         /^Yes(?!.*haven't counted).*11\.2 spent/s,
       )
-    expect((await team.ask('team/list', '29/10:40', '/slo incidents')).text.match(/Not logged/g)).toHaveLength(1)
+    expect((await team.ask('team/list', '29/10:40', '/slo incidents')).text.match(/Unconfirmed/g)).toHaveLength(1)
   })
 
   test('the later correction counts, in whichever channel it was made', async () => {

@@ -43,8 +43,8 @@ test('a suspected relapse is a question, and a press says that it is still down'
 describe('a postmortem', () => {
   test('says itself that its times are a guess, and tells customers nothing until it is kept', async () => {
     const chat = await openThread()
-    const { text, answer, tokenOf } = await chat.say('write the postmortem')
-    await chat.press(tokenOf('Keep this review'))
+    const { text, answer } = await chat.say('write the postmortem')
+    await chat.say('keep this review')
     const kept = (await chat.say('write the postmortem')).answer.markdown
 
     expect(text).toMatch(/^Was it down .*\? I've assumed so\./)
@@ -65,8 +65,8 @@ describe('a postmortem', () => {
 describe('an overheard action', () => {
   test.each(['catch me up', 'what are the open actions?'])('is a guess until it is kept: %s', async (question) => {
     const chat = await openThread()
-    const { text, tokenOf } = await chat.say(question)
-    await chat.press(tokenOf('Keep this review'))
+    const { text } = await chat.say(question)
+    await chat.say('keep this review')
 
     expect(text).toMatch(/This may be an action.*alert on declines/s)
     expect(text).not.toContain('is open')

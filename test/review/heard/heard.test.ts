@@ -13,7 +13,7 @@ describe('an answer from the thread', () => {
     expect(text).toContain('“graphs say since 14:05, about a third of charges”')
     expect(text).toContain('“charges are going through again”')
     expect(answer).toMatchObject({ spentSeconds: 720, without: { spentSeconds: 0 }, doubts: [{ slot: 'thread' }] })
-    expect(row.slice(0, 2)).toEqual(['Keep this review', 'Change'])
+    expect(row.slice(0, 2)).toEqual(['Log…', 'Show the working'])
   })
 
   test.each([
@@ -31,7 +31,7 @@ describe('an answer from the thread', () => {
     const { text, labels } = await (await openThread()).say(question)
 
     expect(text).toMatch(expected)
-    expect(labels).toContain('Keep this review')
+    expect(labels).toContain('Log…')
     expect(labels).not.toContain('Publish')
   })
 
@@ -163,7 +163,8 @@ describe('an answer from the thread', () => {
 
   test('a cause is no guess any more once somebody has kept it', async () => {
     const chat = await openThread()
-    await chat.press((await chat.say('what was the cause?')).tokenOf('Keep this review'))
+    await chat.say('what was the cause?')
+    await chat.say('keep this review')
 
     expect((await chat.say('what was the cause?')).text).toMatch(/^Cause: “found it/)
   })
@@ -247,7 +248,8 @@ describe('an answer from the thread', () => {
 
   test('names the times of the lines that it keeps in their order', async () => {
     const chat = await openThread(OUTAGE.replace(/.*restarted.*\n/, ''))
-    const { text } = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
+    await chat.say('what did that cost us?')
+    const { text } = await chat.say('keep this review')
     const times = /timeline lines \((.+?)\)/.exec(text)?.[1]?.split(', ') ?? []
 
     expect(times.length).toBeGreaterThan(2)
@@ -257,8 +259,8 @@ describe('an answer from the thread', () => {
   test('counts an incident once that was logged in another thread', async () => {
     const chat = await openThread()
     await chat.send({ command: '/slo log checkout 14:00-14:20' }, ELSEWHERE)
-    const reply = await chat.say('what was the cause?')
-    await chat.press(reply.tokenOf('Keep this review'))
+    await chat.say('what was the cause?')
+    await chat.say('keep this review')
 
     expect((await chat.say('what did that cost us?')).answer.spentSeconds).toBe(1200)
     expect(await chat.record()).toMatchObject({

@@ -10,33 +10,34 @@ import { ELSEWHERE, OUTAGE, openThread, when } from './thread.ts'
 describe('keeping it', () => {
   test('gives no plain yes once people write that it has come back', async () => {
     const chat = await openThread(`${OUTAGE}\n15:05 Raj declines are back, it's failing again`)
-    await chat.press((await chat.askAt('14:50', 'what did that cost us?')).tokenOf('Keep this review'), when('14:50'))
+    await chat.askAt('14:50', 'what did that cost us?')
+    await chat.say('keep this review', when('14:50'))
 
     expect((await chat.askAt('15:10', 'can we deploy?')).text).toMatch(/^That depends .*written since.*failing again/s)
   })
 
   test('without an end says what it has kept, and what it lacks', async () => {
     const chat = await openThread()
-    const answer = await chat.askAt('14:20', 'what did that cost us?')
+    await chat.askAt('14:20', 'what did that cost us?')
 
-    expect((await chat.press(answer.tokenOf('Keep this review'), when('14:20'))).text).toMatch(/14:05.*no end for it/s)
+    expect((await chat.say('keep this review', when('14:20'))).text).toMatch(/14:05.*no end for it/s)
   })
 
   test('counts an outage that was dismissed while nobody had kept it', async () => {
     const chat = await openThread()
-    const answer = await chat.say('what did that cost us?')
+    await chat.say('what did that cost us?')
     await chat.press((await chat.say('can we deploy?', ELSEWHERE)).tokenOf("Don't count it"), ELSEWHERE)
-    await chat.press(answer.tokenOf('Keep this review'))
+    await chat.say('keep this review')
 
     expect((await chat.say('can we deploy?', ELSEWHERE)).text).toContain('31 minutes')
   })
 
-  test.each(ENGINES)('two presses at once keep it once, on $name', async ({ fresh }) => {
+  test.each(ENGINES)('two presses at once log it once, on $name', async ({ fresh }) => {
     const parts = remembering({ store: await fresh() })
     await parts.store()
     const chat = await openThread(OUTAGE, await openBot({ ...parts, overhears: true }))
-    const token = (await chat.say('what did that cost us?')).tokenOf('Keep this review')
-    await Promise.all([chat.press(token), chat.press(token, { person: 'U2' })])
+    const answer = await chat.say('what did that cost us?')
+    await Promise.all([chat.change(answer, {}), chat.change(answer, {})])
     const { incidents, lines } = await chat.record()
     await parts.close()
 
@@ -48,19 +49,21 @@ describe('keeping it', () => {
 
   test('makes the answer plain, until Undo', async () => {
     const chat = await openThread()
-    const kept = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
+    await chat.say('what did that cost us?')
+    const kept = await chat.say('keep this review')
     const plain = await chat.say('what did that cost us?')
     await chat.press(kept.tokenOf('Undo'))
 
     expect(plain.text).toMatch(/^It took 28% of the budget/)
-    expect(plain.labels).not.toContain('Keep this review')
+    expect(plain.labels).not.toContain('Log…')
     expect(await chat.record()).toMatchObject({ incidents: [], lines: [] })
     expect((await chat.say('what was the cause?')).text).toContain('300ms')
   })
 
   test('during the outage stores no running incident, and a later answer has the end', async () => {
     const chat = await openThread()
-    await chat.press((await chat.askAt('14:20', 'what did that cost us?')).tokenOf('Keep this review'), when('14:20'))
+    await chat.askAt('14:20', 'what did that cost us?')
+    await chat.say('keep this review', when('14:20'))
     const stored = await chat.record()
 
     expect(stored).toMatchObject({ incidents: [], facts: { from: '2026-11-20T13:05:00Z' } })
@@ -78,7 +81,7 @@ describe('keeping it', () => {
 
   test('the form has at most five fields, and its menus have the quotes', async () => {
     const chat = await openThread()
-    const { form } = await chat.press((await chat.say('what did that cost us?')).tokenOf('Change'))
+    const { form } = await chat.press((await chat.say('what did that cost us?')).tokenOf('Log…'))
 
     expect(form?.fields.map(({ name }) => name)).toEqual(['start', 'end', 'share', 'other'])
     expect(form?.fields[0]?.options?.[0]?.label).toBe('14:05: “graphs say since 14:05, about a third of charges”')
@@ -120,9 +123,9 @@ describe('keeping it', () => {
   test('Change opens the usual form once the review is kept', async () => {
     const chat = await openThread()
     const answer = await chat.say('what did that cost us?')
-    await chat.press(answer.tokenOf('Keep this review'))
+    await chat.say('keep this review')
 
-    expect((await chat.press(answer.tokenOf('Change'))).answer.type).toBe('review-form')
+    expect((await chat.press(answer.tokenOf('Log…'))).answer.type).toBe('review-form')
   })
 
   test('a second range is a relapse, unless it goes on from the first', () => {
@@ -187,7 +190,8 @@ describe('before a press', () => {
   test("an earlier incident of that day doesn't hide it, and nor does Undo", async () => {
     const chat = await openThread()
     await chat.send({ command: '/slo log checkout 9:00-9:05 100%' }, ELSEWHERE)
-    const kept = await chat.press((await chat.say('what did that cost us?')).tokenOf('Keep this review'))
+    await chat.say('what did that cost us?')
+    const kept = await chat.say('keep this review')
     await chat.press(kept.tokenOf('Undo'))
     await chat.say('what did that cost us?')
 

@@ -38,7 +38,7 @@ test('a question below a long log gets its cost, and Keep stores no more than on
   const chat = await openThread(TALK)
   chat.thread.messages.splice(1, 0, message(log(600)))
   const reply = await chat.askAt('14:40', 'what did that cost us?')
-  await chat.press(reply.tokenOf('Keep this review'))
+  await chat.say('keep this review')
   const timeline = await chat.send({ command: '/slo review timeline' })
 
   expect(reply.answer.budget ?? reply.answer).toMatchObject({ spentSeconds: 1800 })
@@ -50,7 +50,8 @@ test('a thread with more lines than a review can have is answered and kept, with
   const steps = lines(600, (nth) => `14:${10 + (nth % 20)} Mia 14:${10 + (nth % 20)} drained host web${nth}`)
   chat.thread.messages.splice(1, 0, ...said(steps).sort((a, b) => a.at - b.at))
   chat.thread.messages.splice(300, 0, { ...message('action: add an alert on timeouts'), at: at('14:19') })
-  await chat.press((await chat.askAt('14:40', 'write the postmortem')).tokenOf('Keep this review'))
+  await chat.askAt('14:40', 'write the postmortem')
+  await chat.say('keep this review')
 
   expect((await chat.send({ command: '/slo actions' })).text).toContain('add an alert on timeouts')
 })

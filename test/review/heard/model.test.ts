@@ -11,7 +11,7 @@ afterAll(model.close)
 
 const WORDS = 'A timeout broke charges.'
 const ALONE = `${WORDS}\n\nA language model wrote this answer.`
-const KEEP = 'Keep 14:05–14:41, 33%'
+const KEEP = 'Log 14:05–14:41, 33%'
 const COUNT = 'phases="14:05-14:41 33%"'
 const sent = () => model.requests.at(-1)?.slice(1).join('\n') ?? ''
 const line = (item: number, kind: string, part: string) => ({
@@ -53,7 +53,9 @@ describe('the answer', () => {
   ])('stands alone after two requests, whichever call was chosen: %s', async (call) => {
     const { text } = await (await open()).ask(call, wrote(WORDS))
 
-    expect([text, model.requests.length]).toEqual([ALONE, 2])
+    const verdict = /Hold the deploy: .*\n\n/
+    expect([text.replace(verdict, ''), model.requests.length]).toEqual([ALONE, 2])
+    expect(verdict.test(text)).toBe(call === 'slo deploy')
   })
 
   test.each(['slo review part=card', 'slo export', 'nines help', 'quiz practice'])(
@@ -154,7 +156,7 @@ describe('slo outage', () => {
   ])('takes %s from the thread', async (phases, lines) => {
     const { labels } = await (await open(lines)).count(`phases="${phases}"`)
 
-    expect(labels, model.requests[2]?.at(-1)).toEqual([expect.stringMatching(/^Keep \d/), 'Change'])
+    expect(labels, model.requests[2]?.at(-1)).toEqual([expect.stringMatching(/^Log \d/), 'Change'])
   })
 
   test.each([
@@ -167,7 +169,7 @@ describe('slo outage', () => {
     const { answer, labels } = await (await open()).count(values)
 
     expect(model.requests[2]?.at(-1)).toContain(`nobody has given ${invented}`)
-    expect([answer.spentSeconds, labels]).toEqual([undefined, ['Keep this review']])
+    expect([answer.spentSeconds, labels]).toEqual([undefined, ['Log…']])
   })
 
   test('takes any values for a what-if, which gives no button and leaves no trace', async () => {
@@ -182,23 +184,24 @@ describe('slo outage', () => {
     const chat = await open(PLANNING)
     await chat.count('phases="10:00-10:04 100%"')
 
-    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('nobody has kept it')
+    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('nobody has logged (checkout, 4 minutes')
   })
 
   test.each([
-    ['since 14:05 33%', 'Keep since 14:05, 33%', { spentSeconds: 3465 }],
-    ['14:05-? 33%', 'Keep from 14:05, 33%', { facts: { share: 0.33, missing: ['end'] } }],
-    ['14:05-14:41', 'Keep 14:05–14:41', { spentSeconds: 2160, upperBound: true }],
-    ['14:05-14:15 100%; 14:15-14:41 33%', 'Keep 14:05–14:15, 100%; 14:15–14:41, 33%', { spentSeconds: 1114.8 }],
+    ['since 14:05 33%', 'Log since 14:05, 33%', { spentSeconds: 3465 }],
+    ['14:05-? 33%', 'Log…', { facts: { share: 0.33, missing: ['end'] } }],
+    ['14:05-14:41', 'Log…', { spentSeconds: 2160, upperBound: true }],
+    ['14:05-14:15 100%; 14:15-14:41 33%', 'Log 14:05–14:15, 100%; 14:15–14:41, 33%', { spentSeconds: 1114.8 }],
   ])('tells running, unknown and phases apart, also once they are kept: %s', async (phases, label, fields) => {
     const chat = await open()
     const before = await chat.count(`phases="${phases}"`)
     model.says(reading())
+    expect(before.labels[0]).toBe(label)
     await chat.press(before.tokenOf(label))
     const after = await chat.count(`phases="${phases}"`)
 
     expect([before.answer, after.answer]).toMatchObject([fields, fields])
-    expect(after.labels).not.toContain(label)
+    expect(after.labels.includes(label)).toBe(label === 'Log…')
   })
 
   test("puts a time without a day on the thread's day", async () => {
@@ -206,7 +209,7 @@ describe('slo outage', () => {
     model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(WORDS))
     const { labels } = await chat.say('so what about that?', { now: when('16:00').now.add({ hours: 72 }) })
 
-    expect(labels[0]).toMatch(/^Keep 20 Nov.*14:05–14:41, 33%$/)
+    expect(labels[0]).toMatch(/^Log 20 Nov.*14:05–14:41, 33%$/)
   })
 
   test('counts an outage that is logged once', async () => {
@@ -232,7 +235,7 @@ describe('slo outage', () => {
 })
 
 describe('Keep', () => {
-  test('stores the values that it showed, once, and only then reads the lines', async () => {
+  test('logs the values that it showed and adds the lines, once', async () => {
     const chat = await open()
     const token = (await chat.count(COUNT)).tokenOf(KEEP)
     const other = [{ start: '2026-11-20 14:02', end: '2026-11-20 14:45', percent: 100, of: '' }]
@@ -240,13 +243,10 @@ describe('Keep', () => {
       line(5, 'cause', 'A config push set the bank timeout to 300ms'),
       line(6, 'fix', 'Reverted push 4711'),
     ]
-    model.says(reading(lines, other))
-    const [kept] = await Promise.all([chat.press(token), chat.press(token)])
+    model.says(reading(lines, other), reading(lines, other))
+    await Promise.all([chat.press(token), chat.press(token)])
     await chat.press(token)
-    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 2160, share: 0.33 }], lines: [] })
-    expect(kept.text).toMatch(/36 minutes.*Keep these 2 lines/s)
-
-    await chat.press(kept.tokenOf('Keep all'))
+    expect(await chat.record()).toMatchObject({ incidents: [{ id: 1, seconds: 2160, share: 0.33 }] })
     expect((await chat.record()).lines).toMatchObject([{ text: lines[0]?.part }, { text: 'reverted' }])
     expect((await chat.say('can we deploy?', ELSEWHERE)).answer.spentSeconds).toBe(712.8)
   })
@@ -286,16 +286,16 @@ describe('Keep', () => {
     const reply = await chat.count(COUNT)
 
     expect((await chat.change(reply, { phases: 'a while' })).answer.type).toBe('refusal')
-    expect((await chat.change(reply, { phases: '14:03-14:41 50%' })).labels).toContain("Add the thread's lines")
+    expect((await chat.change(reply, { phases: '14:03-14:41 50%' })).text).toContain('Logged #1')
     expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1140 } })
   })
 
   test('without a lookup offers the outage and the lines at once', async () => {
     const chat = await open()
-    const { tokenOf } = await chat.ask('slo ask', wrote(WORDS))
+    await chat.ask('slo ask', wrote(WORDS))
     const phases = [{ start: '2026-11-20 14:05', end: '2026-11-20 14:41', percent: 50, of: '' }]
     model.says(reading([line(5, 'cause', '')], phases))
-    await chat.press((await chat.press(tokenOf('Keep this review'))).tokenOf('Keep all'))
+    await chat.press((await chat.say('keep this review')).tokenOf('Keep all'))
 
     expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1080 }, lines: [{ kind: 'cause' }] })
   })
@@ -308,7 +308,7 @@ describe('Keep', () => {
 
     expect((await chat.say('so what about that?', guest)).labels).toEqual([])
     expect((await chat.press(token, guest)).text).toContain('You can only read here')
-    expect((await chat.record()).type).not.toBe('review')
+    expect(await chat.spent('checkout')).toBe(0)
   })
 })
 
@@ -355,10 +355,10 @@ describe('what people wrote', () => {
     const all: string[] = []
     for (const script of [[calls('slo ask'), wrote(WORDS)], [500]]) {
       model.says(...script)
-      const { labels, tokenOf } = await chat.say('why does password=rose9921meadow not work?')
+      const { labels } = await chat.say('why does password=rose9921meadow not work?')
       all.push(model.requests.join())
       model.says(reading([line(9, 'note', '')]))
-      if (labels.includes('Keep this review')) await chat.press(tokenOf('Keep this review'))
+      if (labels.includes('Log…')) await chat.say('keep this review')
       all.push(model.requests.join())
     }
 
@@ -389,11 +389,8 @@ test('a model that may not write still reads the phases, and Nines words the ans
     { start: '2026-11-20 14:05', end: '2026-11-20 14:15', percent: 100, of: '' },
     { start: '2026-11-20 14:15', end: '2026-11-20 14:41', percent: 50, of: '' },
   ]
-  const { answer, tokenOf } = await chat.ask(
-    'slo measure what=cost',
-    reading([line(5, 'cause', 'Zanzibar push')], phases),
-  )
-  await chat.press(tokenOf('Keep this review'))
+  const { answer } = await chat.ask('slo measure what=cost', reading([line(5, 'cause', 'Zanzibar push')], phases))
+  await chat.say('keep this review')
 
   expect([answer.spentSeconds, answer.words]).toEqual([23 * 60, undefined])
   expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 23 * 60 }, lines: [{ text: /^found it/ }] })

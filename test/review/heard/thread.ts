@@ -78,8 +78,9 @@ export async function openThread(lines = OUTAGE, inBot = bot) {
     askAt: (time: string, words: string) => chat.say(words, { ...when(time), ...readers(at(time)) }),
     pressAt: (time: string, token: string) => chat.press(token, { ...when(time), ...readers(at(time)) }),
     record: async () => (await chat.send({ command: '/slo review' })).answer,
-    async change(reply: { tokenOf(label: string): string }, values: Record<string, string>) {
-      const { fields = [], submit = '' } = (await chat.press(reply.tokenOf('Change'))).form ?? {}
+    async change(reply: { labels: string[]; tokenOf(label: string): string }, values: Record<string, string>) {
+      const { fields = [], submit = '' } =
+        (await chat.press(reply.tokenOf(reply.labels.find((label) => label.endsWith('…')) ?? 'Change'))).form ?? {}
       const usualValues = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
       return chat.send({ fill: submit, values: { ...usualValues, ...values } })
     },

@@ -154,7 +154,7 @@ describe.each(ENGINES)("another review's change reaches a card, on $name", ({ fr
   const OTHER = inThread('other')
   const ELSEWHERE = inThread('elsewhere', 'C2')
   const LOGGED = '/slo log checkout 2026-11-10 09:00-09:20'
-  const LEAVES_OUT = "without the channel's other unlogged reviews"
+  const LEAVES_OUT = "without the channel's other unconfirmed reviews"
   /** A line that begins with a slash is a command in the channel, and any other is said in another thread. */
   const send = ({ say, command }: Replica, line: string) => (line.startsWith('/') ? command(line) : say(line, OTHER))
 

@@ -17,8 +17,8 @@ import { FIELDS } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { withStore } from '../../slo/command-context.ts'
-import { unloggedEffect } from '../../slo/unlogged-budget.ts'
-import { readUnloggedOutages } from '../../slo/unlogged-reviews.ts'
+import { readChannelList } from '../../slo/pending/channel-list.ts'
+import { assessBudget } from '../../slo/pending/verdict.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
 import { unloggedIncidents } from '../record/review.ts'
 import { findDestination, type LineSource, postInThread, tokenFor } from './post.ts'
@@ -44,12 +44,12 @@ function expiringLines(lines: readonly ReviewLine[]): Expiring | undefined {
 
 /** Undefined if the review doesn't count in its SLO's window any more. */
 async function expiringOutage(key: ReviewKey & { readonly at: Ms }, store: Store, now: Temporal.Instant) {
-  for (const outage of await readUnloggedOutages(store, key, now.epochMilliseconds)) {
+  for (const outage of await readChannelList(store, key, now.epochMilliseconds)) {
     const { review, slo } = outage
     if (review !== key.review || !slo) continue
     const ledger = { store: async () => store, prometheus: undefined }
     const status = await loadBudgetStatusForPeriod({ ...slo, indicator: null }, ledger, { now, zone: slo.zone })
-    if (unloggedEffect(status, [outage]).counted.length === 0) continue
+    if ('problem' in status || !assessBudget(status, [outage]).counted[0]) continue
     const loss = `Its outage still counts against ${slo.name}.`
     return { ...key, incidentPlace: null, incident: null, privateTo: null, setBy: '', loss }
   }

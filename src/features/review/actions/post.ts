@@ -42,7 +42,7 @@ export async function tokenFor(press: CallPress, workspace: string, store: Store
 
 /** Posts about a line where that line may be read. */
 export async function postInThread(
-  { workspace, place, privateTo }: LineSource,
+  { workspace, place, privateTo }: Pick<LineSource, 'workspace' | 'place' | 'privateTo'>,
   { room, thread }: ReminderDestination,
   reply: Reply,
   key: string,

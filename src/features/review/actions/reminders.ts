@@ -139,8 +139,8 @@ export const remindersSubcommand = subcommand({
       blocks: [
         text(
           isOff
-            ? `Reminders are off in this ${here}, so I won't mention anybody. I only warn you before a review expires if a budget still counts it.`
-            : `Reminders are on in this ${here}. I remind an action's owner once, at ${MORNING} on its due day. I also warn you before a review expires.`,
+            ? `Reminders are off in this ${here}, so I won't mention anybody or ask about unconfirmed outages.`
+            : `Reminders are on in this ${here}. I remind an action's owner once, at ${MORNING} on its due day. I also ask once about an unconfirmed outage.`,
         ),
         ...buttons([context.button(`Turn them ${other}`, sloCall('reminders', { turn: other }))]),
       ],

@@ -16,7 +16,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { exclusiveEnd } from '../../slo/ledger.ts'
-import { isInPeriod, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { hasReview, isInPeriod, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { withConditions } from '../offers/conditions.ts'
 import {
   loadListed,
@@ -44,7 +44,7 @@ const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>
 async function loadChoices(call: Call, period: Period | undefined, context: Context) {
   const { name } = call.raw
   // A thread that was only overheard has nothing stored to answer from.
-  const history = (await loadUnloggedHistory(context, name)).filter(({ overheard }) => !overheard)
+  const history = (await loadUnloggedHistory(context, name)).filter(hasReview)
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
   const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1
@@ -59,7 +59,7 @@ async function loadChoices(call: Call, period: Period | undefined, context: Cont
   // A drill is only meant if somebody asks for its day.
   const fitting = history.filter((each) => (period ? isInPeriod(each, period) : !each.isDismissed))
   const unlogged = onePerReview(fitting).map((each) => ({
-    label: `Not logged: ${outageText(each, clock)}`,
+    label: `Unconfirmed: ${outageText(each, clock)}`,
     call: withArguments(call, { incident: referenceTo(each) }),
     startsAt: each.startsAt,
     isLogged: false,

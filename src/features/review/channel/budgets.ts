@@ -1,130 +1,142 @@
-// Makes every reply with a budget say what the channel's unlogged reviews make of it.
+// Makes every reply with a budget say what is still unconfirmed, and offer to settle that.
 
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
-import { link, type Reply } from '../../../declarations/reply.ts'
+import { caveat, note, type Part, ranked, withParts } from '../../../declarations/parts.ts'
+import { compact, link, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { cut } from '../../../format/text.ts'
-import type { Incident } from '../../../store/slos.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
 import { timeText } from '../../slo/incident-time.ts'
-import type { BudgetStatus } from '../../slo/ledger.ts'
-import { findDecisivePart } from '../../slo/open-parts.ts'
+import type { BudgetStatus, SloStatus } from '../../slo/ledger.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { hasReview, isListed, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { assessed } from '../../slo/pending/load.ts'
+import { countsPending, doubtedDuplicates, pendingText, withFigures } from '../../slo/pending/text.ts'
+import { type Assessment, assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
-import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import {
-  loadUnloggedOutages,
-  loadWithOtherChannels,
-  outageText,
-  type UnloggedOutage,
-} from '../../slo/unlogged-reviews.ts'
-import { onePerReview, settlingButtons } from '../record/channel.ts'
+import { settlingButtons } from '../record/channel.ts'
 import { hasOwnReview } from '../record/find.ts'
-
-type Run = (context: Context) => Promise<Reply>
+import { isMember } from './rows.ts'
 
 /** These go by the ledger, so they lack the thread's own review too. */
 const OF_LEDGER = ['show', 'deploy', 'freeze', 'list']
-const COUNTING = [...OF_LEDGER, 'would', 'measure', 'what-if']
-const STATING = [...COUNTING, 'review', 'postmortem']
-
-export const statesBudget = ({ form, raw }: Call): boolean =>
-  STATING.includes(form) && (raw.part ?? 'summary') === 'summary'
 
 export const isVerdict = ({ form, raw }: Call): boolean =>
   ['deploy', 'freeze', 'gate'].includes(form === 'measure' ? (raw.what ?? '') : form) ||
   Boolean(raw.deploy ?? raw.freeze)
 
-async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
-  const all = await (COUNTING.includes(form) ? loadUnloggedOutages(context, true) : loadWithOtherChannels(context))
-  return OF_LEDGER.includes(form) ? all : all.filter(({ review, isElsewhere }) => isElsewhere || review !== own?.review)
-}
-
 const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
   ...new Map(all.map((each) => [`${each.slo.place} ${each.slo.key}`, each])).values(),
 ]
 
-const isHere = ({ isElsewhere }: UnloggedOutage): boolean => !isElsewhere
-
 /** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
-function buttonsFor(effects: readonly UnloggedEffect[], call: Call, context: Context) {
-  const { form } = call
-  const { review } = effects.flatMap(({ assumed }) => assumed?.outages ?? []).find(isHere) ?? {}
+function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
+  const isHere = ({ isElsewhere, slo }: UnloggedOutage): boolean =>
+    !isElsewhere || slo?.place === placeOf(context.asker)
+  const { key: review } = all.flatMap(doubtedDuplicates).find(({ isElsewhere }) => !isElsewhere) ?? {}
   if (review)
     return ranked(
       'first',
       context.answerButton('Same outage', sloCall('count-listed', { review, counts: 'no' })),
       context.answerButton('Different incident', sloCall('separate', { review })),
     )
-  const [first, second] = onePerReview(effects.flatMap(({ counted, named }) => [...counted, ...named]).filter(isHere))
-  if (!first) return undefined
+  const listed = all.flatMap(({ counted, uncounted }) => [...counted, ...uncounted].filter(isListed)).filter(isHere)
+  const [first] = listed
+  if (!first || !all[0]) return undefined
+  const isSeveral = listed.some(({ key }) => key !== first.key)
   const hasOwn =
-    ![...OF_LEDGER, 'would'].includes(form) ||
-    effects.some(({ without }) => without.incidents.some(({ number }) => number === 0))
-  // The list of unlogged reviews doesn't have what a review left open, so a verdict offers to settle that by name.
-  const open = effects.flatMap(({ named }) => named).find((each) => isHere(each) && each.overheard?.open)
-  if (open && effects[0] && isVerdict(call) && (second || hasOwn || hasOwnReview(context))) {
-    const label = `Don't count the ${open.overheard?.open} (${outageText(open, effects[0].without.clock)})`
-    const dismiss = sloCall('count-listed', { review: open.review, counts: 'no' })
-    return ranked('first', context.answerButton(cut(label, 70), dismiss))
+    ![...OF_LEDGER, 'would'].includes(call.form) ||
+    all.some(({ logged }) => logged.incidents.some(({ number }) => number === 0))
+  const list = ranked(
+    hasOwn ? 'spare' : 'first',
+    context.button('Unconfirmed outages', sloCall('incidents', { period: 'all' })),
+  )
+  // That list only leads to this channel's reviews, so a verdict offers to settle anything else by name.
+  const other = listed.find((each) => !hasReview(each) || each.isElsewhere)
+  if (other && isVerdict(call) && (isSeveral || hasOwn || hasOwnReview(context))) {
+    const label = `Don't count the ${other.open ?? (other.kind === 'talk' ? 'later messages' : 'outage')} (${outageText(other, all[0].logged.clock)})`
+    return ranked(
+      'first',
+      context.answerButton(cut(label, 70), sloCall('count-listed', { review: other.key, counts: 'no' })),
+    )
   }
-  if (!second && !hasOwn) return ranked('first', ...settlingButtons(first, context))
-  return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
+  return isSeveral || hasOwn ? list : ranked('first', ...settlingButtons(first, context))
 }
+
+const OF_A_GUEST = "The deploy gate and other threads won't know of this until a member logs it."
 
 /** An incident that somebody forgot to end spends the whole budget, so a verdict says that it's running. Any other doubt gets a way out too. */
-function withRunning(reply: Reply, { form, raw }: Call, stated: readonly BudgetStatus[], context: Context): Reply {
-  if (!['deploy', 'freeze'].includes(form) && !raw.deploy) return reply
-  const parts = lastOfEachSlo(stated).flatMap(({ slo, incidents, clock }) =>
-    incidents.flatMap(({ number, startsAt, endsAt }) =>
-      number > 0 && endsAt === null
-        ? [
-            caveat(`#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}.`),
-            ranked('first', context.button("It's over", sloCall('ended', { name: slo.name, incident: `${number}` }))),
-          ]
-        : [],
-    ),
+async function verdictParts(all: readonly Assessment[], context: Context): Promise<Maybe<Part>[]> {
+  const running = all.flatMap(({ logged: { slo, incidents, clock } }) =>
+    incidents
+      .filter(({ number, endsAt }) => number > 0 && endsAt === null)
+      .flatMap(({ number, startsAt }) => [
+        caveat(`#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}.`),
+        ranked('first', context.button("It's over", sloCall('ended', { name: slo.name, incident: `${number}` }))),
+      ]),
   )
-  const [settle] = stated.flatMap(
-    (each) => ('met' in each && each.met && findDecisivePart(each, context)?.settle) || [],
-  )
-  return withParts(reply, ...parts, settle && ranked('first', context.answerButton("It's right as it is", settle)))
+  const open = all.filter((each) => decideDeploy(each) === 'unconfirmed').flatMap(({ uncounted }) => uncounted)
+  const { settle } = open.find((each) => each.settle) ?? {}
+  return [
+    ...running,
+    settle && ranked('first', context.answerButton("It's right as it is", settle)),
+    await guestCaveat(all, context),
+  ]
 }
 
-/** Runs a call that states a budget. A sentence's figure counts the unlogged reviews, and a typed command's doesn't. */
-export async function withUnloggedBudgets(call: Call, context: Context, run: Run): Promise<Reply> {
-  const { form } = call
-  const outages = await loadLeftOut(form, context)
-  const made = new Map<BudgetStatus, UnloggedEffect>()
-  function effectOn(status: BudgetStatus, real?: readonly Incident[]): UnloggedEffect {
-    const effect = made.get(status) ?? unloggedEffect(status, outages, real, context.thread.subject?.isApart)
-    made.set(status, effect).set(effect.with, effect).set(effect.without, effect)
-    return effect
-  }
-  const budgets = { stated: [], ...(outages[0] && { effectOn, counts: context.isInWords && COUNTING.includes(form) }) }
-  const reply = withRunning(await run({ ...context, budgets }), call, budgets.stated, context)
-  if (outages.length === 0) return reply
+/** A guest's report only holds up the answers in its own thread. */
+export async function guestCaveat(all: readonly Assessment[], context: Context): Promise<Part | undefined> {
+  const { asker, thread } = context
+  const hasOwn = ({ logged, uncounted }: Assessment): boolean =>
+    logged.slo.key !== '' && (logged.incidents.some(({ number }) => number === 0) || !uncounted.every(isListed))
+  if (asker.direct || !all.some((each) => decideDeploy(each) !== 'enough' && hasOwn(each))) return undefined
+  const key = { ...placeKey(asker), review: thread.subject?.review ?? '' }
+  const row = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  return caveat((row ? row.toldBy === 'guests' : !(await isMember(asker))) && OF_A_GUEST)
+}
+
+/** The budgets that a reply shows, each with its assessment. */
+async function statedBy({ budgets, restsOn, receipts, thread }: Reply, context: Context): Promise<SloStatus[]> {
+  const hasBalance = receipts?.some(({ balances, slots }) => balances.size > 0 && !slots) ?? true
+  const stated = withFigures(lastOfEachSlo(hasBalance ? (budgets ?? compact([restsOn?.status])) : []))
+  if (stated.every(({ assessment }) => assessment)) return stated
+  // A change is stored by now, so a failure here mustn't hide its reply.
+  const listed = await loadChannelList(context).catch(() => [])
+  const { review } = thread?.subject ?? context.thread.subject ?? {}
+  const others = listed.filter(
+    (each) => each.key !== review && (hasReview(each) || each.thread !== context.asker.conversation?.id),
+  )
+  return stated.map((status) => (status.assessment ? status : assessed(status, others)))
+}
+
+/** The parts that this has added. If one subcommand calls another, the outer one's take their place. */
+const added = new WeakSet<Part>()
+
+/** @param isChange the reply is a receipt, which only gets the sentence */
+export async function withPendingShown(reply: Reply, call: Call, context: Context, isChange: boolean): Promise<Reply> {
+  const stated = await statedBy(reply, context)
+  if (!stated[0]) return reply
+  const all = stated.map(assessmentOf)
+  const sentence = pendingText(stated, context.asker.conversation?.id)
+  const { link: address } =
+    all
+      .flatMap(({ counted, uncounted }) => [...uncounted, ...counted].filter(isListed))
+      .find((each) => each.link && each.thread !== context.asker.conversation?.id) ?? {}
+  const parts = compact([
+    ...(isVerdict(call) ? await verdictParts(all, context) : []),
+    caveat(sentence),
+    ...(sentence && !isChange ? [note(address && link('That thread', address)), buttonsFor(all, call, context)] : []),
+  ])
+  for (const part of parts) added.add(part)
   const status = reply.restsOn?.status
-  const stated = status ? [status] : lastOfEachSlo(budgets.stated)
-  const effects = stated.map((each) => effectOn(each))
-  const sentence = unloggedText(effects, stated)
-  if (!sentence) return reply
-  const ledger = status && status !== effectOn(status).without && withoutProposals(status)
+  const ledger = status && countsPending(status) && withoutProposals(status)
   const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}
   const answer = { ...reply.answer, ...(ledger && { without: { spentSeconds, remainingSeconds } }) }
-  const address = effects.flatMap(({ named }) => named).find(({ overheard }) => overheard?.link)?.overheard?.link
-  const parts = [caveat(sentence), note(address && link('That thread', address)), buttonsFor(effects, call, context)]
-  return withParts({ ...reply, answer, hasOtherReviews: true }, ...parts)
-}
-
-/** Runs a write. If its receipt has a balance, it says what that leaves out. */
-export async function withUnloggedBalances({ form }: Call, context: Context, run: Run): Promise<Reply> {
-  const budgets = { stated: [] }
-  const reply = await run({ ...context, budgets })
-  const hasBalance = reply.receipts?.some(({ balances, slots }) => balances.size > 0 && !slots) ?? true
-  if (!hasBalance || budgets.stated.length === 0) return reply
-  // The change is stored by now, so a failure here mustn't hide its reply.
-  const outages = await loadLeftOut(form, context, reply.thread?.subject).catch(() => [])
-  const sentence = unloggedText(lastOfEachSlo(budgets.stated).map((each) => unloggedEffect(each, outages)))
-  return sentence ? withParts({ ...reply, hasOtherReviews: true }, caveat(sentence)) : reply
+  const own = reply.parts?.filter((part) => !added.has(part))
+  return withParts(
+    { ...reply, answer, ...(own && { parts: own }), ...(sentence && { hasOtherReviews: true }) },
+    ...parts,
+  )
 }

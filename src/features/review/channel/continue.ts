@@ -28,8 +28,8 @@ import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { sloName } from '../../slo/options.ts'
+import type { Listing } from '../../slo/pending/impact.ts'
 import { haveSameClockTimes } from '../../slo/same-outage.ts'
-import type { Listing } from '../../slo/unlogged-reviews.ts'
 import { bringBack, copiedLines, subjectSchema } from '../editing/bring-back.ts'
 import { loggedCorrection } from '../editing/logged-facts.ts'
 import { editReply, linesReply } from '../editing/save-and-reply.ts'
@@ -46,7 +46,7 @@ import { loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { takeFromOtherChannel } from './other-channels.ts'
 import { writeInOwnThread } from './other-threads.ts'
-import { listingOf } from './remember.ts'
+import { listingOf, openListed } from './remember.ts'
 
 const OPTIONS = {
   name: needed(sloName, 'Its SLO'),
@@ -59,7 +59,7 @@ const OPTIONS = {
 /** The incident to continue, in its own review. */
 async function loadKnown({ name, number, review: key, start }: Record<string, string>, context: Context) {
   const listed = key === undefined ? undefined : await findListed(key, context)
-  const subject: Subject | undefined = listed && { ...listed.subject, review: listed.review }
+  const subject = listed && (await openListed(listed, context))
   const review = await (subject
     ? loadReview(subject, { ...context, thread: { subject } })
     : findReview({ name, incident: number }, { ...context, thread: {} }, sloCall('continue')))
@@ -174,6 +174,8 @@ function listAsJoined(own: Review, joined: NonNullable<Listing['joined']>, conte
       ...own.key,
       thread: conversation?.id ?? '',
       subject: JSON.stringify({ ...listingOf(own), joined } satisfies Listing),
+      kind: 'review',
+      isLasting: 0,
       toldBy: 'members',
       isCounted: 1,
       listedAt: now.epochMilliseconds,
@@ -226,7 +228,10 @@ export const continueIncident = subcommand({
     const { after } = reply.receipts?.[0] ?? {}
     const review = { ...known.review, ...after }
     const subject = { ...review.subject, isContinued: true } as const
-    const thread = { ...threadAboutReview({ ...review, subject }), undo: apart, waiting: undefined }
+    const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(review.key))
+    const { origin }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+    const looksBackOn = origin?.room ? { review: review.key.review, room: origin.room } : undefined
+    const thread = { ...threadAboutReview({ ...review, subject }), undo: apart, waiting: undefined, looksBackOn }
     return withParts(
       {
         ...reply,
@@ -281,7 +286,11 @@ async function partListed(review: string, context: Context): Promise<boolean> {
   const subject = { ...listing.subject, isApart: true }
   const back = { ...subject, review, isContinued: undefined, hasOthers: undefined, loggedElsewhere: undefined }
   await withStore(context, async ({ channelReviews, reviews }) => {
-    await channelReviews.put({ ...row, subject: JSON.stringify({ ...listing, subject } satisfies Listing) })
+    await channelReviews.put({
+      ...row,
+      kind: 'review',
+      subject: JSON.stringify({ ...listing, subject } satisfies Listing),
+    })
     await reviews.commit({ thread: writeInOwnThread({ review: joined?.review ?? review, thread }, back, context) })
   })
   return parted?.isClean ?? true

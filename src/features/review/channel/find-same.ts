@@ -11,8 +11,8 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
+import { isOnSlo } from '../../slo/pending/impact.ts'
 import { haveSameClockTimes, isSameDay, LEEWAY_MS, type Sameness, sameness } from '../../slo/same-outage.ts'
-import { isOnSlo } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
 import { type Facts, isInPartOfDay, placeMoment, placeSpells } from '../record/facts.ts'
@@ -36,7 +36,9 @@ export async function loadKnown(own: Review, from: Ms, context: Context, hasElse
   const unlogged = (await loadUnloggedHistory(context, undefined, hasElsewhere)).flatMap((each) => {
     const { review, incident, isDismissed, toldBy, isElsewhere } = each
     const slo = slos.find((one) => isOnSlo(each, one))
-    const isOpen = review !== own.key.review && !isDismissed && toldBy === 'members'
+    const isOwn =
+      review === own.key.review || (each.kind === 'counted' && each.thread === context.asker.conversation?.id)
+    const isOpen = !isOwn && !isDismissed && toldBy === 'members'
     // A copy of one that is still running would never end.
     if (isElsewhere && !(incident?.clocked && incident.endsAt)) return []
     return slo && incident && isOpen && incident.startsAt >= from ? { slo, incident, review, isElsewhere } : []

@@ -1,11 +1,14 @@
-// Gives a thread the times and shares of an outage whose review is in another channel, and so can't be continued.
+// What a thread may take from another channel: its SLO, and the times and shares of an outage whose review is there.
 //
 // The two reviews then overlap, which is what makes them count once, and makes them one when either is logged.
 
-import { printJson, type Raw, sloCall } from '../../../declarations/call.ts'
+import { type Choice, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { loadSlos, SET_EXAMPLE } from '../../slo/command-context.ts'
 import { editReply } from '../editing/save-and-reply.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
@@ -35,3 +38,24 @@ export async function takeFromOtherChannel({ name, review, start }: Raw, context
   const thread = { ...reply.thread, settledAt: incident.endsAt ?? undefined }
   return withParts({ ...reply, thread }, ranked('answer', context.answerButton('Different incident', apart)))
 }
+
+const USE_TEAM_SLO: Choice = { label: "Use my team's SLO", call: sloCall('team-slo') }
+
+/** The button is the same whether or not any other channel has an SLO, so it gives none away. */
+export async function teamSloChoice(context: Context): Promise<Choice | undefined> {
+  const { asker } = context
+  const isInChannel = asker.channelReader && asker.conversation && !asker.readOnly && !asker.isPrivateThread
+  return isInChannel && !(await loadSlos(context)).some(({ place }) => place === placeOf(asker))
+    ? USE_TEAM_SLO
+    : undefined
+}
+
+/** Adds that button to a refusal that asks for an SLO. */
+export const offeringTeamSlo =
+  (context: Context) =>
+  async (error: unknown): Promise<never> => {
+    const lacksSlo =
+      error instanceof Refusal && error.example === SET_EXAMPLE && ['missing', 'no-slo'].includes(error.code)
+    const choice = lacksSlo && !error.choices.includes(USE_TEAM_SLO) && (await teamSloChoice(context))
+    throw choice ? error.offering([choice, ...error.choices], error.understood) : error
+  }

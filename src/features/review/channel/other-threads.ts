@@ -4,7 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ThreadWrite } from '../../../store/threads.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import type { UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 
 /** Changes the subject in a thread of a review, unless that thread has moved on. */
 export const writeInOwnThread = (
@@ -16,7 +16,8 @@ export const writeInOwnThread = (
   at: asker.now.epochMilliseconds,
   change(row = '{"version":3}') {
     const thread = JSON.parse(row)
-    if (thread.subject?.review !== outage.review) return row
+    // A thread whose outage was only counted has no review yet.
+    if ((thread.subject?.review ?? (thread.countedAt && subject.review)) !== outage.review) return row
     const logged = { ...thread.subject, ...subject, told: [], toldOfOthers: undefined }
     return JSON.stringify({ ...thread, subject: logged, undo: undefined })
   },

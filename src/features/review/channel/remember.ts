@@ -2,20 +2,27 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { SavedTurn } from '../../../declarations/command.ts'
-import type { Asker, Context } from '../../../declarations/context.ts'
+import type { Context } from '../../../declarations/context.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { ChannelReviewRow } from '../../../store/schema.ts'
+import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import { countingPlace, type Listing } from '../../slo/unlogged-reviews.ts'
+import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
+import { hasReview, type Listing, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { sortedPhases } from '../../slo/phases.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { withoutLogged } from '../record/channel.ts'
+import type { Edit } from '../record/edits.ts'
 import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
-import { type Review, unloggedIncidents } from '../record/review.ts'
-import { tellOtherThreads } from './other-threads.ts'
+import { byService, type Review, unloggedIncidents } from '../record/review.ts'
+import { saveEdits } from '../record/save.ts'
+import { dropCounted, figuresOf, loadCounted, storeCount } from './counted.ts'
+import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
+import { findOwner, findRow, isMember, linkOf, nextWeekdayMorning, originOf } from './rows.ts'
 
 const NOON = { minutes: 12 * 60 }
 
@@ -55,7 +62,7 @@ const tellsOfOutage = ({ start, end, seconds, share, detected, failed, day }: Fa
   (start ?? end ?? seconds ?? share ?? detected ?? failed ?? day) !== undefined
 
 /** Keep is followed by the offer of the thread's lines, which is then the turn's last call. */
-const TELLING = ['tell', 'recorded', 'would', 'separate', 'keep-outage', 'offer-lines']
+const TELLING = ['tell', 'recorded', 'would', 'separate', 'keep-outage', 'offer-lines', 'undo-lines', 'undo-all']
 
 /** A sum has an outage too, but no facts, no lines and no form behind it. */
 const isMoreThanSum = ({ facts = [], lines, incidents }: Review, form: string | undefined): boolean =>
@@ -87,9 +94,6 @@ const withoutReplacedSum = (form: string | undefined, context: Context): Context
     ? { ...context, thread: {} }
     : context
 
-/** A form may count as direct though it was opened in a channel. */
-const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
-
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
   const { form, raw, isPublic } = turn
@@ -116,24 +120,102 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   // A sum's row says who gave it, and stays hidden until it has a line. With times of day, a member's would count at once.
   const isLengthOnly = review.incidents[0] && review.incidents.every(({ clocked }) => !clocked)
   if (!listed && toldBy === 'members' && !isDismissed && !isLengthOnly && !isMoreThanSum(review, form)) return
-  const now = asker.now.epochMilliseconds
-  const row: ChannelReviewRow = {
-    ...key,
-    thread: asker.conversation.id,
-    subject: JSON.stringify({
-      ...listingOf(review),
-      ...withdrawalOf(review, listed, form, context),
-      isDirect: isOutsideChannels(asker),
-      countsIn: countingPlace(review, asker),
-    } satisfies Listing),
+  const withdrawal = withdrawalOf(review, listed, form, context)
+  const columns = {
     toldBy,
     isCounted: isDismissed ? 0 : 1,
-    listedAt: now,
-    changedAt: writes || !listed ? now : listed.changedAt,
+    ...(listed && !writes && { changedAt: listed.changedAt }),
+  } as const
+  await listReview(review, context, columns, withdrawal)
+}
+
+/** Whether a review tells of an outage with a day or a time, which then stays until somebody logs or dismisses it. */
+function isChannelsOutage(review: Review, { about, isDirect, isWithdrawn }: Listing): boolean {
+  const isDated = (review.incidents[0] ?? about) !== undefined && isMoreThanSum(review, undefined)
+  return !isDirect && !isWithdrawn && (isDated || review.incidents.some(({ clocked }) => clocked))
+}
+
+/** Puts a review on the list as it is now. It takes over whatever was counted of its time. */
+export async function listReview(
+  review: Review,
+  context: Context,
+  columns: Partial<ChannelReviewRow> = {},
+  more: Partial<Listing> = {},
+): Promise<void> {
+  const { asker } = context
+  const { key, subject, incidents, slo, clock } = review
+  const now = asker.now.epochMilliseconds
+  const found = await findRow(key.review, context)
+  const listed = found && hasReview(found) ? found : undefined
+  const old: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  const isDismissed = (listed ?? columns).isCounted === 0
+  const { countsIn, namesake } = await findOwner(subject.slo === undefined ? undefined : slo, context)
+  const listing: Listing = {
+    ...listingOf(review),
+    origin: old.origin ?? originOf(asker),
+    link: countsIn ? await linkOf(old, asker) : undefined,
+    namesake,
+    isDirect: isOutsideChannels(asker),
+    // While it's dismissed, this stays at the time up to which that holds.
+    seenAt: isDismissed ? (old.seenAt ?? listed?.changedAt ?? now) : undefined,
+    ...more,
+  }
+  const { toldBy = 'members' } = columns
+  const isTimed = incidents.some(({ clocked }) => clocked)
+  const lasts = toldBy !== 'guests' && listed?.isLasting !== null && isChannelsOutage(review, listing)
+  const row: ChannelReviewRow = {
+    ...{
+      ...key,
+      thread: asker.conversation?.id ?? '',
+      subject: JSON.stringify(listing),
+      countsIn,
+    },
+    ...{ toldBy, isCounted: 1, listedAt: now, changedAt: now },
+    kind: isTimed || subject.isApart || listed?.kind === 'review' ? 'review' : 'sum',
+    isLasting: lasts ? 1 : listed?.isLasting === null ? null : 0,
+    ...columns,
   }
   await withStore(context, async ({ channelReviews }) => {
     await channelReviews.put(row)
-    // "Don't count it" was said of an outage that nobody had kept, and now somebody has.
+    // "Don't count it" was said of a guess, and now somebody has told of that outage.
     if (found && !listed) await channelReviews.count(key, !isDismissed)
   })
+  if (toldBy === 'guests' || listing.isDirect) return
+  if (isDismissed) return countSince(listing.seenAt ?? now, review, context)
+  const taken = await dropCounted({ ...review, incidents: unloggedIncidents(review) }, context)
+  const remindAt = Math.min(nextWeekdayMorning(clock), ...taken.map((each) => each.remindAt ?? 0))
+  if (lasts && (listed?.remindAt ?? null) === null)
+    await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, remindAt }))
+}
+
+/** "Don't count it" doesn't cover the phases that began after it. */
+async function countSince(dismissedAt: Ms, review: Review, context: Context): Promise<void> {
+  for (const service of (await isMember(context.asker)) ? byService(review) : []) {
+    const { incidents = [], known = [] } = Object.groupBy(sortedPhases(unloggedIncidents(service)), (phase) =>
+      phase.clocked && phase.startsAt > dismissedAt ? 'incidents' : 'known',
+    )
+    if (incidents[0]) await storeCount({ slo: service.slo, incidents }, known, {}, review.clock, context)
+  }
+}
+
+/** The subject of a listed outage, for a change to it. One that has only been counted first becomes a review like any other. */
+export async function openListed(outage: UnloggedOutage, context: Context): Promise<Subject> {
+  const subject = { ...outage.subject, review: outage.review, told: [] }
+  const there = { ...context, thread: { subject }, mayReport: false }
+  const stored = await loadReview(subject, there)
+  if (outage.kind !== 'counted' || !outage.incident) return stored.subject
+  const isOfReview = (each: UnloggedOutage): boolean =>
+    each.key === outage.key || (each.review === outage.review && each.name === outage.name && !each.isDismissed)
+  const rows = await withoutLogged((await loadCounted(context)).filter(isOfReview), stored.clock, context)
+  const added = incidentsOfOutages(
+    rows.flatMap(({ incident }) => (incident ? figuresOf(incident, stored.clock) : [])),
+    stored.clock,
+  )
+  const edits = added.map((incident): Edit => ({ op: 'add-incident', incident, hasShare: true }))
+  const { review } = await saveEdits(stored, edits, there)
+  await listReview(review, context, { thread: outage.thread, kind: 'review', isLasting: 1 }, { origin: outage.origin })
+  await withStore(context, ({ reviews }) =>
+    reviews.commit({ thread: writeInOwnThread(outage, review.subject, context) }),
+  )
+  return review.subject
 }

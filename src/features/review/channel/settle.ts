@@ -7,18 +7,21 @@ import { ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import type { Subject } from '../../../declarations/thread.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
 import { impact, yesOrNo } from '../../slo/options.ts'
+import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { type Listing, outageText } from '../../slo/pending/impact.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { type Listing, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
 import { logFirst, logReview } from '../editing/log-review.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import { findListed } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
+import { hasOutage } from '../record/review.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
+import { openListed } from './remember.ts'
+import { putRow } from './rows.ts'
 
 const REVIEW = needed(freeText, 'The review')
 
@@ -34,12 +37,18 @@ export const countListed = subcommand({
   async run({ review, counts, guessed }, context): Promise<Reply> {
     // The thread's own review may not be listed yet. It gets its row once the turn is saved.
     const isOwn = context.thread.subject?.review === review && !context.thread.subject.incidents[0]
-    const what = isOwn
-      ? 'this review'
-      : `that review (${outageText(await findListed(review, context, true), await clockOf(context))})`
+    const listed = isOwn ? undefined : await findListed(review, context, true)
+    const what = listed ? `that (${outageText(listed, await clockOf(context))})` : 'this review'
     const isCounted = counts === 'yes'
     const key = { ...placeKey(context.asker), review }
-    await withStore(context, ({ channelReviews }) => channelReviews.count(key, isCounted))
+    // The other channel mustn't learn of this one, so its row stays as it is.
+    if (listed?.isElsewhere)
+      await putRow({ review, kind: 'dismissal', isLasting: 1 }, { zone: listed.zone }, undefined, context)
+    await withStore(context, async ({ channelReviews, reviews }) => {
+      // A dismissed review expires again, and its 30 days begin now.
+      if ((await channelReviews.find(key))?.isLasting) await reviews.touch(key, context.asker.now.epochMilliseconds)
+      await channelReviews.count(key, isCounted)
+    })
     const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
     const message = isCounted
       ? `OK, I'll count ${what} again.`
@@ -59,7 +68,7 @@ export const countListed = subcommand({
 
 /** The subject with an SLO to log on, or with all it takes to save one. Throws a Refusal that asks for what's missing. */
 async function subjectToLog(outage: UnloggedOutage, name: string, given: number | undefined, context: Context) {
-  const subject: Subject = { ...outage.subject, review: outage.review }
+  const subject = await openListed(outage, context)
   if (subject.hasOthers) return subject
   const slos = await loadSlos(context)
   const names = slos.map((each) => each.name)
@@ -90,7 +99,8 @@ export const logListed = subcommand({
   },
   async run({ review, name, target }, context, { share }): Promise<Reply> {
     const raw = defined({ review, share })
-    if (context.thread.subject?.review === review) return logReview.call(raw, context)
+    if (context.thread.subject?.review === review && hasOutage(context.thread.subject))
+      return logReview.call(raw, context)
     const outage = await findListed(review, context)
     const subject = await subjectToLog(outage, name ?? outage.name, target && Number(targetToPercent(target)), context)
     // The usual buttons work on the thread that they're pressed in, so they're left out.

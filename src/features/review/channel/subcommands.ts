@@ -1,73 +1,89 @@
-// Lets the subcommands of /slo see the channel's unlogged reviews, whether a person or a model calls them.
+// Lets the subcommands of /slo see and change the channel's unconfirmed outages, whether a person or a model calls them.
 
-import { type Call, defined } from '../../../declarations/call.ts'
+import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Command, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { compact, type Reply } from '../../../declarations/reply.ts'
-import { mentionsIn } from '../../../values/slo-names.ts'
-import { placeKey, withStore } from '../../slo/command-context.ts'
-import type { OpenPart } from '../../slo/open-parts.ts'
-import { partsOfCopy, partsOfReview } from '../facts/open-parts.ts'
-import { partsOfCorrections } from '../offers/open-corrections.ts'
-import { counts, proposals } from '../offers/proposals.ts'
-import { findListed, referredKey } from '../record/channel.ts'
-import { loadReview } from '../record/load.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { outageText } from '../../slo/pending/impact.ts'
+import { unlessUnfit } from '../offers/proposals.ts'
+import { findListed, referenceTo, referredKey } from '../record/channel.ts'
+import { NEW } from '../record/find.ts'
+import { threadReview } from '../record/load.ts'
+import { hasOutage, loggedIncidents } from '../record/review.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
-import { isVerdict, statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
+import { withPendingShown } from './budgets.ts'
+import { dropCounted, loadCounted } from './counted.ts'
+import { offeringTeamSlo } from './other-channels.ts'
+import { openListed, rememberReview } from './remember.ts'
+import { isMember } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
 
-/** A direct chat leaves no traces, so a verdict that goes by the record would miss what it has told. */
-async function findToldParts(context: Context): Promise<OpenPart[]> {
-  if (!context.asker.direct || context.isInWords) return []
-  const key = { ...placeKey(context.asker), review: context.thread.subject?.review ?? '' }
-  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
-  // "Don't count it" wasn't said of what still waits for a yes.
-  return partsOfCopy(await proposals.withProposals(context), ({ proposed }) => !!proposed || listed?.isCounted !== 0)
+/** These add to a review or correct it. */
+const EDITS = ['note', 'line', 'edit', 'end', 'facts', 'tell', 'remove']
+
+/** Why a call on another thread's review would be refused, if it would. */
+export async function whyNotFromHere(call: Call, context: Context): Promise<string | undefined> {
+  const key = referredKey(call.raw.incident)
+  if (key === undefined || key === context.thread.subject?.review) return undefined
+  if (!asksAboutReview(call) && context.asker.direct) return 'Go back to that review to change it.'
+  if (!asksAboutReview(call) && !EDITS.includes(call.form)) return 'That outage is unconfirmed, so log it first.'
+  return (await findListed(key, context).catch(unlessUnfit)) ? undefined : "I don't know that outage."
 }
 
-async function findOldParts(context: Context): Promise<OpenPart[]> {
-  const { thread } = context
-  const waiting = thread.waiting?.filter((each) => each.proposal && !counts(each, context))
-  return waiting?.[0] ? partsOfCorrections({ ...context, thread: { ...thread, waiting } }) : []
+/** Changes the review of another thread. The asker's thread stays with its own subject. */
+async function editElsewhere(call: Call, listed: UnloggedOutage, context: Context, run: Run): Promise<Reply> {
+  const subject = await openListed(listed, context)
+  const before = { ...context, thread: { subject }, mayReport: false }
+  // The usual buttons work on the thread that they're pressed in, so they're left out.
+  const there = { ...before, subjectWrite: () => undefined, button: () => undefined, answerButton: () => undefined }
+  const { thread, awaits, ...reply } = await run(withArguments(call, { incident: '' }), there)
+  const turn = { thread: { subject: thread?.subject ?? subject }, writes: true, ...call, isPublic: true }
+  await rememberReview(turn, { ...before, asker: { ...context.asker, conversation: { id: listed.thread } } })
+  const { undo } = thread ?? {}
+  const which = `That's for the unconfirmed outage in another thread (${outageText(listed, await clockOf(context))}).`
+  const edited: Reply = { ...reply, thread: { undo, shown: { incident: referenceTo(listed) } }, hasOtherReviews: true }
+  return withParts(edited, note(which), ranked('first', undo && context.button('Undo', undo)))
 }
 
-async function findOwnParts({ form, raw }: Call, context: Context): Promise<OpenPart[]> {
-  const { thread, exchange } = context
-  if (thread.subject?.review === undefined) return []
-  // A correction that waits would hide the stored facts, and their doubts with them.
-  const review = await loadReview({ ...thread.subject, corrected: undefined }, context)
-  const parts = await partsOfReview(review, context)
-  const isNamed = raw.name ?? mentionsIn(exchange?.message ?? '', compact([review.slo]))[0]
-  if (form !== 'measure' || isNamed) return parts
-  // The verdict is on all of the review's services, and one without times has no figure of its own.
-  return parts.map((part) => (part.during ? { what: part.what } : part))
+/** A change in a thread whose outage has only been counted is a change to that outage. */
+async function withCountedOutage({ form, raw }: Call, context: Context): Promise<Context> {
+  const isOwn = EDITS.includes(form) && (raw.incident ?? NEW) === NEW
+  if (!isOwn || !context.thread.countedAt || hasOutage(context.thread.subject)) return context
+  const { key } = await threadReview(context)
+  const counted = (await loadCounted(context)).find(
+    ({ review, incident, isDismissed }) => review === key.review && incident && !isDismissed,
+  )
+  if (!counted || !(await isMember(context.asker))) return context
+  return { ...context, thread: { ...context.thread, subject: await openListed(counted, context) } }
 }
 
-async function withOpenParts(call: Call, context: Context): Promise<Context> {
-  const found = await Promise.all([findOwnParts(call, context), findToldParts(context), findOldParts(context)])
-  return { ...context, openParts: [...found.flat(), ...(context.openParts ?? [])] }
-}
+type Run = (call: Call, context: Context) => Promise<Reply>
 
-async function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): Promise<Reply> {
-  const run = (each: Context): Promise<Reply> => subcommand.call(call.raw, each)
-  // If one subcommand calls another, the outer one says what's left out.
-  if (context.budgets) return run(context)
-  if (subcommand.changes) return withUnloggedBalances(call, context, run)
-  const known = isVerdict(call) ? await withOpenParts(call, context) : context
-  return statesBudget(call) ? withUnloggedBudgets(call, known, run) : run(known)
-}
-
-async function runInChannel(subcommand: Subcommand, given: Call, context: Context): Promise<Reply> {
-  const run = (call: Call, each: Context): Promise<Reply> => runWithBudgets(subcommand, call, each)
-  if (given.form === 'undo-lines') return undoInOwnThread(given, context, (each) => run(given, each))
-  const call = asksAboutReview(given) ? await withMeantIncident(given, context) : given
+async function runInChannel(subcommand: Subcommand, given: Call, asked: Context): Promise<Reply> {
+  const run: Run = async (call, each) => {
+    const reply = await subcommand.call(call.raw, each).catch(offeringTeamSlo(each))
+    // Once a logged incident changes, an earlier count of it mustn't come back. The change is stored, whatever happens here.
+    for (const { before } of call.form === 'undo-lines' ? [] : (reply.receipts ?? []))
+      await dropCounted({ ...before, incidents: loggedIncidents(before) }, each).catch(() => {})
+    return withPendingShown(reply, call, each, subcommand.changes === true)
+  }
+  if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
+  const context = await withCountedOutage(given, asked)
+  const mayMeanOther =
+    asksAboutReview(given) ||
+    (EDITS.includes(given.form) && (given.raw.incident ?? ['edit', 'end'].includes(given.form)))
+  const call = mayMeanOther ? await withMeantIncident(given, context) : given
   const key = referredKey(call.raw.incident)
   if (key === undefined) return run(call, context)
-  if (key === context.thread.subject?.review)
-    return run({ ...call, raw: defined({ ...call.raw, incident: undefined }) }, context)
-  if (asksAboutReview(call)) return askElsewhere(call, await findListed(key, context), context, run)
-  throw new Refusal('not-here', "That review isn't logged, so I can only do that in its own thread.", '/slo incidents')
+  if (key === context.thread.subject?.review) return run(withArguments(call, { incident: '' }), context)
+  const listed = await findListed(key, context)
+  const refusal = await whyNotFromHere(call, context)
+  if (refusal) throw new Refusal('not-here', refusal, '/slo incidents')
+  return (asksAboutReview(call) ? askElsewhere : editElsewhere)(call, listed, context, run)
 }
 
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {

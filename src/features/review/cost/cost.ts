@@ -27,9 +27,9 @@ import {
   type UnmeasuredStatus,
   windowAsTyped,
 } from '../../slo/ledger.ts'
+import { withPending } from '../../slo/pending/load.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { upperBound } from '../../slo/status.ts'
-import { withUnlogged } from '../../slo/unlogged-budget.ts'
 import {
   affectedService,
   hasSeveralServices,
@@ -156,7 +156,7 @@ export async function budgetToday(
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
   const status = 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
-  return withUnlogged(status, context)
+  return withPending(status, context)
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */
@@ -240,3 +240,10 @@ export function budgetLeftCall(
   const window = period === undefined ? subject.window : windowAsTyped({ window: period })
   return target === undefined ? undefined : sloCall('balance', { target, window, outages, ...asks })
 }
+
+/** The context for a receipt or a summary, whose balance has this review but no other unconfirmed outage. */
+export const asStored = ({ subject }: Review, context: Context): Context => ({
+  ...context,
+  isInWords: false,
+  thread: { ...context.thread, subject },
+})

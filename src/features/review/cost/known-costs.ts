@@ -5,7 +5,7 @@ import { requireData } from '../../slo/budget-status.ts'
 import { type Cost, inOrder } from '../../slo/cost.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
-import { withUnlogged } from '../../slo/unlogged-budget.ts'
+import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
 import type { Review } from '../record/review.ts'
 import { costsOfReview, type RequestedObjective } from './cost.ts'
 
@@ -33,13 +33,15 @@ export async function loadKnownCosts(
   whole = review,
 ): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
+  const pending = await loadPendingImpacts(context, false)
+  const options = { counts: context.isInWords, isApart: review.subject.isApart }
   return costs
     .map((cost) => withEarlierOutages(requireData(cost), review, whole))
     .map((cost) => ({
       ...cost,
       // A calendar window also has the reviews that came later.
-      end: cost.period.kind === 'rolling' ? withUnlogged(cost.end, context) : cost.end,
-      window: withUnlogged(cost.window, context),
+      end: cost.period.kind === 'rolling' ? assessed(cost.end, pending, options) : cost.end,
+      window: assessed(cost.window, pending, options),
     }))
     .map((cost) => ({ ...cost, start: balanceBefore(cost) }))
 }

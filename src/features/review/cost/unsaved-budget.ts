@@ -19,6 +19,7 @@ import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
+import { withPending } from '../../slo/pending/load.ts'
 import { ownPolicyText } from '../../slo/policy.ts'
 import { recoveryText } from '../../slo/recovery.ts'
 import { deployVerdict } from '../../slo/remaining.ts'
@@ -72,7 +73,8 @@ export async function unsavedBudget(
   context: Context,
 ): Promise<{ readonly reply: Reply; readonly status: SloStatus }> {
   const outcomes = await loadOutcomes(slo, whatIf, review, context)
-  const [{ supposition, status }] = outcomes
+  const [{ supposition }] = outcomes
+  const status = await withPending(outcomes[0].status, context)
   const { spent, budget, met, incidents } = status
   const balance = aboutBalance(spent, budget)
   const objective = unsavedObjectiveText(status, (whatIf.period ?? review.subject.window) !== undefined)

@@ -8,7 +8,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { precisionFor } from '../../slo/amounts.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
-import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
+import { asStored, budgetLeftCall, budgetToday, costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
 import { objectiveText, pastWindowText, serviceCostText, uncountedText } from '../cost/cost-text.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { asItHappened, unsavedBudget, unsavedObjectiveText } from '../cost/unsaved-budget.ts'
@@ -44,19 +44,25 @@ export async function balancesAndButtons(
     const costs = await costsOfReview(review, context)
     const wanted = byService(review).filter(({ name }) => names.includes(name))
     return {
-      reply,
+      reply: { ...reply, budgets: knownCosts(costs).map(({ window }) => window) },
       balances: new Map(wanted.map((each) => [each.name, spans(serviceCostText(each, costs, precisionFor(context)))])),
     }
   }
   const { name } = affectedService(review)
   const [call, slo] = [budgetLeftCall(review), sloOfIncident(review, undefined)]
   if (!call || !slo) return { reply, balances: new Map([[name, []]]) }
-  const { status, answer, objective } = await loadBalance(slo, call, review, context)
+  const { status, answer, objective } = await loadBalance(slo, call, review, asStored(review, context))
   const unlogged = unloggedIncidents(review)
   const outside = unlogged.slice(-1).map((each) => outsideText(each, status))
   const remarks = [pastWindowText(status), ...outside, uncountedText(slo, unlogged)]
   return {
-    reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
+    reply: {
+      ...reply,
+      blocks: buttons([...row, context.button('Show the working', call)]),
+      answer,
+      again: call,
+      budgets: [status],
+    },
     balances: new Map([[name, balanceText(status, objective, remarks, context)]]),
   }
 }
@@ -69,7 +75,7 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
     return { status, answer: reply.answer, objective: unsavedObjectiveText(status, subject.window !== undefined) }
   }
   const status = (await budgetToday(review, context)) as BudgetStatus
-  const reply = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  const reply = await delegateTo(call, context)
   const { answer } = review.facts ? withLedgerFigures(reply) : reply
   return { status, answer, objective: objectiveText(status) }
 }

@@ -1,9 +1,9 @@
 // Shares a review's lines with the channel of its SLO, after a confirmation that names the channel.
 //
-// This is the only way that a line becomes visible outside the channel where it was written.
+// This, and a Log button that says so, are the only ways that a line becomes visible outside the channel where it was written.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
-import type { Asker } from '../../../declarations/context.ts'
+import type { Asker, Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
@@ -12,7 +12,7 @@ import { plural } from '../../../format/numbers.ts'
 import { cut } from '../../../format/text.ts'
 import { mayRead } from '../../../store/audience.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
-import { mayLog, withStore, writableSlo } from '../../slo/command-context.ts'
+import { channelToShareWith, mayLog, withStore, writableSlo } from '../../slo/command-context.ts'
 import { changedSince } from '../record/edits.ts'
 import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { isShown } from '../record/load.ts'
@@ -45,6 +45,29 @@ function renumberLines(lines: readonly ReviewLine[], others: readonly ReviewLine
     all.push({ ...line, number })
     return { ...line, number }
   })
+}
+
+/** Shares a review that has just been logged, with the lines that are still to come. Returns the channel's name, unless that may not be done. */
+export async function shareFromNowOn(review: Review, context: Context): Promise<string | undefined> {
+  const { slo, key } = review
+  const channel = slo && (await channelToShareWith(slo, context.asker))
+  if (!slo || !channel) return undefined
+  const incidents = incidentKeys(review).filter(({ place }) => place === slo.place)
+  await withStore(context, async ({ reviews }) => {
+    await reviews.commit({
+      link: incidents.map((each) => ({ ...each, workspace: key.workspace, linesFrom: key.place })),
+    })
+    const rows = await reviews.lines(key, incidents)
+    const lines = rows.filter((line) => !line.removed && !line.privateTo && isShareable(line, slo, review))
+    await reviews.share(
+      renumberLines(
+        lines,
+        rows.filter((line) => mayRead(slo, line)),
+      ),
+      slo.place,
+    )
+  })
+  return channel
 }
 
 export const shareLines = subcommand({

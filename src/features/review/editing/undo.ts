@@ -231,7 +231,10 @@ export const undoLines = subcommand({
       await saveOutages(subject, context.thread.subject?.told ?? [], context)
     const undone = await undoReply({ subject, lines, logged, unlogged, isUnlogging }, values, context)
     const hasFigures = subject && !isUnlogging && logged.length + unlogged.length > 0
-    const reply = hasFigures ? withTalkUnsettled(undone, context) : undone
+    // The next Log has to read the thread's lines again.
+    const unread =
+      isUnlogging && context.thread.caughtUp ? { ...undone, thread: { ...undone.thread, caughtUp: 0 } } : undone
+    const reply = hasFigures ? withTalkUnsettled(undone, context) : unread
     return withRedo(reply, [...(await redoIncidents(logged, context)), ...redoLines(lines, unlogged)], context)
   },
 })

@@ -1,6 +1,6 @@
 // Checks that each value which a language model gives for the thread's outage comes from the record or the thread.
 //
-// It can't tell whether a value has the right role. That's why the Keep button shows what was counted.
+// It can't tell whether a value has the right role. That's why the Log button shows what was counted.
 
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import type { Outage } from '../../../declarations/outage.ts'
@@ -188,4 +188,15 @@ export function findUnbacked(
   if (start !== undefined && unbacked.length === 0 && !isOnKnownDay(start, sources, days, zones))
     return [`the date ${dateOf(start, zone)}`]
   return [...new Set(unbacked)]
+}
+
+/** Names a count of failed events that neither the record nor a message has, in any spelling such as "21k". */
+export function findUnbackedCount(
+  failed: string | undefined,
+  talk: readonly ThreadMessage[],
+  record: Review,
+): string[] {
+  if (!failed || record.incidents.some((each) => each.failed === failed)) return []
+  const typed = talk.flatMap((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)))
+  return typed.some(({ value }) => value === Number(failed)) ? [] : [`${failed} failed`]
 }

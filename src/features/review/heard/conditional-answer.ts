@@ -7,19 +7,23 @@ import { caveat, note, premise, ranked, withParts } from '../../../declarations/
 import { compact, type Reply, text } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { percentText } from '../../slo/assumptions.ts'
+import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { isVerdict } from '../channel/budgets.ts'
+import { isDismissedHere } from '../channel/rows.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { RUNNING } from '../facts/slots.ts'
+import type { HeardTime } from '../imports/heard.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
-import { type Copy, openEnd } from './copy.ts'
+import { loggedIncidents } from '../record/review.ts'
+import { type Copy, type HeardSlot, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
+import { findLoggable } from './log-buttons.ts'
 import {
   beginningText,
   quoteLines,
@@ -29,6 +33,7 @@ import {
   sourceItems,
   timeText,
 } from './quotes.ts'
+import { ADD_LINES } from './thread-lines.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
@@ -107,7 +112,7 @@ function openQuestion(copy: Copy, call: Call, { thread }: Context): Question | u
         }
   if (heard.phases && !isDealtWith(heard.phases, copy, thread))
     return {
-      sentence: 'Did it come back or change along the way? If so, press Change and give me its phases.',
+      sentence: 'Did it come back or change along the way? If so, give me its phases in the form.',
       quotes: [heard.phases],
       choices: lacksEnd(copy) ? withoutEnd(copy, call) : [],
     }
@@ -168,21 +173,28 @@ const statesFigures = (call: Call): boolean =>
   ['measure', 'why'].includes(call.form) ||
   OF_FIGURES.includes(call.raw.what ?? call.raw.part ?? (call.form === 'review' ? 'summary' : ''))
 
+/** Whether people typed its start and its end, or an alert gave them, and the picker has no second reading. */
+function isCertain(copy: Copy, choices: readonly Choice[]): boolean {
+  const { heard, filled, review } = copy
+  const isGiven = (slot: HeardSlot, time?: HeardTime) => !filled.includes(slot) || time?.isTyped || time?.source.isApp
+  const isWhole = review.incidents[0] && !lacksEnd(copy) && !review.incidents.some(isShareOpen) && !heard.phases
+  return Boolean(isWhole && !choices[0] && isGiven('start', heard.starts[0]) && isGiven('end', heard.ends[0]))
+}
+
 async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy, context: Context): Promise<Reply> {
   if (context.asker.readOnly) return reply
-  const { keep, change } = await keepingCalls(copy, context)
+  const { keep, log, change } = await keepingCalls(copy, context)
   const answers = choices.map(({ label, call }) => context.answerButton(label, call))
-  const [keeping, changing] = [
-    copy.hasNews && context.answerButton('Keep this review', keep),
-    context.button('Change', change),
-  ]
-  // Only one of the two may have room beside the answers, and the form keeps too.
-  const row = answers[1]
-    ? [...answers, changing]
-    : lacksEnd(copy)
-      ? [...answers, keeping, changing]
-      : [keeping, changing, ...answers]
-  return { ...reply, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
+  const isLogged = loggedIncidents(copy.record).length > 0
+  const isSettled = isLogged ? !findLoggable(copy.review, copy.record)[0] : await isDismissedHere(copy.record, context)
+  const changing = context.button(isLogged || isSettled || isCertain(copy, choices) ? 'Change' : 'Log…', change)
+  const adding = copy.hasNews && reply.answer.type === 'postmortem' && context.answerButton(ADD_LINES, keep)
+  const own = isSettled
+    ? [adding, reply.answer.doubts && changing]
+    : [isCertain(copy, choices) && context.answerButton(log.label, log.call), changing]
+  // The answers to a question back come first.
+  const row = reply.answer.type === 'review-offer' ? [...answers, ...own] : [...own, ...answers]
+  return { ...reply, thread: { ...reply.thread, keep }, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
 }
 
 const doubted = (reply: Reply, doubts: readonly string[]): Reply => ({
@@ -269,23 +281,26 @@ export async function answerFromCopy(
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const talk = talkText(context.asker)
-  const source = `That's from ${copy.isPart ? `the part of ${talk} that I could read` : talk}, and isn't kept yet.`
-  return withButtons(withParts(reply, note(source)), [], copy, context)
+  const source = `That's from ${copy.isPart ? `the part of ${talk} that I could read` : talk}, and isn't in the record yet.`
+  return withButtons(
+    withParts(reply, note(source, loggedIncidents(copy.record)[0] && ' Say “catch up” to add it.')),
+    [],
+    copy,
+    context,
+  )
 }
 
 /** Asks to keep the review before a call that needs it stored, such as logging it. */
 export async function askToKeepFirst(call: Call, copy: Copy, context: Context): Promise<Reply> {
   const open = openQuestion(copy, call, context)
   if (open) return askBack(open, copy, context)
-  const { keep } = await keepingCalls(copy, context)
-  const choice = {
-    label: call.form === 'line' ? 'Keep it' : 'Keep it and log it',
-    call: call.form === 'line' ? keep : allOf([keep, call]),
-  }
+  const { keep, log } = await keepingCalls(copy, context)
+  const isPlain = call.form !== 'line' && isCertain(copy, []) && !call.raw.share && !call.raw.note && !call.raw.planned
+  const choice = { label: 'Yes', call: call.form === 'line' ? keep : isPlain ? log.call : allOf([keep, call]) }
   const sentence =
     call.form === 'line'
-      ? "I haven't kept this review yet, so I can't change its lines. Should I keep it? Then tell me again."
-      : "I haven't kept this review yet. Should I keep it and log it?"
-  const reply = await askBack({ sentence, quotes: [], choices: [choice] }, { ...copy, hasNews: false }, context)
+      ? "This thread's lines aren't in the record yet, so I can't change them. Should I add them? Then tell me again."
+      : `Should I log that${isPlain && log.call.raw.sharing ? ", and share its lines with the SLO's channel" : ''}?`
+  const reply = await askBack({ sentence, quotes: [], choices: [choice] }, copy, context)
   return { ...reply, awaits: { kind: 'confirm', call: choice.call } }
 }

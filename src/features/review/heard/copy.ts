@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { haveSamePhases } from '../../slo/phases.ts'
+import { haveSameCost } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME } from '../facts/slots.ts'
 import type { Item, Proposal } from '../imports/message-quotes.ts'
@@ -37,9 +37,12 @@ function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp =
   const since = record.lines.some(({ author }) => author) ? caughtUp : 0
   const isNew = (item?: Pick<Item, 'at' | 'editedAt'>): boolean => (item?.editedAt ?? item?.at ?? Infinity) > since
   const isTimed = toldOutageOf(record).facts.start !== undefined
+  // The share of a relapse isn't that of the outage before it.
+  const { downAgain, shares } = heard
+  const isOfRelapse = downAgain && (shares[0]?.source?.at ?? 0) >= downAgain.at && record.incidents.at(-1)?.endsAt
   const decided = {
     ...(!isNew(heard.ends[0]?.source) && { end: undefined }),
-    ...(!isNew(heard.shares[0]?.source) && { share: undefined }),
+    ...((isOfRelapse || !isNew(shares[0]?.source)) && { share: undefined }),
   }
   const facts = (offer.facts ?? []).map((fact) =>
     fact.what === 'heard' && isTimed ? { ...fact, slots: { ...fact.slots, ...decided } } : fact,
@@ -51,7 +54,7 @@ function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp =
 const MOST_HEARD_LINES = 200
 
 /** If a long thread has too many lines, the timeline gives way, from its middle. Catching up then still offers the rest. */
-function withinLimit(offer: Offer, record: Review): Offer {
+export function withinLimit(offer: Offer, record: Review): Offer {
   const { until, proposals, ...rest } = offer
   const room = Math.max(0, Math.min(MOST_HEARD_LINES, MOST_LINES - MOST_HEARD_LINES - record.lines.length))
   if (proposals.length <= room) return offer
@@ -92,7 +95,7 @@ export function openEnd({ record }: Copy): { readonly end?: string } {
 export function contextOf(review: Review, record: Review, context: Context): Context {
   const corrected = loggedIncidents(review).flatMap(({ id, detected, reported, service, ...incident }) => {
     const logged = record.incidents.find((each) => each.id === id)
-    return logged && !haveSamePhases(logged, incident) ? incident : []
+    return logged && !haveSameCost(logged, incident) ? incident : []
   })
   const subject = { ...review.subject, ...(corrected[0] && { corrected }), isHeard: true as const }
   const copy = { ...review, subject }

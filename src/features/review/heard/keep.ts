@@ -1,6 +1,6 @@
-// **Keep this review** and **Change**: the offer that an answer from the thread holds for a day, and the one form that corrects it.
+// **Log** and **Change** without a language model: the offer that an answer from the thread holds for a day, and the one form that corrects it.
 
-import { type Call, sloCall } from '../../../declarations/call.ts'
+import { type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { hasExample, quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
@@ -12,11 +12,12 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { exact } from '../../../values/scan/numbers.ts'
-import { findName, placeOf } from '../../../values/slo-names.ts'
+import { findName } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
-import { percentText } from '../../slo/assumptions.ts'
-import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { isShareOpen, percentText } from '../../slo/assumptions.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 import { targetToPercent } from '../../slo/set.ts'
+import { checkMember } from '../channel/rows.ts'
 import { recordFormSubcommand } from '../editing/record-form.ts'
 import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
 import type { HeardTime } from '../imports/heard.ts'
@@ -28,6 +29,8 @@ import { MILESTONES } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
+import { destinationOf, findLoggable, logLabel } from './log-buttons.ts'
+import { LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT } from './log-outage.ts'
 import { quotedWords, timeText } from './quotes.ts'
 
 declare module '../imports/preview.ts' {
@@ -65,7 +68,7 @@ function menusFor({ heard, review, record, offer, filled }: Copy): Field[] {
   return menus.flatMap(({ name, label, options }): Field | Field[] => {
     if (record.incidents[0] && !filled.includes(name) && !(name === 'end' && record.incidents[0].endsAt === null))
       return []
-    const value = slots[name] ?? (name === 'start' ? options[0]?.value : UNKNOWN_TIME)
+    const value = slots[name] ?? { start: options[0]?.value, end: UNKNOWN_TIME, share: '100%' }[name]
     if (value === undefined) return []
     // A language model may have read a value that the picker hasn't.
     const own = option(value, name === 'share' ? value : timeText(Date.parse(value) || 0, review))
@@ -86,20 +89,18 @@ const OTHER: Field = {
   optional: true,
 }
 
-export async function objectiveField(review: Review, context: Context): Promise<Field | undefined> {
-  if (review.slo || review.service) return undefined
-  const slos = usualSlos(await loadSlos(context), placeOf(context.asker)).slice(0, 25)
-  const options = slos.map(({ name }) => option(name, name))
-  return options[0]
-    ? { name: 'name', label: 'Which service was it?', picks: 'choice', options, optional: true }
-    : { name: 'target', label: "What's your SLO?", placeholder: '99.9', value: review.target ?? '', optional: true }
-}
-
-/** Holds what was heard for a day, and returns the calls of the two buttons. */
-export async function keepingCalls(copy: Copy, context: Context): Promise<Record<'keep' | 'change', Call>> {
+/** Holds what was heard for a day, and returns the calls that save it, log it and open its form. */
+export async function keepingCalls(copy: Copy, context: Context): Promise<{ keep: Call; log: Choice; change: Call }> {
   const fields = compact([...menusFor(copy), OTHER, await objectiveField(copy.review, context)])
   const offer = await holdOffer({ ...copy.offer, fields }, copy.record, context)
-  return { keep: sloCall('keep-heard', { offer }), change: sloCall('change-heard', { offer }) }
+  const { suffix, sharing } = await destinationOf(copy.review, context)
+  const logging = { offer, logs: 'yes', sharing }
+  const label = logLabel(findLoggable(copy.review, copy.record), suffix)
+  return {
+    keep: sloCall('keep-heard', { offer }),
+    log: { label, call: sloCall('keep-heard', logging) },
+    change: sloCall('change-heard', logging),
+  }
 }
 
 /** A form's refusal has no example, because no typed command would do the same. */
@@ -135,13 +136,13 @@ export function parseCorrections(text: string, clock: Clock): SlotTexts[] {
   })
 }
 
-const OFFER = { offer: needed(freeText, 'The offer') }
+const OFFER = { offer: needed(freeText, 'The offer'), ...LOGS, ...SHARING }
 
 export const changeHeard = subcommand({
   about: 'A form to correct what I read in the thread, and keep it',
   hidden: 'plumbing',
   options: OFFER,
-  async run({ offer: id }, context, raw): Promise<Reply> {
+  async run({ offer: id, logs, sharing }, context, raw): Promise<Reply> {
     const review = await reviewHere(context)
     const offer = await heldOffer(id, review, context).catch((error: unknown) => {
       if (!(error instanceof Refusal && review.incidents[0])) throw error
@@ -149,9 +150,9 @@ export const changeHeard = subcommand({
     // The button stays under the answer after the review is kept.
     if (!offer) return recordFormSubcommand.call({}, context)
     const { fields = [] } = offer
-    const about = "Pick what's right. I'll then keep the review, with the lines that I've sorted from this thread."
+    const about = `Pick what's right. I'll then ${logs ? 'log' : 'save'} it, with the lines that I've sorted from this thread.${sharing ? SHARING_TEXT : ''}`
     const form = context.form(
-      'Change and keep',
+      logs ? 'Log the outage' : 'Change the outage',
       about,
       fields,
       sloCall('keep-heard', raw),
@@ -160,6 +161,23 @@ export const changeHeard = subcommand({
     return { private: true, blocks: [form], answer: { type: 'review-form' } }
   },
 })
+
+/** The outage and the lines are saved apart, since Undo removes the lines and leaves the outage. One without a share stays unconfirmed. */
+async function logOffer(
+  id: string,
+  offer: Offer,
+  review: Review,
+  sharing: string | undefined,
+  asked: Context,
+): Promise<Reply> {
+  const context = { ...asked, mayReport: false }
+  const { proposals } = offer
+  const saved = await keepOffer(id, { ...offer, proposals: [] }, review, context)
+  const lines =
+    proposals[0] && sloCall('keep-quotes', { offer: await holdOffer({ proposals }, review, context), first: 'ticked' })
+  const logged = await logSaved(saved, { isMeant: (incident) => !isShareOpen(incident), sharing, lines }, context)
+  return { ...logged, nextCalls: [...new Set(compact([lines, ...(logged.nextCalls ?? [])]))] }
+}
 
 export const keepHeard = subcommand({
   about: 'Keep what I read in the thread as its review',
@@ -174,7 +192,8 @@ export const keepHeard = subcommand({
     name: optional(freeText, 'Its SLO'),
     target: optional(targetKind('target'), 'Its target, if no SLO is saved'),
   },
-  async run({ offer: id, other = '', name, target, ...picked }, context): Promise<Reply> {
+  async run({ offer: id, other = '', name, target, logs, sharing, ...picked }, context): Promise<Reply> {
+    if (logs) await checkMember(context)
     const review = await reviewHere(context)
     const offer = await heldOffer(id, review, context)
     const { heard: [read] = [], others = [] } = Object.groupBy(offer.facts ?? [], ({ what }) =>
@@ -196,8 +215,10 @@ export const keepHeard = subcommand({
       facts: [outage, ...others],
       proposals: offer.proposals.filter(({ isTicked }) => isTicked),
     }
-    return keepOffer(id, whole, review, context).catch((error: unknown) => {
-      throw error instanceof Refusal && hasExample(error) ? unsettled(error.message).offering(error.choices) : error
-    })
+    return (logs ? logOffer(id, whole, review, sharing, context) : keepOffer(id, whole, review, context)).catch(
+      (error: unknown) => {
+        throw error instanceof Refusal && hasExample(error) ? unsettled(error.message).offering(error.choices) : error
+      },
+    )
   },
 })

@@ -1,4 +1,4 @@
-// Finds what people have written since their review was kept that may change its figures, and says so under an answer.
+// Finds what people have written since their outage was recorded that may change its figures, and says so under an answer.
 //
 // The built-in reader can't tell a relapse from a remark, so it only quotes them. The record waits for a press.
 
@@ -18,6 +18,8 @@ import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
 import { localOf } from '../../../values/time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
+import { loadCounted } from '../channel/counted.ts'
+import { mayList, removeRow, threadRow } from '../channel/rows.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { pickFor } from '../imports/picked.ts'
@@ -25,9 +27,9 @@ import { reviewHere } from '../imports/preview.ts'
 import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
 import type { Copy } from './copy.ts'
-import { changeCall } from './keep-outage.ts'
+import { listLaterTalk } from './list-heard.ts'
+import { changeCall } from './log-buttons.ts'
 import { quoteLines, sourceItems } from './quotes.ts'
-import { endLaterTrace, leaveLaterTrace } from './trace.ts'
 
 const MOST_QUOTED = 3
 const LONGEST_READ = 600
@@ -57,18 +59,39 @@ function isNewValue(value: ChatValue, { incidents, clock }: Review): boolean {
   })
 }
 
-/** The messages that put a stored outage in doubt, the oldest first. */
-export async function findLaterTalk(copy: Copy, context: Context): Promise<Item[]> {
-  const { record, review, items } = copy
-  const { settledAt = context.thread.caughtUp, subject } = context.thread
+/** The thread's outage as far as it's known, which may only be from a count. */
+async function withCountedHere(review: Review, context: Context): Promise<Review> {
+  const rows = context.thread.countedAt ? await loadCounted(context) : []
+  const own = rows.filter(({ thread }) => thread === context.asker.conversation?.id)
+  const counted = own.flatMap(({ incident }) => (incident ? { ...incident, id: 0 } : []))
+  return {
+    ...review,
+    slo: review.slo ?? own[0]?.slo,
+    incidents: [...review.incidents, ...counted].sort((a, b) => a.startsAt - b.startsAt),
+  }
+}
+
+/** The messages that put a known outage in doubt, the oldest first. With `isTroubleOnly`, a new time or share isn't enough. */
+export async function findLaterTalk(copy: Copy, context: Context, isTroubleOnly = false): Promise<Item[]> {
+  const { record, heard } = copy
+  const { caughtUp = 0, settledAt = caughtUp, countedAt = 0, subject } = context.thread
+  const review = await withCountedHere(record.incidents[0] ? copy.review : record, context)
+  const items = copy.items.filter(({ isEarlier }) => !isEarlier)
   const phases = sortedPhases(review.incidents)
   const end = phases.at(-1)?.endsAt ?? Infinity
-  if (!record.incidents[0] || !phases[0]?.clocked) return []
+  if (!phases[0]?.clocked) return []
   const isLookingBack = (items[0]?.at ?? 0) > end
   // What people told Nines themselves has all that they knew until it was over.
-  const since: Ms = settledAt || (isLookingBack && !subject?.isContinued ? Infinity : end)
-  const used = sourceItems(copy)
+  const since: Ms = Math.max(settledAt, countedAt) || (isLookingBack && !subject?.isContinued ? Infinity : end)
+  const used = record.incidents[0] ? sourceItems(copy) : []
   const later = items.filter((item) => (item.editedAt ?? item.at) > since && !item.isOutsider && !used.includes(item))
+  // However soon it comes, and whatever a count has made of it. Only a retro may be retelling one that the outage has.
+  const { downAgain } = heard
+  const relapse =
+    downAgain &&
+    downAgain.at > Math.max(end, settledAt) &&
+    !(phases[1] && (isLookingBack || downAgain.at <= countedAt)) &&
+    downAgain
   const isOutside = ({ at }: Item): boolean =>
     !phases.some(({ startsAt, endsAt }) => startsAt <= at && at <= (endsAt ?? Infinity) + ECHO_MS)
   const unexplained = later.filter(isOutside)
@@ -79,28 +102,31 @@ export async function findLaterTalk(copy: Copy, context: Context): Promise<Item[
       ? stateOfAlert(item.text) === 'firing' && isOutside(item)
       : item === report ||
         (!item.isLog &&
+          !isTroubleOnly &&
           item.label?.kind !== 'action' &&
           chatValuesIn(cut(item.text, LONGEST_READ)).some((value) => isNewValue(value, review)))
   const found: Item[] = []
   // Reading every value of a long channel would hold up other commands.
   for (const item of later) if (found.length < MOST_QUOTED && isDoubt(item)) found.push(item)
-  return report && !found.includes(report) ? [...found.slice(0, -1), report] : found
+  const trouble = relapse || report
+  return trouble && !found.includes(trouble) ? [...found.slice(0, MOST_QUOTED - 1), trouble] : found
 }
 
 /** Whatever was asked or told here, other threads' verdicts learn whether the record now lacks something. */
-export async function traceLaterTalk({ receipts, thread }: Reply, copy: Copy, context: Context): Promise<void> {
+export async function updateLaterTalk({ receipts, thread }: Reply, copy: Copy, context: Context): Promise<void> {
   const { before, after } = receipts?.at(-1) ?? {}
   const record = { ...copy.record, ...after }
-  if (!record.incidents[0]) return
+  const next = { ...context, thread: { ...context.thread, ...thread } }
+  if (!record.incidents[0] && !next.thread.countedAt) return
   const now = after ? { ...copy, record, review: record } : copy
-  const [later] = await findLaterTalk(now, { ...context, thread: { ...context.thread, ...thread } })
-  if (later) return leaveLaterTrace(record, context)
+  const later = await findLaterTalk(now, next, context.model !== undefined)
+  if (later[0]) return listLaterTalk(await withCountedHere(record, next), { seenAt: lastChange(later) }, context)
   // A language model may have seen more in the talk than these rules do.
-  const mayEnd = !context.model || !isDeepStrictEqual(before?.incidents, after?.incidents)
-  if (mayEnd && !copy.isPart) await endLaterTrace(context)
+  const mayEnd = !(context.model || next.thread.countedAt) || !isDeepStrictEqual(before?.incidents, after?.incidents)
+  if (mayEnd && !copy.isPart && (await mayList(context))) await removeRow(threadRow('later', context), context)
 }
 
-const SENTENCE = 'That leaves out what people have written since it was kept:'
+const SENTENCE = 'That leaves out what people have written since:'
 
 export function withLaterTalk(reply: Reply, later: readonly Item[], { record, items }: Copy, context: Context): Reply {
   const until = `${lastChange(items)}`

@@ -1,10 +1,13 @@
 // Reads the thread that a question was asked in, and makes an offer of what its people said. Nothing is stored here.
 
+import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Recent } from '../../../declarations/history.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Phase } from '../../../store/schema.ts'
 import { exact } from '../../../values/scan/numbers.ts'
+import { mentionsIn } from '../../../values/slo-names.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { isUnderReview } from '../facts/plan.ts'
 import type { SlotTexts } from '../facts/slots.ts'
@@ -20,6 +23,10 @@ declare module '../../../declarations/thread.ts' {
   interface Thread {
     /** An answer here has rested on what people said to each other, so the thread is known to be about an outage. */
     readonly wasHeard?: true | undefined
+    /** The call that "keep this review" makes. */
+    readonly keep?: Call | undefined
+    /** The time of the last message that a language model had read when it had the outage counted. */
+    readonly countedAt?: number | undefined
   }
 }
 
@@ -84,7 +91,12 @@ export async function listen(
   const items = itemsOf(messages)
   const heard = await pickFor(items, review, context)
   const { thread } = context
+  // Two messages are too few for the picker, but "checkout is down since 19:40" is clear enough.
+  const [start] = heard.starts
+  const isPlainReport =
+    start?.isTyped && start.source === heard.report && mentionsIn(start.source.text, await loadSlos(context))[0]
   const isOutage =
+    Boolean(isPlainReport && items.length <= 3) ||
     (heard.chance >= IS_OUTAGE && heard.report !== undefined) ||
     thread.wasHeard === true ||
     isUnderReview(review, thread)

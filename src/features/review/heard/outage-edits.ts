@@ -1,9 +1,11 @@
-// Reads the phases that a language model or its Keep button gives for the thread's outage, and plans the edits that put them into the review.
+// Reads the phases that a language model or its Log button gives for the thread's outage, and plans the edits that put them into the review.
 
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
+import type { Outage } from '../../../declarations/outage.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
 import type { Phase, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -11,16 +13,18 @@ import { printImpact } from '../../../values/outage/print.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { failedCount } from '../../../values/traffic.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
-import { readIncidents } from '../../slo/log-incident.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
+import { isSameDay, overlap } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
-import { dateOf } from '../record/facts.ts'
 import { loadReview, loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { affectedService, type Review, type ReviewedIncident, type Service } from '../record/review.ts'
@@ -30,6 +34,7 @@ export const OUTAGE_OPTIONS = {
     when,
     'All: "2026-11-16 19:02-19:40 100%; since 20:05 30%". Unknown end: "20:05-?". Unknown share: none',
   ),
+  failed: optional(failedCount, 'Its failed requests, if somebody counted them'),
   name: optional(freeText, 'Its SLO'),
   target: optional(targetKind('target'), 'If it has no SLO'),
   window: optional(windowKind, "That target's"),
@@ -48,28 +53,41 @@ export interface Given {
   readonly isEndUnknown: boolean
 }
 
-/** Throws a Refusal if the phases can't be read, or can't have happened. */
-export function parseGiven(text: string, { clock }: Review): Given {
+/**
+ * Throws a Refusal if the phases can't be read, or can't have happened.
+ * @param isOne they're one incident however far apart they are, as in a button
+ */
+export function parseGiven(text: string, { clock }: Review, isOne = false): Given {
   const parts = text.replace(/\?%/g, '').split(';')
   const [start, rest] = (parts.at(-1) ?? '').split(/ ?[-–] ?\?/)
   const known = rest === undefined ? parts : parts.with(-1, `since ${start}${rest}`)
-  return { incidents: readIncidents(known.join(';'), true, {}, clock), isEndUnknown: rest !== undefined }
+  const incidents = readIncidents(known.join(';'), true, {}, clock).flatMap((incident) => {
+    // After a longer gap than a relapse has, another outage begins.
+    const outages = incident.reported.map(({ continues, ...phase }, at, all): Outage => {
+      const { from = 0, seconds = 0 } = all[at - 1] ?? {}
+      return continues && (phase.from ?? 0) - from - 1000 * seconds <= RELAPSE_MS ? { ...phase, continues } : phase
+    })
+    return isOne ? incident : incidentsOfOutages(outages, clock)
+  })
+  return { incidents, isEndUnknown: rest !== undefined }
 }
 
-const endOf = ({ endsAt }: Phase): number => endsAt ?? Number.POSITIVE_INFINITY
-const overlap = (a: Phase, b: Phase, margin = 0): boolean =>
-  a.startsAt < endOf(b) + margin && b.startsAt < endOf(a) + margin
-const isSameDay = (a: Phase, b: Phase, zone: string): boolean =>
-  dateOf(a.startsAt, zone).equals(dateOf(b.startsAt, zone))
-const isAlike = (a: Phase, b: Phase, zone: string): boolean =>
-  isSameDay(a, b, zone) && endOf(a) - a.startsAt === endOf(b) - b.startsAt
+export function withFailed(given: Given, failed: string | undefined): Given {
+  const [only, other] = given.incidents
+  if (!failed || !only) return given
+  if (other) throw new Refusal('bad-when', 'A count of failed requests belongs to one outage. Give each by itself.')
+  const reported = only.reported.map((each, at) => (at > 0 ? each : { ...each, failed }))
+  return { ...given, incidents: [{ ...only, failed, reported }] }
+}
+
 const hasSameTimes = (a: Incident, b: Incident): boolean =>
   a.clocked === 1 && a.startsAt === b.startsAt && a.endsAt === b.endsAt
 const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ percent }) => percent !== undefined)
 
 /** The review's incidents that are this outage. One that it overlaps always is, so that keeping it twice counts it once. */
-function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, zone: string) {
-  const ofDay = own.filter((each) => isSameDay(each, given, zone))
+function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, clock: Clock) {
+  const { zone } = clock
+  const ofDay = own.filter((each) => isSameDay(each.startsAt, given.startsAt, clock))
   const sure = given.clocked
     ? own.filter((each) => each.clocked && overlap(each, given))
     : own.filter((each) => isAlike(each, given, zone)).slice(-1)
@@ -107,6 +125,8 @@ function changeEdits(given: ReportedIncident, same: readonly ReviewedIncident[],
     isNew && same.length > 1 && { op: 'join-incidents', ids: same.map(({ id }) => id) },
     isNew && { op: 'set-phases', id: kept.id, phases: all },
     given.planned !== kept.planned && { op: 'change-incident', id: kept.id, set: { planned: given.planned } },
+    given.failed &&
+      given.failed !== kept.failed && { op: 'change-incident', id: kept.id, set: { failed: given.failed } },
     isOpen !== wasOpen && { op: 'change-incident', id: kept.id, set: { openShare: isOpen ? {} : undefined } },
   ])
 }
@@ -204,6 +224,11 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
   const slo = namedSlo(args, await loadSlos(context), context)
   const stored = await threadReview(context)
   const record = await reviewOn(stored, slo, args, given, context)
+  if (args.failed && !(slo ?? record.slo)?.traffic && !given.incidents.every(hasShare))
+    throw new Refusal(
+      'missing',
+      "Without the SLO's traffic, a count doesn't give a share. Leave out failed, or give a share too.",
+    )
   const service = slo && slo.key !== record.slo?.key ? { name: slo.name, slo } : undefined
   const { name } = service ?? affectedService(record)
   const unmatched = new Set(record.incidents.filter((each) => affectedService(record, each).name === name))
@@ -212,10 +237,10 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
     if (!incident) return startEdits(whole, record)
     // Planned work may overlap an outage. But with the very same times, one corrects the other.
     const own = [...unmatched].filter((each) => each.planned === incident.planned || hasSameTimes(each, incident))
-    const same = findSame(incident, own, args.another, record.clock.zone)
+    const same = findSame(incident, own, args.another, record.clock)
     for (const each of same) unmatched.delete(each)
     if (!same[0]) return [addEdit(incident, service)]
-    const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock.zone)[0]
+    const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock)[0]
     return isRepeat ? [] : changeEdits(incident, same, args.another === 'no')
   })
   const own = slo ?? record.slo

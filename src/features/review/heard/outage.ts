@@ -9,13 +9,17 @@ import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { yesOrNo } from '../../slo/options.ts'
+import type { Count } from '../../slo/pending/impact.ts'
+import { sortedPhases } from '../../slo/phases.ts'
 import { ownPolicyText } from '../../slo/policy.ts'
+import { overlap } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { lengthLines, sentencesOf, standingLines } from '../cost/model-lines.ts'
@@ -24,9 +28,9 @@ import { pendingFacts } from '../facts/plan.ts'
 import { threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
-import { daysInThread, findUnbacked, findUnbackedObjective } from './backing.ts'
+import { daysInThread, findUnbacked, findUnbackedCount, findUnbackedObjective } from './backing.ts'
 import { contextOf } from './copy.ts'
-import { type Given, OUTAGE_OPTIONS, type OutageArguments, parseGiven, planOutage } from './outage-edits.ts'
+import { type Given, OUTAGE_OPTIONS, type OutageArguments, parseGiven, planOutage, withFailed } from './outage-edits.ts'
 
 const AS_IF_RUNNING = "Its end isn't known, so that's the most that it can be, as if it were still down."
 
@@ -53,6 +57,7 @@ async function checkBacked({ incidents }: Given, args: OutageArguments, record: 
   const unbacked = [
     ...findUnbacked(phases, args.phases, talk, record),
     ...findUnbackedObjective(objective, known, talk),
+    ...findUnbackedCount(args.failed, talk, record),
   ]
   if (unbacked.length === 0) return
   const hint = 'Use what people wrote, with a quotient as "120 of 400", or add what-if=yes and say what you assume.'
@@ -83,19 +88,38 @@ async function measure(review: Review, { target, window }: OutageArguments, inCo
   return { answer: (review.slo ? withLedgerFigures(cost) : cost).answer, lines }
 }
 
+/** The given phases as the review now has them, which may be with a share that it knew already. */
+function countOf({ incidents: all, isEndUnknown }: Given, review: Review, { phases, another }: OutageArguments): Count {
+  const isGiven = (each: Incident): boolean => all.some((one) => overlap(one, each))
+  const incidents = review.incidents.filter(
+    (each) => isGiven(each) && (each.clocked || valuesIn(phases).some(namesDay)),
+  )
+  const openStart = isEndUnknown ? sortedPhases(all).at(-1)?.startsAt : undefined
+  return { slo: review.slo, incidents, openStart, replacesAll: another === 'no' }
+}
+
 export const outageLookup = subcommand({
   about: "What the thread's outage cost, the balance with the other incidents, and the policy",
   hidden: 'plumbing',
   forModel: 'lookup',
-  options: { ...OUTAGE_OPTIONS, 'what-if': optional(yesOrNo, 'yes: the values are imagined, or your own estimate') },
+  options: {
+    ...OUTAGE_OPTIONS,
+    'what-if': optional(yesOrNo, "yes: it's imagined, your own estimate, or only a vendor's outage"),
+  },
   async run({ 'what-if': whatIf, ...args }, context): Promise<Reply> {
     const { talk = [], counted: earlier } = context
     const isImagined = whatIf === 'yes'
     // A further outage or service comes on top of the one that was just counted.
-    const addsUp = earlier && (args.another === 'yes' || (args.name && args.name !== earlier.review.slo?.name))
+    const stored = await threadReview(context)
+    const given = withFailed(parseInThread(args.phases, stored, talk, isImagined), args.failed)
+    const isApart = (old: Incident): boolean =>
+      given.incidents.every((each) => each.clocked && old.clocked && !overlap(each, old))
+    const isFurther = args.another
+      ? args.another === 'yes'
+      : !isImagined && earlier?.counts.every(({ incidents }) => incidents.every(isApart))
+    const addsUp = earlier && (isFurther || (args.name && args.name !== earlier.review.slo?.name))
     const base = addsUp ? contextOf(earlier.review, earlier.record, context) : context
     const before = await threadReview(base)
-    const given = parseInThread(args.phases, before, talk, isImagined)
     if (!isImagined) await checkBacked(given, args, before, context)
     const plan = await planOutage(given, args, base)
     const [{ review }, record] = [plan, addsUp ? earlier.record : plan.record]
@@ -118,11 +142,12 @@ export const outageLookup = subcommand({
         !own.slo?.indicator &&
         'That assumes even traffic.',
     ])
+    const counts = [...(earlier?.counts ?? []), countOf(given, own, args)]
     return {
       blocks: [],
       forModel: text.join('\n'),
       answer: { ...answer, ...(isImagined && { hypothetical: true }) },
-      ...(!isImagined && { counted: { record, review, hasNews, isMoved } }),
+      ...(!isImagined && { counted: { record, review, hasNews, isMoved, counts } }),
     }
   },
 })

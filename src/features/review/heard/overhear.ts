@@ -4,7 +4,6 @@ import { type Call, sloCall, withArguments } from '../../../declarations/call.ts
 import { findSubcommand, type Hearing, type Overhearing, type Subcommand } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { isAtTopLevel, isJoinedLate } from '../../../declarations/history.ts'
-import { withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
@@ -21,11 +20,11 @@ import { threadReview } from '../record/load.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
 import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
-import { findLaterTalk, traceLaterTalk, withLaterTalk } from './later-talk.ts'
+import { findLaterTalk, updateLaterTalk, withLaterTalk } from './later-talk.ts'
+import { listGuess, listUnread } from './list-heard.ts'
 import { type Findings, listen, withModelReading } from './listen.ts'
 import { hearForModel } from './model-hearing.ts'
 import { findRetro } from './retro.ts'
-import { countingNote, leaveTrace } from './trace.ts'
 import { type Unseen, unseenIncident, withUnreadNews, withUnseen } from './unseen.ts'
 
 const inThread = (call: Call, { commands }: Context): Subcommand['inThread'] => findSubcommand(commands, call)?.inThread
@@ -78,6 +77,8 @@ function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, cont
     context: isKnown ? context : contextOf({ ...record, facts }, record, context),
     meant: (call) => (takes(call) ? call : undefined),
     async answer(call, known, run) {
+      if ((why === 'slow' || why === 'refused') && concerns(call, context))
+        await listUnread(record, undefined, isOfIncident(call, context), context)
       if (takes(call) && !isLastResort) throw await unseenIncident(why, call, record, context)
       const reply = await run(known, false).catch(async (error: unknown) => {
         const isUnknown = takes(call) && error instanceof Refusal && ['no-incident', 'no-slo'].includes(error.code)
@@ -94,7 +95,8 @@ function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, cont
 
 /** Whether a call's reply has one of the outage's figures, and not only lines. */
 const needsFigures = ({ form, raw }: Call): boolean =>
-  ['measure', 'what-if', 'would', 'balance', 'why', 'postmortem', 'write'].includes(form) || raw.part === 'summary'
+  ['deploy', 'freeze', 'measure', 'what-if', 'would', 'balance', 'why', 'postmortem', 'write'].includes(form) ||
+  raw.part === 'summary'
 
 /** Once the outage has its end in the record, the later talk is quoted in place of a question about phases. */
 const withoutRelapses = (copy: Copy): Copy =>
@@ -102,12 +104,24 @@ const withoutRelapses = (copy: Copy): Copy =>
     ? { ...copy, heard: { ...copy.heard, phases: undefined, report: undefined } }
     : copy
 
-/** Adds what the record may lack, and who else would count it. */
+/** Adds what the record may lack. */
 function withNews(reply: Reply, later: readonly Item[], copy: Copy, context: Context): Reply {
-  const { record, review, isPart } = copy
-  if (later[0]) return withLaterTalk(reply, later, copy, context)
+  const { record, isPart } = copy
+  if (later[0] && record.incidents[0]) return withLaterTalk(reply, later, copy, context)
   if (isPart && wasKept(record, context) && !isRunning(record)) return withUnreadNews(reply, 'part', context)
-  return withParts(reply, copy.filled[0] && !record.incidents[0] && countingNote(review, context))
+  return reply
+}
+
+/** Once the whole thread has been read, what it shows now takes the place of what it showed before. */
+function doubtFrom(
+  [first]: readonly Item[],
+  { review, isPart }: Copy,
+  { thread }: Context,
+): Pick<Context, 'talkDoubt'> {
+  if (!first) return isPart || thread.countedAt ? {} : { talkDoubt: false }
+  return {
+    talkDoubt: { kind: 'talk', slo: review.slo, startsAt: review.incidents[0]?.startsAt ?? first.at, seenAt: first.at },
+  }
 }
 
 function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing {
@@ -142,7 +156,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (needsKeeping(call, context)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
       const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
-      const doubt = later[0] && { openParts: [{ what: 'what people have written since' }] }
+      const doubt = needsFigures(call) && doubtFrom(later, copy, context)
       const inCopy = {
         ...known,
         ...withButtonsFor(there, isOffered),
@@ -156,7 +170,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       )
       const reply = withNews(answered, later, copy, context)
       if (isPlain && context.thread.subject?.review) return reply
-      if (isOutage || isInsisted || reply.restsOn?.status) await leaveTrace(copy, context)
+      if (isOutage || isInsisted || reply.restsOn?.status) await listGuess(copy, context)
       return { ...reply, thread: withoutHeard(reply.thread ?? {}, copy, context.thread) }
     },
   }
@@ -198,9 +212,10 @@ async function hear(context: Context, isInsisted: boolean, named?: string): Prom
   return {
     ...hearing,
     async answer(call, known, run) {
+      if (concerns(call, context)) await listUnread(copy.record, copy, isOfIncident(call, context), context)
       const reply = await hearing.answer(call, known, run)
       // A change is stored by now, so a failure here mustn't hide its reply.
-      await traceLaterTalk(reply, copy, context).catch((error: unknown) => {
+      await updateLaterTalk(reply, copy, context).catch((error: unknown) => {
         if (!(error instanceof Refusal)) throw error
       })
       return reply

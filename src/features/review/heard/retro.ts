@@ -96,7 +96,8 @@ function tellsOwnOutage(heard: Heard, { incident }: Known, first: Said, { clock 
 export async function findRetro(question: string, context: Context): Promise<Retro | undefined> {
   const own = await threadReview(context)
   const { start, end, seconds } = toldOutageOf(own).facts
-  const all = (start ?? end ?? seconds ?? own.service) ? [] : await loadRecentIncidents(own, context)
+  const all =
+    (context.thread.countedAt ?? start ?? end ?? seconds ?? own.service) ? [] : await loadRecentIncidents(own, context)
   const talk = all[0] && !(await context.asker.isRestricted()) ? await loadTalk(context) : []
   const opening = talk.filter(({ isOutsider }) => !isOutsider).slice(0, OPENING)
   const said = [{ text: question, at: own.clock.now.epochMilliseconds }, ...opening].map(({ text, at }) => ({
@@ -110,7 +111,7 @@ export async function findRetro(question: string, context: Context): Promise<Ret
   const { slo, incident, isElsewhere } = meant
   const outcome = isElsewhere
     ? "Its review is in another channel, so I've only taken its times and share. It counts once."
-    : 'What you keep here joins its review.'
+    : 'What you add here joins its review.'
   return {
     call: continueCall(meant, 'same'),
     sentence: `I take this thread to be about an earlier outage (${slo.name}, ${incidentText(incident, own.clock)}). ${outcome}`,

@@ -11,6 +11,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { BY_LEDGER } from '../../slo/remaining.ts'
+import { isVerdict } from '../channel/budgets.ts'
 import { continueCall } from '../channel/find-same.ts'
 import { opened } from '../offers/conditions.ts'
 import { NEW, RECENT_DAYS, whichIncident } from '../record/find.ts'
@@ -51,7 +52,7 @@ export async function unseenIncident(why: Unseen, call: Call, record: Review, co
   const [latest] =
     context.asker.conversation && !context.asker.isOutsider ? await loadRecentIncidents(record, context) : []
   const unlogged = latest?.review && {
-    label: cut(`Not logged: ${latest.slo.name}, ${incidentText(latest.incident, clock)}`, 70),
+    label: cut(`Unconfirmed: ${latest.slo.name}, ${incidentText(latest.incident, clock)}`, 70),
     call: allOf([continueCall(latest, 'same'), call]),
   }
   const message = `${whyText(why, context)}${why === 'none' ? '' : ", so I don't know what happened here"}. When was it down?`
@@ -69,11 +70,15 @@ export async function unseenIncident(why: Unseen, call: Call, record: Review, co
 /** A verdict with what it rests on before it: "By the logged incidents, yes". */
 function byLedger(
   { blocks: [first, ...rest], restsOn, hasOtherReviews }: Reply,
-  { form, raw }: Call,
+  call: Call,
 ): Reply['blocks'] | undefined {
   const [lead, ...words] = first?.kind === 'text' ? first.text : []
-  const isVerdict = ['deploy', 'freeze'].includes(form) || raw.deploy !== undefined
-  if (!isVerdict || hasOtherReviews || (lead?.kind !== 'bold' && lead?.kind !== 'plain') || restsOn?.status?.measured)
+  if (
+    !isVerdict(call) ||
+    hasOtherReviews ||
+    (lead?.kind !== 'bold' && lead?.kind !== 'plain') ||
+    restsOn?.status?.measured
+  )
     return undefined
   const verdict = { ...lead, text: uncapitalized(lead.text) }
   const others = words.map((each) =>
@@ -108,7 +113,7 @@ export function withUnreadNews(reply: Reply, why: Unseen, context: Context): Rep
   if (first?.kind !== 'text' || !reply.restsOn?.status || reply.restsOn.status.measured) return reply
   const sentence = `${whyText(why, context)}, so I may have missed a relapse or a correction.`
   const lead = opened(
-    'If nothing has changed since it was kept,',
+    'If nothing has changed since I last read it,',
     first.text,
     reply.restsOn.status,
     reply.answer.hypothetical,

@@ -25,6 +25,8 @@ import {
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
 import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
+import { atRiskText, countsPending } from '../../slo/pending/text.ts'
+import { assessmentOf } from '../../slo/pending/verdict.ts'
 import { overviewLine } from '../../slo/remaining.ts'
 import { leftText } from '../../slo/status.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
@@ -99,13 +101,15 @@ export function headline(report: ReliabilityReport): string {
     missed = [],
     unknown = [],
     untracked = [],
-  } = Object.groupBy(budgetStatuses, (each) =>
-    'problem' in each ? 'unknown' : isUntracked(each) ? 'untracked' : each.met ? 'met' : 'missed',
+  } = Object.groupBy(
+    budgetStatuses.filter((each) => !atRiskText(each)),
+    (each) => ('problem' in each ? 'unknown' : isUntracked(each) ? 'untracked' : each.met ? 'met' : 'missed'),
   )
   const verb = (group: readonly BudgetStatus[]): string =>
     (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
   const parts = compact([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
+    ...budgetStatuses.map((each) => atRiskText(each, !isRunning(report))),
     met.length > 0 &&
       `${met.length > 1 && met.length === budgetStatuses.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
@@ -180,11 +184,15 @@ function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, rea
   const { tracked = [], untracked = [] } = Object.groupBy(budgetStatuses, (each) =>
     isUntracked(each) ? 'untracked' : 'tracked',
   )
-  const rows = tracked.map((each) => {
+  const withLikely = tracked.flatMap((each) =>
+    'met' in each && assessmentOf(each).counted[0] ? [each, assessmentOf(each).likely] : each,
+  )
+  const rows = withLikely.map((each) => {
     const { slo, target } = each
     if ('problem' in each) return [slo.name, `${target}%`, 'unknown', 'unknown', 'No data', 'Prometheus']
     const used = sign(each.budget) === 0 ? 'No budget' : aboutShare(div(each.spent, each.budget))
-    const source = isMeasured(each) ? `Prometheus, ${coverageText(each)}` : 'Logged incidents'
+    const basis = isMeasured(each) ? `Prometheus, ${coverageText(each)}` : 'Logged incidents'
+    const source = countsPending(each) ? `${basis} and unconfirmed outages` : basis
     return [slo.name, `${target}%`, achievedSoFar(each, reportTime(report)), used, leftText(each, 'document'), source]
   })
   const achieved = isRunning(report) ? 'Achieved so far' : 'Achieved'
@@ -361,7 +369,7 @@ function actionBlocks({ open, overdue, clock }: ReliabilityReport, named: Named)
       named(ticket ? `${action} (${ticket})` : action),
       named(owner ?? 'Nobody'),
       dueText(due ?? '', clock),
-      incident ? `#${incident}` : 'Not logged',
+      incident ? `#${incident}` : 'Unconfirmed',
     ])
   const today =
     overdue.length > 0

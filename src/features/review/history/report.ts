@@ -23,10 +23,10 @@ import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
+import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
+import { pendingText } from '../../slo/pending/text.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
-import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadWithOtherChannels } from '../../slo/unlogged-reviews.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
@@ -117,8 +117,11 @@ async function gather(name: string | undefined, asked: string, context: Context)
   // A calendar SLO's month begins at midnight in the SLO's time zone, whatever the asker's zone is.
   const periodInSloZone = async (slo: SloRow) =>
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
+  const pending = await loadPendingImpacts(context)
   const budgetStatuses = await Promise.all(
-    slos.map(async (slo) => loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo))),
+    slos.map(async (slo) =>
+      assessed(await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo)), pending),
+    ),
   )
   const incidents = await loadHistory(slos, period, context)
   const incidentsBefore = await loadHistory(slos, earlier, context)
@@ -195,8 +198,7 @@ export const report = subcommand({
       ...causes,
       ...overdue.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
-    const outages = await loadWithOtherChannels(context)
-    const unlogged = unloggedText(budgetStatuses.map((status) => unloggedEffect(status, outages)))
+    const unlogged = pendingText(budgetStatuses)
     const markdown = reportPage(gathered, charts, named, unlogged)
     const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())

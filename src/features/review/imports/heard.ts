@@ -34,6 +34,9 @@ export interface Heard {
   readonly chance: number
   /** The message that sounds most like trouble, if any does. */
   readonly report: Item | undefined
+  /** The last message that reports trouble, and the last that says that it's back. */
+  readonly lastReport: Item | undefined
+  readonly downAgain: Item | undefined
   readonly starts: readonly HeardTime[]
   readonly ends: readonly HeardTime[]
   /** False if it's likelier that none of `ends` is one. */

@@ -100,7 +100,20 @@ function itemText(item: Item, zone: string): string {
   return `${who}${label ? `${label.kind}: ` : ''}${cut(maskSecrets(text), FOR_MODEL.item).replace(/\s+/g, ' ')}${edited}${picture}`
 }
 
-function requestLines(items: readonly Item[], { incidents, clock: { zone, now } }: Review): string[] {
+/** The review's lines may take this many characters of a request. */
+const ROOM_FOR_LINES = 2000
+
+/** People may have corrected these since the items were written. The timeline is the first to give way. */
+function knownLines(lines: Review['lines']): string[] {
+  const texts = lines
+    .filter(({ kind }) => kind !== 'unsorted')
+    .sort((a, b) => Number(a.kind === 'timeline') - Number(b.kind === 'timeline'))
+    .map(({ kind, text }) => `- ${kind}: ${cut(oneLine(text), 200)}`)
+  const heading = "Lines that the review has. They're right, so give none that repeats or contradicts one:"
+  return texts[0] ? [heading, cut(texts.join('\n'), ROOM_FOR_LINES)] : []
+}
+
+function requestLines(items: readonly Item[], { incidents, lines, clock: { zone, now } }: Review): string[] {
   const known = sortedPhases(incidents).flatMap((phase) =>
     phase.clocked
       ? `${dateTimeText(phase.startsAt, zone)} to ${phase.endsAt ? dateTimeText(phase.endsAt, zone) : 'now'} (${extentText(phase)})`
@@ -109,6 +122,7 @@ function requestLines(items: readonly Item[], { incidents, clock: { zone, now } 
   return [
     `Now: ${now.toZonedDateTimeISO(zone).toLocaleString('en-GB', { weekday: 'long' })} ${dateTimeText(now.epochMilliseconds, zone)} ${zone}`,
     `Phases that the review has: ${known.join('; ') || 'none'}`,
+    ...knownLines(lines),
     ...items.map((item, at) => `[${at + 1}] ${itemText(item, zone)}`),
   ]
 }

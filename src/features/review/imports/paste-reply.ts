@@ -62,7 +62,7 @@ function keptText({ before, timeline }: Plan, { saved, found, service, skipped }
   const ofLines =
     added.length === 0
       ? 'I already had those lines.'
-      : `I kept ${plural(added.length, 'line')} with the review${expires ? ", for 30 days unless it's logged" : ''}.`
+      : `I kept ${plural(added.length, 'line')} with the review${expires ? ", which isn't logged yet" : ''}.`
   const kept = service ? `Service: ${service}. ${ofLines}` : ofLines
   return `${kept}${read[0] ? ` I took ${listText(readings)}.` : ''}${unreadText(timeline)}${skippedText(skipped)}`
 }

@@ -42,7 +42,7 @@ import { withConditions } from './conditions.ts'
 const REPORTS = ['log', 'once', 'tell']
 
 /** A proposal may no longer fit the record. Then it's only named. */
-function unlessUnfit(error: unknown): undefined {
+export function unlessUnfit(error: unknown): undefined {
   if (!(error instanceof Refusal)) throw error
 }
 

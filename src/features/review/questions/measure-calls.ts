@@ -158,6 +158,7 @@ async function fitsReply({ limit, percent, period }: Asked, review: Review, cont
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
   return {
     blocks: [text(bold(lead), `. ${leftText(status)} (${objectiveText(status)}).`)],
+    budgets: [status],
     answer: { type: 'review-measure', what: 'fits', budget: balanceInSeconds(status) } as Answer,
   }
 }

@@ -242,6 +242,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
     return {
       blocks: [text(...lines)],
       answer: reply.answer,
+      budgets: compact(replies.map((each) => each?.restsOn?.status)),
       ...(reply.restsOn && { restsOn: { incidents: review.incidents, needsNoShare: true } }),
     }
   const total = totalDowntime(review)

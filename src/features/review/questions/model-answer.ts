@@ -26,6 +26,7 @@ import {
   threadAfterCiting,
   withVersions,
 } from '../../documents/citations.ts'
+import type { Count } from '../../slo/pending/impact.ts'
 import type { Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 
@@ -37,6 +38,8 @@ export interface Counted {
   readonly hasNews: boolean
   /** The lookup has put a stored outage on an SLO or a target, which `record` has already. */
   readonly isMoved: boolean
+  /** What each lookup gave, as far as it has a day or a time. */
+  readonly counts: readonly Count[]
 }
 
 declare module '../../../declarations/reply.ts' {

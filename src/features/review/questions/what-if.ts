@@ -113,6 +113,7 @@ async function budgetAhead(
     blocks: [
       text(bold(leftText(status)), ` (${objectiveText(status)}) if ${what} on ${day}, and nothing else until then.`),
     ],
+    budgets: [status],
     answer: { type: 'review-measure', what: 'left', ...balanceInSeconds(status), hypothetical: true } as Answer,
   }
 }

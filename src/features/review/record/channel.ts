@@ -4,25 +4,23 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Button } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut, shortened } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
+import { printOutages } from '../../../values/outage/print.ts'
 import { CAUSES, FIELDS } from '../../../values/review/kinds.ts'
-import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { uncoveredPart } from '../../slo/unlogged-budget.ts'
-import {
-  isOnSlo,
-  isOverheardAgain,
-  loadUnloggedOutages,
-  loadWithOtherChannels,
-  outageText,
-  type UnloggedOutage,
-} from '../../slo/unlogged-reviews.ts'
+import { incidentToOutages } from '../../slo/incident-time.ts'
+import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
+import { hasReview, isAccountedFor, isOnSlo, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { remainderOf } from '../../slo/pending/verdict.ts'
+import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import type { Review } from './review.ts'
@@ -40,9 +38,7 @@ export async function loadUnloggedHistory(
   name?: string,
   hasElsewhere = false,
 ): Promise<PastOutage[]> {
-  const all = (await (hasElsewhere ? loadWithOtherChannels : loadUnloggedOutages)(context)).filter(
-    ({ isElsewhere, slo }) => !isElsewhere || slo?.place === placeOf(context.asker),
-  )
+  const all = await loadUnloggedOutages(context, hasElsewhere)
   if (all.length === 0) return []
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const from = Math.min(...all.map(({ startsAt }) => startsAt)) - DAY_MS
@@ -54,7 +50,8 @@ export async function loadUnloggedHistory(
   const isRepeat = (outage: UnloggedOutage): boolean => {
     const known = outage.isElsewhere ? [...logged, ...here] : logged
     const others = known.flatMap(({ slo, incident }) => (isOnSlo(outage, slo) ? incident : []))
-    return outage.incident ? !uncoveredPart(outage.incident, others, clock) : isOverheardAgain(outage, others)
+    if (outage.incident) return !remainderOf(outage, others, clock, SAME_OUTAGE)
+    return outage.kind !== 'review' && outage.kind !== 'sum' && isAccountedFor(outage, others, clock)
   }
   const wanted = name && nameKey(findName(name, slos)?.name ?? name)
   const keys = all.map(({ review }) => review)
@@ -74,12 +71,13 @@ export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =
   [...Map.groupBy(all, ({ review }) => review).values()].flatMap(([first]) => first ?? [])
 
 /** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
-export async function findListed(key: string, context: Context, mayBeJoined = false): Promise<UnloggedOutage> {
-  const found = (await loadUnloggedOutages(context, mayBeJoined)).find(
-    ({ review, isElsewhere }) => review === key && !isElsewhere,
-  )
+export async function findListed(key: string, context: Context, isAnyRow = false): Promise<UnloggedOutage> {
+  const all = await loadChannelList(context)
+  const reviews = all.filter((each) => hasReview(each) && !each.isJoined && !each.isElsewhere)
+  const found =
+    (isAnyRow ? all : reviews).find((each) => each.key === key) ?? reviews.find(({ review }) => review === key)
   if (found) return found
-  throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
+  throw new Refusal('changed-since', 'That was logged, changed or removed since, or it has expired.', '/slo incidents')
 }
 
 /** Loads the whole record. `isApart` keeps that from moving its lines to a logged incident, since asking changes nothing. */
@@ -96,28 +94,31 @@ export const referenceTo = ({ review }: UnloggedOutage): string => `${PREFIX}${r
 export const referredKey = (incident: string | undefined): string | undefined =>
   incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
 
-/** Such as "Not logged: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
+/** Such as "Unconfirmed: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
 export function pastOutageLine(outage: PastOutage, clock: Clock, quote?: string): string {
   const why = quote ?? outage.lines.find(({ kind }) => CAUSES.includes(kind))?.text
-  const mark = outage.isDismissed ? 'Not logged or counted' : 'Not logged'
+  const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
   return `${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
 }
 
 /** An outage that was only overheard has no record to open. */
 export const openButton = (outage: UnloggedOutage, label: string, context: Context): Button | undefined =>
-  outage.overheard
+  !hasReview(outage)
     ? undefined
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
-  const { review, incident, isDismissed } = outage
+  const { key, review, name, incident, doubt, isDismissed, isElsewhere, zone } = outage
   if (isDismissed && !incident) return []
+  const when = incident && printOutages(incidentToOutages(incident, { now: context.asker.now, zone }))
+  const call = isElsewhere
+    ? sloCall('once', { name, when, failed: incident?.failed ?? undefined, after: '0' })
+    : sloCall('log-listed', { review })
+  // One that has long had no end would be logged as still running.
   const log =
-    incident &&
-    !outage.overheard &&
-    namingShare({ label: 'Log it', call: sloCall('log-listed', { review }) }, [incident])
-  const count = sloCall('count-listed', { review, counts: isDismissed ? 'yes' : 'no' })
+    incident && hasReview(outage) && (incident.endsAt || !doubt) && namingShare({ label: 'Log it', call }, [incident])
+  const count = sloCall('count-listed', { review: key, counts: isDismissed ? 'yes' : 'no' })
   // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.
   const isOther = hasOwnReview(context) && context.thread.subject?.review !== review
   if (isOther)
@@ -128,4 +129,24 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
     log ? context.answerButton(log.label, log.call) : undefined,
     context.answerButton(isDismissed ? 'Count it again' : "Don't count it", count),
   ]
+}
+
+/** Cuts each outage down to what the ledger doesn't have, and leaves out those that it has whole. */
+export async function withoutLogged(
+  outages: readonly UnloggedOutage[],
+  clock: Clock,
+  context: Pick<Context, 'store'>,
+): Promise<UnloggedOutage[]> {
+  const parts = outages.map(async (outage) => {
+    const near = await loadUnplannedIncidents(
+      compact([outage.slo]),
+      outage.startsAt - DAY_MS,
+      clock.now.epochMilliseconds + 1,
+      context,
+    )
+    const logged = near.map((each) => each.incident)
+    const incident = remainderOf(outage, logged, clock)
+    return (outage.incident ? incident : !isAccountedFor(outage, logged, clock)) && { ...outage, incident }
+  })
+  return compact(await Promise.all(parts))
 }

@@ -19,7 +19,7 @@ import {
   type UnloggedIncident,
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
-import { loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
+import { channelToShareWith, loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
 import { auditColumns, INCIDENT_COLUMNS, nextRevisionColumns } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
@@ -59,6 +59,10 @@ export interface SavedReview {
   readonly lines: readonly ReviewLine[]
 }
 
+/** The name of the channel that gets a review's new lines too, if one does. */
+export const sharesLinesWith = async ({ slo, key, incidents }: Review, asker: Asker): Promise<string | undefined> =>
+  slo && incidents.some(({ linesFrom }) => linesFrom === key.place) ? channelToShareWith(slo, asker) : undefined
+
 // Of n people who save at once, one wins each round. Without a queue that's n² / 2 rounds, and the last ones time out.
 const inTurn = createQueue()
 
@@ -74,6 +78,7 @@ export async function saveEdits(
 ): Promise<SavedReview> {
   const { asker } = context
   const slos = await loadSlos(context)
+  const sharedWith = (await sharesLinesWith(review, asker)) && review.slo?.place
   const { before, after, written, unlogged, newestId } = await withStore(context, async (store) => {
     await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
     return inTurn(asker.workspace, async () => {
@@ -90,7 +95,11 @@ export async function saveEdits(
           incidents: incidentWrites(rows, after, asker),
           unlogged: unloggedWrites(next, asker.now),
           lines,
-          added: added.map((line, at) => ({ ...line, id: lastId + 1 + at })),
+          added: added.map((line, at) => ({
+            ...line,
+            id: lastId + 1 + at,
+            ...(sharedWith && !line.privateTo && line.kind !== 'facts' && { sharedWith }),
+          })),
         }
         const unlogged = next.filter((row) => !rows.unlogged.includes(row))
         if (await store.reviews.commit(written))

@@ -17,7 +17,7 @@ import { type AlertDocuments, hasName } from '../../documents/runbooks.ts'
 import { answerButton } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
-import { outageText } from '../../slo/unlogged-reviews.ts'
+import { outageText } from '../../slo/pending/impact.ts'
 import { threadReview } from '../record/load.ts'
 import { type UnloggedMatch, unloggedNaming } from './search-unlogged.ts'
 import { incidentsNaming, isInScope, type Similar } from './similar.ts'
@@ -72,7 +72,7 @@ export async function loadAlertHistory(found: AlertDocuments, corpus: Corpus, co
 export function historyBlock({ names, incidents, unlogged, postmortems, clock }: AlertHistory): Block | undefined {
   if (names.length === 0) return undefined
   const all: Text[] = [
-    ...unlogged.map(({ outage }) => spans(`an unlogged review (${outageText(outage, clock)})`)),
+    ...unlogged.map(({ outage }) => spans(`an unconfirmed outage (${outageText(outage, clock)})`)),
     ...incidents.map(({ slo, incident }) =>
       spans(`#${incident.number} on ${slo.name} ${onDayText(incident.startsAt, clock)}`),
     ),

@@ -6,7 +6,7 @@ import { bold, type Reply, text } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { SUSPECTS } from '../../../values/review/kinds.ts'
 import { hasName } from '../../documents/runbooks.ts'
-import { isInPeriod, outageText } from '../../slo/unlogged-reviews.ts'
+import { isInPeriod, outageText } from '../../slo/pending/impact.ts'
 import type { PastOutage } from '../record/channel.ts'
 import {
   loadUnloggedHistory,

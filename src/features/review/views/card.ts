@@ -20,9 +20,11 @@ import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { yesOrNo } from '../../slo/options.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { hasReview } from '../../slo/pending/impact.ts'
+import { assessed } from '../../slo/pending/load.ts'
+import { pendingText } from '../../slo/pending/text.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
-import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
-import { loadWithOtherChannels } from '../../slo/unlogged-reviews.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { type Costs, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
@@ -151,9 +153,7 @@ function headerFacts(review: Review): string[] {
   const logged = loggedIncidents(review)
   const numbers = [
     ...logged.map(({ number }) => `#${number}`),
-    ...(logged.length < review.incidents.length
-      ? [logged[0] ? "the rest isn't logged" : 'not logged, so kept for 30 days']
-      : []),
+    ...(logged.length < review.incidents.length ? [logged[0] ? "the rest isn't logged" : 'unconfirmed'] : []),
   ]
   return compact([
     numbers.join(', '),
@@ -208,8 +208,9 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
 /** Whether its balances leave out other unlogged reviews. A card says no more than that, since it isn't redrawn when they go. */
 async function leavesOutOthers({ key }: Review, costs: Costs, context: Context): Promise<boolean> {
   if (costs.length === 0) return false
-  const others = (await loadWithOtherChannels(context)).filter(({ review }) => review !== key.review)
-  return unloggedText(knownCosts(costs).map(({ window }) => unloggedEffect(window, others))) !== ''
+  const others = (await loadChannelList(context)).filter((each) => each.review !== key.review && !each.isJoined)
+  const outages = others.filter((each) => hasReview(each) || each.kind === 'guess')
+  return pendingText(knownCosts(costs).map(({ window }) => assessed(window, outages))) !== ''
 }
 
 export const card = subcommand({
@@ -226,9 +227,12 @@ export const card = subcommand({
       headerFacts(review).join(' · '),
       !first && knownFactsText(toldOutageOf(review).facts, review.clock),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precisionFor(context)),
-      (await leavesOutOthers(review, costs, context)) && "That's without the channel's other unlogged reviews.",
+      (await leavesOutOthers(review, costs, context)) && "That's without the channel's other unconfirmed outages.",
       joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
+      !context.asker.isPrivateThread &&
+        review.incidents.some(({ linesFrom }) => linesFrom === review.key.place) &&
+        `Its lines and actions are shared with ${review.slo?.name}’s channel.`,
       review.facts &&
         doubtsOf(toldOutageOf(review))
           .flatMap((doubt) => (doubt.choice ? doubt.text : []))

@@ -13,7 +13,7 @@ import { detailsOf } from '../../../store/schema.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
-import { costAnswers, costFields, costsOfReview } from '../cost/cost.ts'
+import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
 import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
@@ -127,7 +127,7 @@ export const postmortem = subcommand({
       incident: incident ?? (context.asker.conversation || context.thread.subject ? undefined : 'last'),
     }
     const review = await findReview(which, context, sloCall('postmortem', raw))
-    const { answer } = await loadPostmortem(review, context)
+    const { answer, costs } = await loadPostmortem(review, context)
     const [numbers, gaps] = [numbersText(review), gapsText(review)]
     const reply: Reply = {
       blocks: [
@@ -144,6 +144,6 @@ export const postmortem = subcommand({
       answer,
       thread: threadOfFacts(review, context),
     }
-    return withExpiryNote(reply, review, context)
+    return withExpiryNote({ ...reply, budgets: knownCosts(costs).map(({ window }) => window) }, review, context)
   },
 })

@@ -32,7 +32,7 @@ import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
 import { ticketsButton } from '../actions/tickets.ts'
-import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
+import { asStored, budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { knownFactsText, slotQuestion } from '../facts/facts-text.ts'
@@ -131,7 +131,7 @@ function keptLines(review: Review, kinds: readonly LineKind[], none: string): Bl
  * the balance after the incidents in each window that they touch.
  */
 async function loadBalances(review: Review, costs: Costs, context: Context): Promise<readonly BudgetStatus[]> {
-  const today = await budgetToday(review, context)
+  const today = await budgetToday(review, asStored(review, context))
   return today && !hasSeveralServices(review) && isOfToday(costs, today) ? [today] : costs.map(balanceAfter)
 }
 
@@ -293,6 +293,7 @@ export const reviewSubcommand = subcommand({
     const topic =
       part === 'start' ? threadAboutReview(review) : (part === 'summary' ? threadOfFacts : threadAfter)(review, context)
     return {
+      budgets: part === CUSTOMERS ? [] : balances,
       blocks: [
         ...(part === 'start' ? [] : assumedText(review, which, context)),
         ...WRITERS[part](asMeasured(review, costs), balances, context),

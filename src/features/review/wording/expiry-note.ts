@@ -1,8 +1,9 @@
-// Says beside a postmortem that its review will expire, because a written postmortem looks as if it were saved.
+// Says beside a postmortem that its outage isn't logged, because a written postmortem looks as if it were saved.
 
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
 import { logButton } from '../record/log-choice.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 
@@ -10,6 +11,10 @@ export function withExpiryNote(reply: Reply, review: Review, context: Context): 
   if (loggedIncidents(review).length > 0 || review.subject.isHeard) return reply
   const hasOpenAction = review.lines.some(({ kind, done }) => kind === 'action' && !done)
   const when = hasOpenAction ? 'its actions are done, or in a year' : 'its last change'
-  const expiry = caveat(`This review isn't logged, so I'll delete it 30 days after ${when}.`)
+  const expiry = caveat(
+    isOutsideChannels(context.asker) || context.asker.isPrivateThread
+      ? `This review isn't logged, so I'll delete it 30 days after ${when}.`
+      : 'This outage is unconfirmed until somebody logs it.',
+  )
   return withParts(reply, expiry, ranked('first', logButton(review, context)))
 }

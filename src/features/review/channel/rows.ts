@@ -1,0 +1,119 @@
+// Writes the rows of a channel's list that have no review of their own, and works out which other channel counts a row.
+//
+// Such a row has an SLO, times, shares and a link. Anybody's words wait for a press.
+
+import type { Asker, Context } from '../../../declarations/context.ts'
+import { beginsAsIncident, nameParts } from '../../../declarations/history.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
+import type { Listing } from '../../slo/pending/impact.ts'
+import type { Review } from '../record/review.ts'
+
+export const isMember = async (asker: Asker): Promise<boolean> =>
+  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
+
+/** @param isDirect the row is marked so that only its own direct chat sees it */
+export const mayList = async ({ asker }: Context, isDirect = false): Promise<boolean> =>
+  asker.conversation !== undefined &&
+  (isDirect || !isOutsideChannels(asker)) &&
+  !asker.isPrivateThread &&
+  isMember(asker)
+
+/** The key of the one row of a kind that a thread may have. Old buttons hold these prefixes. */
+export const threadRow = (prefix: 'later' | 'reported' | 'corrected' | 'unread', { asker }: Context): string =>
+  `${prefix}/${asker.conversation?.id}`
+
+export const findRow = (review: string, context: Context): Promise<ChannelReviewRow | undefined> =>
+  withStore(context, ({ channelReviews }) => channelReviews.find({ ...placeKey(context.asker), review }))
+
+/** Most calls find none, and then write nothing. */
+export async function removeRow(review: string, context: Context): Promise<void> {
+  const row = await findRow(review, context)
+  if (row)
+    await withStore(context, ({ channelReviews }) => channelReviews.remove({ ...placeKey(context.asker), review }))
+}
+
+/**
+ * Finds the other channel that counts what a public one has: that of the outage's SLO if it's open, or else that of the SLO that the channel is named after, as #inc-orders is.
+ */
+export async function findOwner(
+  slo: SloRow | undefined,
+  context: Context,
+): Promise<{ countsIn: string | null; namesake?: string }> {
+  const { asker } = context
+  const place = placeOf(asker)
+  if (slo?.place === place || !asker.channelReader) return { countsIn: null }
+  const all = await withStore(context, ({ slos }) => slos.ofWorkspace(asker.workspace))
+  const isWithout = all.length > 0 && all.every((each) => each.place !== place)
+  const channel = (slo?.shared === OPEN || isWithout) && (await asker.channelReader.describe())
+  if (!channel || channel.isPrivate) return { countsIn: null }
+  if (slo?.shared === OPEN) return { countsIn: slo.place }
+  const spaced = (name: string): string => ` ${nameParts(name).join(' ')} `
+  const [named, rival] = all.filter(({ name }) => spaced(channel.name).includes(spaced(name)))
+  return beginsAsIncident(channel.name) && named && !rival
+    ? { countsIn: named.place, namesake: named.name }
+    : { countsIn: null }
+}
+
+export const linkOf = async ({ link }: Partial<Listing>, asker: Asker): Promise<string | undefined> =>
+  link ?? asker.link?.().catch(() => undefined)
+
+export const originOf = (asker: Asker): NonNullable<Listing['origin']> => ({
+  room: asker.thread ?? (asker.channel ? asker.place : ''),
+  thread: asker.conversation?.id ?? '',
+})
+
+/** 09:00 on the next day that isn't a Saturday or a Sunday. */
+export function nextWeekdayMorning({ now, zone }: Clock): Ms {
+  const today = now.toZonedDateTimeISO(zone)
+  return today.add({ days: today.dayOfWeek < 5 ? 1 : 8 - today.dayOfWeek }).withPlainTime('09:00').epochMilliseconds
+}
+
+/** Adds or updates a row. A dismissed one counts again if it has a newer sign or other figures. */
+export async function putRow(
+  columns: Pick<ChannelReviewRow, 'review' | 'kind'> & Partial<ChannelReviewRow>,
+  values: Omit<Listing, 'subject'>,
+  slo: SloRow | undefined,
+  context: Context,
+): Promise<void> {
+  const { asker } = context
+  const key = { ...placeKey(asker), review: columns.review }
+  const listed = await findRow(key.review, context)
+  const old: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  const link = await linkOf({ ...values, ...old }, asker)
+  const { countsIn, namesake } = await findOwner(slo, context)
+  const listing: Listing = { ...values, subject: { incidents: [], told: [], slo: slo?.name }, link, namesake }
+  const at = asker.now.epochMilliseconds
+  const figures = ({ parts, reported }: Partial<Listing>): string => JSON.stringify([parts, reported])
+  const isNews = (values.seenAt ?? 0) > (old.seenAt ?? listed?.changedAt ?? 0) || figures(old) !== figures(values)
+  const row = {
+    ...key,
+    thread: asker.conversation?.id ?? '',
+    subject: JSON.stringify(listing),
+    countsIn,
+  }
+  await withStore(context, async ({ channelReviews }) => {
+    await channelReviews.put({
+      ...row,
+      toldBy: 'overheard',
+      isCounted: 1,
+      isLasting: 0,
+      listedAt: at,
+      changedAt: at,
+      ...columns,
+    })
+    if (listed?.isCounted === 0 && isNews) await channelReviews.count(key, true)
+  })
+}
+
+export async function checkMember({ asker }: Context): Promise<void> {
+  if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
+}
+
+/** Whether somebody has pressed "Don't count it" for this review, or for the guess at its outage. */
+export const isDismissedHere = async ({ key }: Review, context: Context): Promise<boolean> =>
+  (await findRow(key.review, context))?.isCounted === 0

@@ -1,0 +1,114 @@
+// Finds what the asker's own thread has left open: its doubts, its waiting corrections, and outages that no channel's list has.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { mentionsIn } from '../../../values/slo-names.ts'
+import { toldOn } from '../../slo/assumptions.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import type { PendingImpact } from '../../slo/pending/impact.ts'
+import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
+import { type ToldOutage, toldOutagesOf } from '../facts/plan.ts'
+import { proposals } from '../offers/proposals.ts'
+import { loadReview } from '../record/load.ts'
+import type { Review } from '../record/review.ts'
+
+/** Words that Nines couldn't place in these slots may have made the outage longer by any amount. */
+const OF_LENGTH = ['relapse', 'start', 'end', 'length']
+
+const correctionTo = (incident: Incident, slo: SloRow | undefined): PendingImpact => ({
+  kind: 'correction',
+  open: 'correction',
+  slo,
+  incident: { ...incident, proposed: undefined },
+  startsAt: incident.startsAt,
+  replaces: incident.proposed?.instead.map(({ startsAt }) => startsAt),
+})
+
+function doubtsAbout(outage: ToldOutage, slos: readonly SloRow[]): PendingImpact[] {
+  const { review, service, incident, facts } = outage
+  const { slo } = service ?? review
+  const now = review.clock.now.epochMilliseconds
+  const startsAt = (incident ?? review.incidents[0])?.startsAt ?? now
+  const part = { kind: 'doubt', open: 'part', startsAt } as const
+  const ends = review.incidents.map(({ endsAt }) => endsAt ?? now)
+  const during = review.incidents[0] && { from: review.incidents[0].startsAt, to: Math.max(...ends) }
+  const hitToo = (other: SloRow): PendingImpact => ({
+    ...part,
+    what: `how long ${other.name} was hit`,
+    slo: other,
+    during,
+  })
+  const unplaced = facts.doubts?.map((doubt) => doubt.unplaced ?? '') ?? []
+  // A service without a name may be any of the others.
+  const others = unplaced.includes('second') ? slos.filter((each) => each.key !== slo?.key).map(hitToo) : []
+  if (service && !slo) return others
+  if (service && slo && !incident) return [hitToo(slo), ...others]
+  if (hasUncountedPart(outage) || (incident && unplaced.some((slot) => OF_LENGTH.includes(slot))))
+    return [{ ...part, slo }, ...others]
+  const worst = incidentAtWorst(outage)
+  const what = worst?.endsAt === null ? "whether it's still down" : 'how long the outage really was'
+  return worst ? [{ ...correctionTo(worst, slo), kind: 'doubt', what }, ...others] : others
+}
+
+/** The questions that a review's stored facts leave open, for each of its services. */
+export async function findDoubts(review: Review, context: Context): Promise<PendingImpact[]> {
+  if (!review.facts) return []
+  const slos = await loadSlos(context)
+  const settle = sloCall('facts', { settled: 'yes', review: review.key.review })
+  return toldOutagesOf(review, slos).flatMap((outage) => doubtsAbout(outage, slos).map((each) => ({ ...each, settle })))
+}
+
+/** The thread's outages that the ledger lacks or has otherwise, with all that waits for a yes, however long it has waited. */
+export async function findUnconfirmed(context: Context): Promise<PendingImpact[]> {
+  const at = context.asker.now.epochMilliseconds
+  // One without calls has been applied to this thread already.
+  const waiting = context.thread.waiting?.flatMap((each) => (each.calls[0] ? { ...each, at } : []))
+  const { subject } = (await proposals.withProposals({ ...context, thread: { ...context.thread, waiting } })).thread
+  if (!subject?.told[0] && !subject?.corrected && !subject?.toldOfOthers) return []
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+  const what = "what you've told me, which isn't logged"
+  return slos.flatMap((slo) =>
+    [
+      ...(subject.corrected ?? []).filter((each) => each.slo === slo.key),
+      ...incidentsOfOutages(toldOn(slo, subject), clock),
+    ].map(
+      (incident): PendingImpact =>
+        incident.proposed?.instead[0]
+          ? correctionTo(incident, slo)
+          : { kind: 'report', what, slo, incident, startsAt: incident.startsAt },
+    ),
+  )
+}
+
+/** A question in a review that names no SLO is about all of its services, even one that has no times yet. */
+async function findOwnDoubts(subject: Subject, context: Context, isOfLedger: boolean): Promise<PendingImpact[]> {
+  // A correction that waits would hide the stored facts, and their doubts with them.
+  const doubts = await findDoubts(await loadReview({ ...subject, corrected: undefined }, context), context)
+  const isOfAll = doubts[0] && !isOfLedger && !mentionsIn(context.exchange?.message ?? '', await loadSlos(context))[0]
+  return doubts.map((each) => (isOfAll && each.during ? { ...each, slo: undefined, during: undefined } : each))
+}
+
+/** @param isOfLedger the budget only has logged incidents, and so lacks the thread's own outages */
+export async function findPendingInThread(context: Context, isOfLedger: boolean): Promise<PendingImpact[]> {
+  const { asker, thread, talkDoubt } = context
+  const { subject } = thread
+  const unconfirmed = await findUnconfirmed(context)
+  const key = { ...placeKey(asker), review: subject?.review ?? '' }
+  const listed = isOfLedger && unconfirmed[0] && (await withStore(context, (store) => store.channelReviews.find(key)))
+  const isOffList = asker.direct || asker.isPrivateThread || (listed && listed.toldBy === 'guests')
+  // "Don't count it" wasn't said of what still waits for a yes.
+  const isOpen = ({ kind, incident }: PendingImpact) =>
+    kind === 'correction' ||
+    (incident?.proposed ? isOffList || !isOfLedger : isOfLedger && isOffList && !(listed && !listed.isCounted))
+  return compact([
+    ...(subject?.review === undefined ? [] : await findOwnDoubts(subject, context, isOfLedger)),
+    ...unconfirmed.filter(isOpen),
+    talkDoubt,
+  ])
+}

@@ -1,0 +1,125 @@
+// Lists what waits in a thread for the rest of its channel: a report or a correction without a yes, and a review's doubts.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { SavedTurn } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import type { Proposal } from '../../../declarations/question-back.ts'
+import { answersTo, type WaitingEntry } from '../../../declarations/question-back.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Subject, Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { readOutages } from '../../../values/outage/options.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
+import type { Listing, PendingImpact } from '../../slo/pending/impact.ts'
+import { hasUncountedPart } from '../facts/doubts.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { loadReview } from '../record/load.ts'
+import { figuresOf } from './counted.ts'
+import { mayList, putRow, removeRow, threadRow } from './rows.ts'
+import { findDoubts, findUnconfirmed } from './thread-pending.ts'
+
+type Report = Pick<Proposal, 'outages' | 'slo'>
+
+/** The new outage that a question back offers to count. */
+function offeredIn({ proposal, question }: WaitingEntry, clock: Clock): Report | undefined {
+  if (proposal) return proposal.outages?.[0] && !proposal.instead?.[0] ? proposal : undefined
+  const { raw } = (question ? answersTo(question) : []).find((each) => each.form === 'would' && each.raw.count) ?? {}
+  return raw && { slo: raw.name, outages: unlessRefused(() => readOutages(raw.outages ?? '', clock)) }
+}
+
+/** A thread's last new outage that waits for a yes, or else one that only has a length, which no other thread counts. */
+function unconfirmedReport({ waiting = [], subject }: Thread, clock: Clock): Report | undefined {
+  const { told = [], slo, isContinued } = subject ?? {}
+  const isLengthOnly = told[0] && !isContinued && told.every(({ from, planned }) => from === undefined && !planned)
+  return (
+    compact(waiting.map((each) => offeredIn(each, clock))).at(-1) ?? (isLengthOnly ? { outages: told, slo } : undefined)
+  )
+}
+
+const bareOutages = (outages: readonly Outage[] | undefined): Outage[] | undefined =>
+  outages?.map(
+    ({ from, day, seconds, percent, running, continues }) =>
+      omitUndefined({ from, day, seconds, percent, running, continues }) as Outage,
+  )
+
+const waitingCorrections = ({ waiting = [] }: Thread): Proposal[] =>
+  waiting.flatMap(({ proposal }) => (proposal && !proposal.outages ? proposal : []))
+
+function toListing(impact: PendingImpact, clock: Clock): Partial<Listing> {
+  const { slo, incident, open, startsAt: about, during, replaces } = impact
+  const subject = { incidents: [], told: [], slo: slo?.name }
+  return { subject, open, about, during, replaces, reported: incident && figuresOf(incident, clock) }
+}
+
+/** A thread has a row while a correction waits in it. */
+async function updateCorrections({ thread, isPublic, writes }: SavedTurn, context: Context): Promise<void> {
+  const waiting = waitingCorrections(thread)
+  if (isDeepStrictEqual(waiting, waitingCorrections(context.thread)) && !(writes && waiting[0])) return
+  const review = threadRow('corrected', context)
+  const found = (await findUnconfirmed({ ...context, thread })).filter(({ kind }) => kind === 'correction')
+  if (!found[0]) return removeRow(review, context)
+  if (!isPublic || !(await mayList(context))) return
+  const clock = await clockOf(context)
+  const parts = found.map((each) => toListing(each, clock))
+  await putRow({ review, kind: 'correction' }, { zone: clock.zone, parts }, found[0].slo, context)
+}
+
+/** A review's unresolved questions are stored under `open/<reviewKey>`, even once its thread has moved on. Only starting over drops them. */
+async function updateDoubts(subject: Subject, turn: SavedTurn, context: Context): Promise<void> {
+  const { thread, isPublic, form } = turn
+  const isLeft = subject.review !== thread.subject?.review
+  const columns = {
+    review: `open/${subject.review}`,
+    kind: 'doubt',
+    ofReview: subject.review,
+    ...(isLeft && { thread: '' }),
+  } as const
+  const review = await loadReview(isLeft ? { ...subject, told: [] } : subject, { ...context, thread })
+  // The review's own row says if an unconfirmed outage lacks a part's times.
+  const isOnList = ({ slo, incident, during }: PendingImpact): boolean =>
+    !subject.incidents[0] && slo === review.slo && !incident && !during && hasUncountedPart(toldOutageOf(review))
+  const isDirect = context.asker.direct && isLeft
+  const isDropped = isLeft ? form === 'start-over' : isOutsideChannels(context.asker)
+  const found = isDropped ? [] : (await findDoubts(review, context)).filter((each) => !isOnList(each))
+  if (!found[0]) return removeRow(columns.review, context)
+  const parts = found.map((each) => toListing(each, review.clock))
+  if ((isPublic || isDirect) && (await mayList(context, isDirect)))
+    await putRow(columns, { zone: review.clock.zone, isDirect, parts }, found[0].slo, context)
+}
+
+/** Call it once the thread is saved. The context has the thread as it was before the turn. */
+export async function listWaiting(turn: SavedTurn, context: Context): Promise<void> {
+  const { thread, isPublic, raw, writes } = turn
+  const before = context.thread
+  const hasLeft = before.wasHeard && before.subject?.review && thread.subject?.review !== before.subject?.review
+  if (thread.settledAt !== before.settledAt || hasLeft) await removeRow(threadRow('later', context), context)
+  await updateCorrections(turn, context)
+  if (writes && thread.subject?.review) await updateDoubts(thread.subject, turn, context)
+  if (before.subject?.review && before.subject.review !== thread.subject?.review)
+    await updateDoubts(before.subject, turn, context)
+  const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
+  if (!mayReport(before) && !mayReport(thread)) return
+  const clock = await clockOf(context)
+  const report = unconfirmedReport(thread, clock)
+  const [old, reported] = [bareOutages(unconfirmedReport(before, clock)?.outages), bareOutages(report?.outages)]
+  // A question that has only timed out stays on the thread's list, and its report is as unconfirmed as before.
+  const isAnswered = (thread.waiting?.length ?? 0) < (before.waiting?.length ?? 0)
+  if (!reported && (isAnswered || (old && (writes || !thread.waiting?.[0]))))
+    await removeRow(threadRow('reported', context), context)
+  // With a target of its own, it's a sum.
+  if (!report?.slo || isDeepStrictEqual(old, reported) || !isPublic || raw?.target || !(await mayList(context))) return
+  const slo = findName(report.slo, await loadSlos(context))
+  if (slo)
+    await putRow(
+      { review: threadRow('reported', context), kind: 'report' },
+      { zone: clock.zone, reported },
+      slo,
+      context,
+    )
+}

@@ -1,0 +1,166 @@
+// Tells the channel what a question has found in its thread, so that no other thread's verdict passes it over.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Context } from '../../../declarations/context.ts'
+import { isAtTopLevel, nameParts } from '../../../declarations/history.ts'
+import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import { cut } from '../../../format/text.ts'
+import { compare } from '../../../math/rational.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
+import { hasReview, type Listing } from '../../slo/pending/impact.ts'
+import { haveSamePhases, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { overlap } from '../../slo/same-outage.ts'
+import { figuresOf, storeCount } from '../channel/counted.ts'
+import { findRow, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { mayBeOutage } from '../imports/picked.ts'
+import type { Counted } from '../questions/model-answer.ts'
+import { placeSpells } from '../record/facts.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
+import { affectedService, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
+import type { Copy } from './copy.ts'
+
+const ROUGHLY_MS = 10 * 60_000
+
+const roundedDown = (at: Ms): Ms => at - (at % ROUGHLY_MS)
+
+async function loggedAround(at: Ms, context: Context): Promise<Ms[]> {
+  const logged = await loadUnplannedIncidents(await loadSlos(context), at - DAY_MS, at + DAY_MS, context)
+  return logged.map(({ incident }) => incident.startsAt)
+}
+
+/** A channel without SLOs may be about anything, so another channel's SLO only counts if its name comes up. */
+async function namedSlo(slo: SloRow | undefined, context: Context): Promise<SloRow | undefined> {
+  const { asker, thread, exchange } = context
+  if (!slo || slo.place === placeOf(asker) || thread.subject?.slo === slo.name) return slo
+  const texts = [
+    (await asker.channelReader?.describe())?.name,
+    exchange?.message,
+    ...(await loadTalk(context)).map(({ text }) => text),
+  ]
+  const spaced = (text = ''): string => ` ${nameParts(cut(text, 600)).join(' ')} `
+  return texts.some((text) => spaced(text).includes(spaced(slo.name))) ? slo : undefined
+}
+
+/** For a known outage whose figures people have put in doubt since. It ends when somebody settles that. */
+export async function listLaterTalk(
+  { slo, incidents, clock }: Review,
+  values: Partial<Listing>,
+  context: Context,
+): Promise<void> {
+  const listing = { zone: clock.zone, about: incidents.at(-1)?.startsAt, ...values }
+  if (await mayList(context)) await putRow({ review: threadRow('later', context), kind: 'talk' }, listing, slo, context)
+}
+
+/** What the built-in reader has found is listed without a size, and only with its rough time. */
+export async function listGuess({ record, review, items, heard }: Copy, context: Context): Promise<void> {
+  const spells = placeSpells(toldOutageOf(review).facts)
+  const [{ from }] = spells
+  const hasMember = items.some(({ isApp, isOutsider }) => !isApp && !isOutsider)
+  // A language model's count is better than any guess.
+  if (from === undefined || !hasMember || context.thread.countedAt || !(await mayList(context))) return
+  const seenAt = heard.lastReport?.at ?? from
+  if (record.incidents.some(({ number, clocked }) => number > 0 || clocked)) {
+    const isStored = review.incidents.every((each) => record.incidents.some((old) => haveSamePhases(old, each)))
+    return isStored ? undefined : listLaterTalk(record, { seenAt }, context)
+  }
+  const listed = await findRow(record.key.review, context)
+  // Undo leaves the row of a review behind, with nothing in it.
+  if (listed && hasReview(listed) && record.lines[0]) return
+  const during = { from: roundedDown(from), to: roundedDown(spells.at(-1)?.to ?? from) + ROUGHLY_MS }
+  const slo = await namedSlo(review.slo, context)
+  // Every question at the top level begins a conversation, and they all read the same talk.
+  const isKnown = (await loadUnloggedOutages(context)).some(
+    (each) =>
+      each.key !== record.key.review &&
+      each.slo?.key === review.slo?.key &&
+      isDeepStrictEqual(each.during, during) &&
+      (each.seenAt ?? seenAt) >= seenAt,
+  )
+  if (isKnown) return
+  const listing = {
+    zone: review.clock.zone,
+    about: during.from,
+    during,
+    seenAt,
+    besides: await loggedAround(from, context),
+  }
+  // Logging the first part mustn't settle a relapse.
+  const again = heard.downAgain &&
+    heard.downAgain.at >= during.to && { from: heard.downAgain.at - 60_000, to: heard.downAgain.at + 60_000 }
+  const parts = again ? [{}, { during: again }] : undefined
+  await putRow({ review: record.key.review, kind: 'guess' }, { ...listing, parts }, slo, context)
+}
+
+/**
+ * Trouble in a thread that couldn't be read in full has no bound. A whole read ends that, and so does logging or dismissing it.
+ * @param copy what could be read
+ * @param isOfIncident the question itself says that there was an outage
+ */
+export async function listUnread(
+  record: Review,
+  copy: Copy | undefined,
+  isOfIncident: boolean,
+  context: Context,
+): Promise<void> {
+  const { asker, thread } = context
+  const { missing } = (await asker.recent?.()) ?? {}
+  const review = threadRow('unread', context)
+  const listed = await findRow(review, context)
+  if ((!missing && !listed) || !(await mayList(context))) return
+  if (!missing) return removeRow(review, context)
+  const report = copy && (copy.isOutage || mayBeOutage(copy.heard)) ? copy.heard.lastReport : undefined
+  const isTrouble = report !== undefined || isOfIncident || asker.incidentChannel !== undefined
+  // If a read fails, what the thread last showed still counts.
+  const isKnown = loggedIncidents(record)[0] || (!copy && (thread.wasHeard || record.incidents[0]))
+  if (isKnown || (!isTrouble && (missing !== 'slow' || isAtTopLevel(asker)))) return
+  const { seenAt: before }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  const about = report?.at ?? before ?? copy?.items.at(-1)?.at ?? asker.now.epochMilliseconds
+  if (isTrouble ? about <= Math.max(before ?? 0, thread.settledAt ?? 0) : before) return
+  const listing = {
+    zone: record.clock.zone,
+    about,
+    seenAt: isTrouble ? about : undefined,
+    besides: await loggedAround(about, context),
+  }
+  await putRow({ review, kind: 'unread' }, listing, await namedSlo(record.slo, context), context)
+}
+
+/** Remembers what a language model has had counted. Returns false if that was no outage of the team's, or may not be listed. */
+export async function listCounted({ record, review, counts }: Counted, context: Context): Promise<boolean> {
+  const { clock } = review
+  const talk = await loadTalk(context)
+  const hasSlos = (await loadSlos(context)).some(({ place }) => place === placeOf(context.asker))
+  // With a target of its own, or with neither an SLO nor a thread, it's a sum.
+  const real = counts.filter(
+    ({ slo, incidents, openStart }) => (incidents[0] || openStart) && (slo || (talk[0] && !(hasSlos && review.target))),
+  )
+  if (!real[0] || !(await mayList(context))) return false
+  const seenAt = lastChange(talk) || clock.now.epochMilliseconds
+  for (const count of real) {
+    const known = record.incidents.filter((each) => affectedService(record, each).slo?.key === count.slo?.key)
+    const isFirst = !record.incidents[0] && count.slo?.key === real[0].slo?.key
+    const source = { seenAt, ...(isFirst && { review: record.key.review }) }
+    await storeCount({ ...count, slo: await namedSlo(count.slo, context) }, known, source, clock, context)
+  }
+  if ((await findRow(record.key.review, context))?.kind === 'guess') await removeRow(record.key.review, context)
+  // Added time is an outage of its own by now. A larger share or count of the same time is a correction.
+  const parts = record.incidents.flatMap((old): Partial<Listing> | [] => {
+    const next = review.incidents.find(({ id }) => id === old.id) ?? old
+    const isWorse = (phase: Incident): boolean =>
+      splitIntoPhases(old).some((each) => overlap(each, phase) && compare(shareAsRatio(phase), shareAsRatio(each)) > 0)
+    const subject = { ...NO_SUBJECT, slo: affectedService(record, old).slo?.name }
+    return splitIntoPhases(next).some(isWorse) ||
+      Number(next.failed) > Number(old.failed ?? 0) ||
+      next.planned < old.planned
+      ? { subject, open: 'correction', reported: figuresOf(next, clock), replaces: [old.startsAt] }
+      : []
+  })
+  await (parts[0] ? listLaterTalk(record, { parts }, context) : removeRow(threadRow('later', context), context))
+  return true
+}

@@ -1,0 +1,165 @@
+// The buttons under an answer about an outage: **Log 14:05–14:41, 58%** or **Update to …**, with **Change**.
+//
+// A button carries the values that it shows, and nobody's words.
+
+import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { ranked } from '../../../declarations/parts.ts'
+import { type Button, compact, type Maybe, type Reply } from '../../../declarations/reply.ts'
+import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { countText, plural } from '../../../format/numbers.ts'
+import { cut, shortened } from '../../../format/text.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { printPhase } from '../../../values/outage/phases.ts'
+import { printOutages } from '../../../values/outage/print.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { dateTimeText, lengthText } from '../../../values/time.ts'
+import { isShareOpen, percentText } from '../../slo/assumptions.ts'
+import { channelToShareWith, loadSlos } from '../../slo/command-context.ts'
+import { incidentToOutages } from '../../slo/incident-time.ts'
+import { haveSameCost } from '../../slo/phases.ts'
+import { isDismissedHere, isMember } from '../channel/rows.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { placeSpells } from '../record/facts.ts'
+import { timeBeside } from '../record/instants.ts'
+import { loadReview } from '../record/load.ts'
+import {
+  affectedService,
+  hasSeveralServices,
+  loggedIncidents,
+  type Review,
+  type ReviewedIncident,
+} from '../record/review.ts'
+import { UNKNOWN_END } from './outage-edits.ts'
+
+/** The smallest platform's limit for a button. */
+const LONGEST_LABEL = 75
+
+/** One outage that the ledger lacks or has otherwise. */
+export interface Loggable {
+  /** As a button shows it, phase by phase. */
+  readonly shown: readonly string[]
+  /** The options of the call that logs it. */
+  readonly raw: Readonly<Record<string, string | undefined>>
+  /** Its end or its share is unknown, so it takes a form. */
+  readonly isOpen: boolean
+  readonly isUpdate?: boolean
+}
+
+/** @param outage an incident, or only a start if nobody knows the end */
+export function toLoggable(outage: Incident | Ms, name: string | undefined, clock: Clock): Loggable {
+  const { zone } = clock
+  if (typeof outage === 'number')
+    return { shown: [], raw: { phases: `${dateTimeText(outage, zone)} ${zone}${UNKNOWN_END}`, name }, isOpen: true }
+  const { failed, planned, clocked, startsAt } = outage
+  const phases = incidentToOutages(outage, clock).map((each) => ({ percent: 100, ...each }))
+  const shown = phases.map(({ from, seconds, running, percent }, at) => {
+    const start = from && timeBeside(from, at > 0 ? startsAt : clock.now.epochMilliseconds, zone)
+    const end = from && timeBeside(from + 1000 * seconds, from, zone)
+    const time = start ? (running ? `since ${start}` : `${start}–${end}`) : lengthText(seconds)
+    const count = failed && at === phases.length - 1 && `${countText(Number(failed))} failed`
+    return compact([time, !(failed && percent === 100) && percentText(percent), count, planned && 'planned']).join(', ')
+  })
+  const printed = clocked && !planned ? phases.map((each) => printPhase(each, zone)) : [printOutages(phases)]
+  return { shown, raw: { phases: printed.join('; '), failed: failed ?? undefined, name }, isOpen: isShareOpen(outage) }
+}
+
+/** What a review has that the ledger doesn't. `record` is the review as it's stored. */
+export function findLoggable(review: Review, record = review): Loggable[] {
+  const [{ from }] = placeSpells(toldOutageOf(review).facts)
+  if (!review.incidents[0]) return from === undefined ? [] : [toLoggable(from, review.slo?.name, review.clock)]
+  return review.incidents.flatMap((incident) => {
+    const old = record.incidents.find(({ id }) => id === incident.id)
+    if (old && incident.number > 0 && haveSameCost(old, incident)) return []
+    const found = toLoggable(incident, affectedService(review, incident).slo?.name, review.clock)
+    const another = old ? 'no' : review.incidents[1] && 'yes'
+    return { ...found, raw: { ...found.raw, another }, isUpdate: incident.number > 0 }
+  })
+}
+
+/** @param suffix what the label has to say besides, such as the SLO */
+export function logLabel(all: readonly Loggable[], suffix = ''): string {
+  const verb = all.every(({ isUpdate }) => isUpdate) ? 'Update' : 'Log'
+  if (all.some(({ isOpen }) => isOpen)) return `${verb}…`
+  const isMixed = new Set(all.map(({ raw }) => raw.name)).size > 1
+  const each = all.map(({ shown, raw }) => `${shown.join('; ')}${isMixed && raw.name ? ` on ${raw.name}` : ''}`)
+  const [first, ...more] = all.flatMap(({ shown }) => shown)
+  const [lead, room] = [verb === 'Log' ? verb : 'Update to', LONGEST_LABEL - suffix.length]
+  const whole = `${lead} ${each.join('; ')}`
+  const short = whole.length <= room || !more[0] ? whole : `${lead} ${first} and ${plural(more.length, 'more phase')}`
+  return shortened(short, room) + suffix
+}
+
+/** What the label says of where the outage goes, and whether the press shares the review's lines. */
+export async function destinationOf(review: Review, context: Context): Promise<{ suffix: string; sharing?: 'yes' }> {
+  const { slo, subject } = review
+  if (hasSeveralServices(review) || loggedIncidents(review)[0]) return { suffix: '' }
+  if (!slo)
+    return { suffix: subject.target ? ` (${subject.target}%${subject.window ? ` over ${subject.window}` : ''})` : '' }
+  const channel = await channelToShareWith(slo, context.asker)
+  if (channel) return { suffix: ` and share with ${cut(channel, 20)}`, sharing: 'yes' }
+  const own = (await loadSlos(context)).filter(({ place }) => place === placeOf(context.asker))
+  return { suffix: own.length === 1 && own[0]?.key === slo.key ? '' : ` on ${cut(slo.name, 30)}` }
+}
+
+export async function logButtons(all: readonly Loggable[], review: Review, context: Context): Promise<Maybe<Button>[]> {
+  if (!all[0] || context.asker.readOnly) return []
+  const talk = await loadTalk(context)
+  const { target, window } = review.slo ? {} : review.subject
+  const { suffix, sharing } = await destinationOf(review, context)
+  const common = { target: target?.toString(), window, until: talk[0] && `${lastChange(talk)}`, sharing }
+  const open = all.find(({ isOpen }) => isOpen)
+  const form = sloCall('change-outage', { ...(open ?? all[0]).raw, ...common, logs: 'yes' })
+  if (open) return [context.button(logLabel([open]), form)]
+  const calls = all.map(({ raw }) => sloCall('log-outage', { ...raw, ...common }))
+  return [context.answerButton(logLabel(all, suffix), allOf(calls)), !all[1] && context.button('Change', form)]
+}
+
+/** Opens the form with a stored outage's phases. Sending it settles the talk until then. */
+export function changeCall(record: Review, incident: ReviewedIncident, until: string): Call {
+  const name = affectedService(record, incident).slo?.name
+  const target = name ? undefined : (record.target ?? undefined)
+  return sloCall('change-outage', {
+    ...toLoggable(incident, name, record.clock).raw,
+    target,
+    another: 'no',
+    until,
+    logs: 'yes',
+  })
+}
+
+/** Puts the row first, in place of a reply's own button that logs. */
+export function withLogButtons(reply: Reply, row: readonly Maybe<Button>[]): Reply {
+  if (!compact(row)[0]) return reply
+  const withoutLog = <T extends object>(each: T): T =>
+    'buttons' in each
+      ? { ...each, buttons: (each.buttons as Button[]).filter(({ label }) => !label.startsWith('Log ')) }
+      : each
+  return {
+    ...reply,
+    blocks: reply.blocks.map(withoutLog),
+    parts: [ranked('answer', ...row), ...(reply.parts ?? []).map(withoutLog)],
+  }
+}
+
+/** Makes Log the first button under an answer about an outage that people have told Nines, unless a question about it comes first. */
+export async function withOwnLogButton(reply: Reply, { form, raw }: Call, context: Context): Promise<Reply> {
+  const { asker, thread, heardReview } = context
+  const isAboutIt = ['measure', 'would', 'postmortem', 'recall', 'why'].includes(form) || raw.part === 'summary'
+  const isOpen = reply.awaits || reply.answer.doubts?.[0] || reply.answer.hypothetical || thread.waiting?.[0]
+  const subject = reply.thread?.subject ?? thread.subject
+  if (!isAboutIt || isOpen || raw.incident || heardReview || asker.direct || !subject?.review || !subject.told[0])
+    return reply
+  const review = await loadReview(subject, context)
+  const loggable = review.slo && review.incidents.every(({ clocked }) => clocked) ? findLoggable(review) : []
+  if (
+    !loggable[0] ||
+    loggable.some((each) => each.isOpen) ||
+    (await isDismissedHere(review, context)) ||
+    !(await isMember(asker))
+  )
+    return reply
+  return withLogButtons(reply, (await logButtons(loggable, review, context)).slice(0, 1))
+}

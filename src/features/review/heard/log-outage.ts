@@ -1,0 +1,205 @@
+// What **Log** and **Change** do: save the outage that the button shows, log it, and go on to the thread's lines.
+
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Overwrite } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { type Args, optional } from '../../../declarations/option.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { compact, type Field, type Maybe, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { printOutages } from '../../../values/outage/print.ts'
+import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
+import { HOUR_MS } from '../../../values/time.ts'
+import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
+import { isAlike } from '../../slo/log-incident.ts'
+import { yesOrNo } from '../../slo/options.ts'
+import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
+import { hasReview } from '../../slo/pending/impact.ts'
+import { overlap } from '../../slo/same-outage.ts'
+import { dropRecounted } from '../channel/counted.ts'
+import { listReview } from '../channel/remember.ts'
+import { checkMember } from '../channel/rows.ts'
+import { logOnce } from '../editing/log-review.ts'
+import { describeOverwrite, editReply } from '../editing/save-and-reply.ts'
+import { shareFromNowOn } from '../editing/share-lines.ts'
+import { reviewHere } from '../imports/preview.ts'
+import { loadReview, threadReview } from '../record/load.ts'
+import { freeText } from '../record/options.ts'
+import {
+  affectedService,
+  loggedIncidents,
+  NO_SUBJECT,
+  type Review,
+  type ReviewedIncident,
+  unloggedIncidents,
+} from '../record/review.ts'
+import { toLoggable } from './log-buttons.ts'
+import { type Given, OUTAGE_OPTIONS, type OutagePlan, parseGiven, planOutage, withFailed } from './outage-edits.ts'
+import { ADD_LINES } from './thread-lines.ts'
+
+export const SHARING = { sharing: optional(yesOrNo, "Whether the SLO's channel gets the review's lines") }
+export const LOGS = { logs: optional(yesOrNo, "Whether it's logged too. A button from before 1.9 only saves it") }
+
+const OPTIONS = {
+  ...OUTAGE_OPTIONS,
+  ...SHARING,
+  until: optional(freeText, 'The last message that it rests on'),
+  review: optional(freeText, 'Its review, in case the thread no longer has it'),
+}
+type Arguments = Args<typeof OPTIONS>
+
+/** Throws a Refusal if an old button says "still down" although people have written since. It would count all the time in between. */
+async function checkStillRunning({ incidents, isEndUnknown }: Given, until: number, context: Context): Promise<void> {
+  const isOld = context.asker.now.epochMilliseconds - until > HOUR_MS
+  if (isEndUnknown || incidents.at(-1)?.endsAt !== null || !isOld) return
+  if (lastChange(await loadTalk(context)) > until)
+    throw new Refusal('changed-since', "That button says it's still down, but people have written since. Ask me again.")
+}
+
+async function plan(args: Arguments, context: Context): Promise<OutagePlan & { readonly given: Given }> {
+  const given = withFailed(parseGiven(args.phases, await threadReview(context), true), args.failed)
+  return { given, ...(await planOutage(given, args, context)) }
+}
+
+async function overwriteOf(args: Arguments, call: Call, context: Context): Promise<Overwrite | undefined> {
+  const { record, edits } = await plan(args, await withListedReview(args, context))
+  return describeOverwrite(record, edits, call)
+}
+
+/** A reminder's button outlives its thread's memory, and that thread may have gone on to another incident. */
+async function withListedReview({ review }: Arguments, context: Context): Promise<Context> {
+  if (!review || review === context.thread.subject?.review) return context
+  const listed = (await loadChannelList(context)).find(
+    (each) => each.review === review && hasReview(each) && !each.isElsewhere,
+  )
+  const subject = { ...NO_SUBJECT, ...listed?.subject, told: [], review }
+  return { ...context, thread: { ...context.thread, subject } }
+}
+
+/** @param isFresh somebody has just seen its values in the form */
+async function saveOutage(args: Arguments, isFresh: boolean, context: Context): Promise<[Reply, Given]> {
+  await reviewHere(context)
+  const { given, record, edits, oldObjective } = await plan(args, context)
+  if (!isFresh) await checkStillRunning(given, Number(args.until), context)
+  const remark = `It now counts against ${record.slo?.name ?? `${record.target}%`}.`
+  const reply = await editReply(record, edits, context, oldObjective && { oldObjective, remark })
+  const settledAt = Math.max(Number(args.until) || 0, context.thread.settledAt ?? 0) || undefined
+  return [{ ...reply, thread: { subject: record.subject, ...reply.thread, settledAt } }, given]
+}
+
+interface Logging {
+  /** Picks the incidents to log. */
+  isMeant(incident: Incident): boolean
+  readonly sharing: string | undefined
+  /** The call that adds the thread's lines. */
+  readonly lines: Maybe<Call>
+}
+
+/** Logs an outage that has just been saved. The reply's Undo only takes back the logging, so the outage is then unconfirmed again. */
+export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Logging, asked: Context): Promise<Reply> {
+  const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
+  const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
+  const incidents = unloggedIncidents(review).filter(isMeant)
+  const { slo } = affectedService(review, incidents[0])
+  if (!incidents[0]) {
+    const isUpdate = saved.changed && loggedIncidents(saved.receipts?.[0]?.before ?? review)[0]
+    const lack = !review.incidents[0] && caveat("I can't log it without an end, so it stays unconfirmed.")
+    return { ...withParts(saved, lack), nextCalls: isUpdate ? [] : compact([lines]) }
+  }
+  if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
+  // That call asks for the SLO, or says why this channel can't log on it.
+  if (!slo || !mayLog(slo, context.asker))
+    return { ...saved, nextCalls: compact([lines, sloCall('log-review', { review: review.key.review })]) }
+  const when = printOutages(incidents.flatMap(({ reported = [] }) => reported))
+  const logged = await logOnce.call({ name: slo.name, when, after: '0' }, context)
+  const thread = { ...saved.thread, ...logged.thread }
+  // Loading another thread's review of the same outage gives its lines to the logged incident.
+  for (const { kind, incident, subject, review: key } of await loadUnloggedOutages(context))
+    if (kind === 'review' && incident && incidents.some((each) => overlap(each, incident)))
+      await loadReview({ ...subject, review: key }, { ...context, thread: {} })
+  const sharedWith = sharing && (await shareFromNowOn(await loadReview(thread.subject ?? NO_SUBJECT, context), context))
+  const notice = sharedWith && `Everybody in ${sharedWith} can read this review's lines and actions, later ones too.`
+  return { ...withParts(logged, caveat(notice)), thread, nextCalls: compact([lines]), saysWhoSees: Boolean(notice) }
+}
+
+export const logCounted = subcommand({
+  about: 'Log the outage that an answer has counted, with the lines of its thread',
+  hidden: 'plumbing',
+  changes: true,
+  options: { ...OPTIONS, was: optional(freeText, 'From the form: the phases that it was opened with') },
+  overwrites: (args, context, raw): Promise<Overwrite | undefined> =>
+    overwriteOf(args, sloCall('log-outage', raw), context),
+  async run({ was, ...args }, asked): Promise<Reply> {
+    await checkMember(asked)
+    const context = { ...(await withListedReview(args, asked)), mayReport: false }
+    const [saved, given] = await saveOutage(args, was !== undefined, context)
+    const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, context)
+    if (was && !given.isEndUnknown) {
+      const slo = findName(args.name ?? '', await loadSlos(context)) ?? review.slo
+      await dropRecounted({ slo, incidents: parseGiven(was, review).incidents }, review.clock, context)
+    }
+    const isMeant = (incident: ReviewedIncident): boolean =>
+      (!args.name || nameKey(affectedService(review, incident).name) === nameKey(args.name)) &&
+      given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
+    const lines = context.overhears && args.until && sloCall('add-lines')
+    return logSaved(saved, { isMeant, sharing: args.sharing, lines }, context)
+  },
+})
+
+/** The **Keep** button of 1.8. */
+export const keepOutage = subcommand({
+  about: 'Save the outage that an answer has counted, without logging it',
+  hidden: 'plumbing',
+  changes: true,
+  options: { ...OPTIONS, lines: optional(yesOrNo, "From the form: whether to add a button for the thread's lines") },
+  overwrites: (args, context, raw): Promise<Overwrite | undefined> =>
+    overwriteOf(args, sloCall('keep-outage', raw), context),
+  async run({ lines, ...args }, context): Promise<Reply> {
+    const [reply] = await saveOutage(args, lines !== undefined, context)
+    return withParts(reply, ranked('first', lines === 'yes' && context.answerButton(ADD_LINES, sloCall('add-lines'))))
+  },
+})
+
+export async function objectiveField(review: Review, context: Context): Promise<Field | undefined> {
+  if (review.slo || review.service) return undefined
+  const slos = usualSlos(await loadSlos(context), placeOf(context.asker)).slice(0, 25)
+  const options = slos.map(({ name }) => ({ value: name, label: name }))
+  return options[0]
+    ? { name: 'name', label: 'Which service was it?', picks: 'choice', options, optional: true }
+    : { name: 'target', label: "What's your SLO?", placeholder: '99.9', value: review.target ?? '', optional: true }
+}
+
+export const SHARING_TEXT = " The SLO's channel then gets this review's lines and actions."
+
+export const changeOutage = subcommand({
+  about: 'A form to correct the outage that an answer has counted, and log it',
+  hidden: 'plumbing',
+  options: { ...OPTIONS, ...LOGS },
+  async run({ phases, failed, name, target, until, sharing }, context, { logs, ...raw }): Promise<Reply> {
+    const review = await reviewHere(context)
+    const fields = compact<Field>([
+      { name: 'phases', label: 'When was it down, and for how many?', value: phases },
+      failed && { name: 'failed', label: 'Failed requests', value: failed, optional: true },
+      !name && !target && (await objectiveField(review, context)),
+    ])
+    const about = `Put a “;” between phases, as in “14:02-14:20 100%; since 14:20 30%”. If nobody gave a share, I've put 100%.${sharing ? SHARING_TEXT : ''}`
+    // If the other button was pressed first, other times correct that outage.
+    const [only, other] = review.incidents
+    const isSaved = only && !other && toLoggable(only, name, review.clock).raw.phases === phases
+    const values = { ...raw, ...(isSaved && { another: 'no' }), phases: '', failed: '' }
+    const submit = logs
+      ? sloCall('log-outage', { ...values, was: phases })
+      : sloCall('keep-outage', { ...values, lines: until && 'yes' })
+    const form = context.form(
+      logs ? 'Log the outage' : 'Change the outage',
+      about,
+      fields,
+      submit,
+      sloCall('change-outage', { ...raw, logs }),
+    )
+    return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  },
+})

@@ -1,0 +1,96 @@
+// Asks a thread once, on the next weekday, about an outage that nobody has logged or dismissed.
+
+import type { Poster } from '../../../declarations/adapter.ts'
+import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
+import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { ChannelReviewRow } from '../../../store/schema.ts'
+import type { Store } from '../../../store/store.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { OPEN } from '../../slo/command-context.ts'
+import { readChannelList } from '../../slo/pending/channel-list.ts'
+import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { type Listing, outageText } from '../../slo/pending/impact.ts'
+import { postInThread, tokenFor } from '../actions/post.ts'
+import { withoutLogged } from '../record/channel.ts'
+import { logLabel, toLoggable } from './log-buttons.ts'
+
+const OLDEST_MS = 7 * DAY_MS
+/** A stored call is deleted 90 days after its time, so the reminder's are dated far ahead. */
+const KEPT_MS = 100 * 365 * DAY_MS
+
+/** What is still worth asking about of a row. */
+async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Promise<UnloggedOutage[]> {
+  const now = clock.now.epochMilliseconds
+  if (await store.actions.isMuted(row.workspace, row.place)) return []
+  const open = (await readChannelList(store, row, now)).filter(
+    ({ key, slo, startsAt, incident, isDismissed, isJoined }) => {
+      const isOnItsSlo = slo?.place === row.place || (slo?.shared === OPEN && slo.place === row.countsIn)
+      return (
+        key === row.review &&
+        isOnItsSlo &&
+        !isDismissed &&
+        !isJoined &&
+        !incident?.planned &&
+        now - startsAt < OLDEST_MS
+      )
+    },
+  )
+  return withoutLogged(open, clock, { store: async () => store })
+}
+
+async function buildReminder(
+  row: ChannelReviewRow,
+  outages: readonly UnloggedOutage[],
+  store: Store,
+  clock: Clock,
+): Promise<Reply> {
+  const button = async (label: string, call: Call, act: 'answer' | 'call' = 'answer'): Promise<Button> => ({
+    label,
+    token: await tokenFor({ act, call }, row.workspace, store, clock.now.epochMilliseconds + KEPT_MS),
+  })
+  const all = outages.map(({ incident, startsAt, name }) => {
+    const found = toLoggable(incident ?? startsAt, name, clock)
+    // By now, "still down" is most likely out of date.
+    return incident?.endsAt ? found : incident?.phases ? { ...found, isOpen: true } : toLoggable(startsAt, name, clock)
+  })
+  const common = {
+    review: row.ofReview ?? (row.kind === 'counted' ? undefined : row.review),
+    until: `${outages[0]?.seenAt ?? row.changedAt}`,
+  }
+  const open = all.find(({ isOpen }) => isOpen)
+  const log = open
+    ? await button('Log…', sloCall('change-outage', { ...open.raw, ...common, logs: 'yes' }), 'call')
+    : await button(logLabel(all), allOf(all.map(({ raw }) => sloCall('log-outage', { ...raw, ...common }))))
+  const dismiss = await button("Don't count it", sloCall('count-listed', { review: row.review, counts: 'no' }))
+  const which = outages.map((each) => outageText(each, clock)).join('; ')
+  return {
+    look: 'question',
+    blocks: [
+      text(bold('Should I log this outage?'), ` It's still unconfirmed (${which}). I won't ask again.`),
+      ...buttons([log, dismiss]),
+    ],
+    answer: { type: 'reminder' },
+  }
+}
+
+async function remind(row: ChannelReviewRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
+  const { zone, origin = { room: '', thread: row.thread } }: Listing = JSON.parse(row.subject)
+  const dueAt = row.remindAt ?? 0
+  const outages = await loadOpen(row, store, { now, zone })
+  const reply = outages[0] && (await buildReminder(row, outages, store, { now, zone }))
+  if (!(await store.channelReviews.moveReminder(row, dueAt, 0)) || !reply) return
+  const posted = await postInThread(row, { ...origin, zone, at: 0 }, reply, `unconfirmed-${row.review}`, poster)
+  if (posted.outcome === 'later') await store.channelReviews.moveReminder(row, 0, dueAt)
+}
+
+/** Sends the reminders that are due. Each is claimed in the store first, so it goes out at most once. */
+export async function askAboutUnconfirmed(
+  store: Store,
+  poster: Poster,
+  now: Temporal.Instant,
+  onProblem: (error: unknown) => void,
+): Promise<void> {
+  for (const row of await store.channelReviews.toRemind(now.epochMilliseconds))
+    await remind(row, store, poster, now).catch(onProblem)
+}

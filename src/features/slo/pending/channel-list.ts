@@ -1,0 +1,202 @@
+// Reads a channel's list of what isn't confirmed, and decides who sees what of it.
+
+import { hash } from 'node:crypto'
+import type { Asker, Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { ListedOutage } from '../../../store/channel-reviews.ts'
+import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import type { Store } from '../../../store/store.ts'
+import { isOfSubject } from '../../../values/review/unlogged.ts'
+import { findName, placeOf, readable } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { loadSlos, OPEN, placeKey, usualSlos, withStore } from '../command-context.ts'
+import { incidentsOfOutages } from '../incident-time.ts'
+import { periodAt } from '../ledger.ts'
+import { isAlike } from '../log-incident.ts'
+import { hasReview, isAccountedFor, isInPeriod, isOnSlo, type Listing, type UnloggedOutage } from './impact.ts'
+
+declare module '../../../declarations/context.ts' {
+  interface Context {
+    /** A draft for outsiders only gets the review that it's about. */
+    readonly hidesOtherReviews?: boolean | undefined
+  }
+}
+
+/** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
+export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
+  const { slo, service, target } = subject
+  const name = slo ?? service
+  if (name !== undefined) return findName(name, slos)
+  const usual = usualSlos(slos, place)
+  const isOtherTarget = target !== undefined && target !== Number(usual[0]?.target)
+  return usual.length > 1 || isOtherTarget ? undefined : usual[0]
+}
+
+function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloRow | undefined, quietMs: Ms) {
+  if (!hasReview(row)) return 'nobody has confirmed it'
+  if (!incident) return "I don't know its length"
+  if (!slo) return "I don't know its SLO"
+  if (incident.endsAt === null && quietMs >= DAY_MS) return 'nobody has said when it ended'
+  if (row.toldBy === 'unknown') return "I don't know who reported it"
+  return row.toldBy === 'both' ? 'a guest has changed it' : undefined
+}
+
+/** A row has one impact, unless it stands for several reports or doubts. */
+function parseRow(
+  row: ListedOutage,
+  slos: readonly SloRow[],
+  place: string,
+  now: Ms,
+  given?: Listing,
+): UnloggedOutage[] {
+  const { kind, thread, service, outages, listedAt, changedAt, toldBy } = row
+  const { parts, ...listing }: Listing = given ?? JSON.parse(row.subject)
+  if (parts) return parts.flatMap((part) => parseRow(row, slos, place, now, { ...listing, ...part }))
+  const { subject, zone, about = listedAt, joined, reported, namesake, stranger: other, isWithdrawn, ...rest } = listing
+  // Nothing says that there was any trouble in that thread, so it only holds things up for a day.
+  if (kind === 'unread' && !rest.seenAt && now - listedAt > DAY_MS) return []
+  const isFirst = isOfSubject(row, subject)
+  const stranger = isFirst ? other : undefined
+  const isByName = row.place !== place && namesake !== undefined
+  const named = stranger ?? (isFirst ? (isByName ? namesake : undefined) : (service ?? ''))
+  const seen =
+    row.place === place ? slos : slos.filter((it) => it.place === place && (it.shared === OPEN || it.name === namesake))
+  const slo = named === undefined ? findSubjectSlo(subject, seen, place) : findName(named, seen)
+  // An outage without a day happened when it was told.
+  const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
+  const [first, ...others] = incidentsOfOutages(joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'), then)
+  const name = slo?.name ?? stranger ?? service ?? subject.slo ?? subject.service ?? ''
+  const seenAt = rest.seenAt ?? (first && changedAt)
+  const all = [first, ...(reported ? others : [])].map((incident) => ({
+    ...{ ...rest, kind, thread, zone, name, slo, incident, changedAt, toldBy, seenAt },
+    key: row.review,
+    review: row.ofReview ?? row.review,
+    subject: kind === 'counted' ? { ...subject, told: reported ?? [] } : subject,
+    startsAt: incident?.startsAt ?? about,
+    isDismissed: !row.isCounted || isWithdrawn === true,
+    isUnrelated: !slo && !stranger && (name !== '' || subject.target !== undefined),
+    isJoined: joined !== undefined,
+    isApart: subject.isApart,
+    doubt: doubtAbout(row, incident, slo, now - (seenAt ?? now)),
+  }))
+  if (row.place === place) return all
+  if (!slo || joined) return []
+  const isOver = (each: UnloggedOutage): boolean =>
+    slo.shared !== OPEN && !isInPeriod(each, periodAt(slo, Temporal.Instant.fromEpochMilliseconds(now)))
+  return all.filter((each) => !isOver(each)).map((each) => ({ ...withoutWords(each), link: each.link }))
+}
+
+/** Nothing but an outage's times and shares leaves its channel. Its key changes with them, so that a dismissal covers no others. */
+function withoutWords({ incident, link, origin, ...outage }: UnloggedOutage): UnloggedOutage {
+  const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
+  const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
+  const identity = [outage.name, incident ? figures : [outage.key, outage.startsAt, outage.seenAt]]
+  return {
+    ...outage,
+    key: hash('sha256', JSON.stringify(identity), 'base64url').slice(0, 12),
+    thread: '',
+    subject: { incidents: [], told: [] },
+    incident: incident && { ...figures, number: 0, slo: incident.slo, note: '' },
+    isElsewhere: true,
+  }
+}
+
+/** Leaves out what another row has made needless: a guess or a report whose outage is known by now, and a dismissed review's doubts. */
+function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOutage[] {
+  const dismissals = new Set(
+    all.flatMap(({ kind, key, isDismissed }) => (kind === 'dismissal' && isDismissed ? key : [])),
+  )
+  function isSuperseded(outage: UnloggedOutage): boolean {
+    const { kind, review, name, incident, zone } = outage
+    if (kind === 'dismissal') return true
+    if (incident && (hasReview(outage) || outage.open)) return kind === 'doubt' && isOfDismissed(review)
+    if (hasReview(outage) && kind !== 'counted') return all.some((it) => it.kind === 'counted' && it.review === review)
+    if (kind === 'doubt' && isOfDismissed(review)) return true
+    const isOfSame = (each: UnloggedOutage): boolean => each.name === name || (!name && each.thread === outage.thread)
+    const known = compact(all.map((each) => hasReview(each) && isOfSame(each) && each.incident))
+    if (incident) return known.some((each) => isAlike(each, incident, zone))
+    return isAccountedFor(outage, known, { now: Temporal.Instant.fromEpochMilliseconds(now), zone })
+  }
+  const isOfDismissed = (review: string): boolean => all.some(({ key, isDismissed }) => isDismissed && key === review)
+  return all
+    .filter((each) => !isSuperseded(each))
+    .map((each) => (dismissals.has(each.key) ? { ...each, isDismissed: true } : each))
+}
+
+/**
+ * All that a channel's members see: its own rows, and the figures that other channels have on its SLOs. The last changed comes first.
+ * @param earlier in a direct chat, the keys of its own reviews, which are all that it sees
+ */
+export async function readChannelList(
+  store: Store,
+  channel: InPlace,
+  now: Ms,
+  earlier?: readonly string[],
+): Promise<UnloggedOutage[]> {
+  const { workspace, place } = channel
+  const rows = await store.channelReviews.outages(channel, now)
+  if (rows.length === 0) return []
+  const slos = readable(await store.slos.list(workspace, place), place)
+  const isShown = ({ review, ofReview, subject }: ListedOutage): boolean =>
+    earlier ? earlier.includes(ofReview ?? review) : !(JSON.parse(subject) as Listing).isDirect
+  return withoutSuperseded(
+    rows.filter(isShown).flatMap((row) => parseRow(row, slos, place, now)),
+    now,
+  )
+}
+
+/** The figures that other channels have on the SLOs that are open to the asker's. A private owner's only reach an incident's channel. */
+async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context): Promise<UnloggedOutage[]> {
+  const { asker } = context
+  const open = (await loadSlos(context)).filter(({ shared, place }) => shared === OPEN && place !== placeOf(asker))
+  const found = [...Map.groupBy(open, ({ place }) => place)].map(async ([place, slos]) => {
+    const all = await withStore(context, (store) =>
+      readChannelList(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
+    )
+    const isOwn = ({ review, isElsewhere }: UnloggedOutage) => isElsewhere && own.some((each) => each.review === review)
+    const others = all.filter((each) => !each.isJoined && !isOwn(each) && slos.some((slo) => isOnSlo(each, slo)))
+    const showsAll =
+      !others[0] || asker.incidentChannel || (await asker.channelReader?.describe(place))?.isPrivate === false
+    return others.filter(({ isElsewhere }) => isElsewhere || showsAll).map(withoutWords)
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/**
+ * The rows that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
+ * company gets no review that touches another channel's SLO, since it couldn't see that logged.
+ */
+export async function loadChannelList(context: Context): Promise<UnloggedOutage[]> {
+  const { asker, thread } = context
+  const earlier = isOutsideChannels(asker)
+    ? compact([thread.subject?.review, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
+    : undefined
+  if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
+    return []
+  const channel = placeKey(asker)
+  const all = await withStore(context, (store) => readChannelList(store, channel, asker.now.epochMilliseconds, earlier))
+  if (!asker.isOutsider) return earlier ? all : [...all, ...(await loadOnOpenSlos(all, context))]
+  const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
+  return all.filter(({ review }) => !barred.some((each) => each.review === review))
+}
+
+/** A form may count as direct though it was opened in a channel. */
+export const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
+
+/**
+ * Only the outages, as lists and searches show them.
+ * @param hasElsewhere adds those that other channels have on this channel's SLOs
+ */
+export async function loadUnloggedOutages(context: Context, hasElsewhere = false): Promise<UnloggedOutage[]> {
+  const { asker, thread, isInWords } = context
+  return (await loadChannelList(context)).filter((each) => {
+    const { kind, review, slo, isJoined, isElsewhere } = each
+    if (isJoined || !(hasReview(each) || kind === 'guess' || kind === 'unread')) return false
+    if (isElsewhere) return hasElsewhere && slo?.place === placeOf(asker)
+    if (asker.direct && !hasElsewhere && review === thread.subject?.review) return false
+    // A thread's own answers come from reading it.
+    return !(isInWords && kind !== 'review' && kind !== 'sum' && each.thread === asker.conversation?.id)
+  })
+}

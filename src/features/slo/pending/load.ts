@@ -1,0 +1,73 @@
+// Loads all that is pending for an asker, and gives a budget its assessment.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { Incident } from '../../../store/slos.ts'
+import type { BudgetStatus } from '../ledger.ts'
+import { sortedPhases, splitIntoPhases } from '../phases.ts'
+import { isSameDay, overlap, uncoveredPart } from '../same-outage.ts'
+import { loadChannelList } from './channel-list.ts'
+import { hasReview, type PendingImpact, type UnloggedOutage } from './impact.ts'
+import { type AssessOptions, assessBudget } from './verdict.ts'
+
+declare module '../../../declarations/command.ts' {
+  interface Command {
+    /** Finds what is pending in the asker's own thread. */
+    findPending?(context: Context, isOfLedger: boolean): Promise<PendingImpact[]>
+  }
+}
+
+/**
+ * What is left of an earlier count once the outage has been counted again. A new phase replaces those that it overlaps, and anything
+ * without a time of day goes by its day.
+ */
+export function withoutRecounted(old: Incident, counted: readonly Incident[], clock: Clock): Incident | undefined {
+  const isRecounted = (phase: Incident): boolean =>
+    sortedPhases(counted).some((each) =>
+      each.clocked && phase.clocked ? overlap(each, phase) : isSameDay(each.startsAt, phase.startsAt, clock),
+    )
+  const replaced = splitIntoPhases(old).filter(isRecounted)
+  return replaced[0] ? (old.phases ? uncoveredPart(old, replaced, clock, 1) : undefined) : old
+}
+
+/**
+ * All that isn't logged and that the asker may see, of their own thread and of others.
+ * @param isOfLedger the budget only has logged incidents, so the thread's own review is pending too
+ */
+export async function loadPendingImpacts(context: Context, isOfLedger = true): Promise<PendingImpact[]> {
+  const { asker, thread, commands, heardReview, isInWords } = context
+  const inThread = (await commands.find((each) => each.findPending)?.findPending?.(context, isOfLedger)) ?? []
+  const listed = (await loadChannelList(context)).flatMap((each): UnloggedOutage | [] => {
+    if (!isOfLedger && hasReview(each) && each.key === thread.subject?.review) return []
+    if (each.thread !== asker.conversation?.id) return each
+    // The thread knows these better than its rows do.
+    const isOfThread = each.kind === 'correction' || each.kind === 'doubt' || (each.kind === 'report' && !isOfLedger)
+    if (isInWords && thread.subject && isOfThread) return []
+    if (each.kind === 'talk' && context.talkDoubt !== undefined) return []
+    if (each.kind !== 'counted' || !each.incident || !heardReview || heardReview.hasGuessedTimes) return each
+    const incident = withoutRecounted(each.incident, heardReview.incidents, heardReview.clock)
+    return incident ? { ...each, incident } : []
+  })
+  return [...listed, ...inThread]
+}
+
+/** Gives a status its assessment. With `counts`, its figures become the likely ones. */
+export function assessed<T extends BudgetStatus>(
+  status: T,
+  pending: readonly PendingImpact[],
+  { counts, ...options }: AssessOptions & { readonly counts?: boolean | undefined } = {},
+): T {
+  if ('problem' in status) return status
+  const assessment = assessBudget(status, pending, options)
+  return { ...(counts ? assessment.likely : status), assessment } as T
+}
+
+/** The status for an answer to state. A sentence's figures count the unconfirmed outages, and a typed command's don't. */
+export async function withPending<T extends BudgetStatus>(
+  status: T,
+  context: Context,
+  { real = [], isOfLedger = false }: Pick<AssessOptions, 'real'> & { readonly isOfLedger?: boolean } = {},
+): Promise<T> {
+  const pending = await loadPendingImpacts(context, isOfLedger)
+  return assessed(status, pending, { real, isApart: context.thread.subject?.isApart, counts: context.isInWords })
+}

@@ -1,0 +1,138 @@
+// Puts an assessment into words and JSON: what a verdict depends on, and what a figure counts or leaves out.
+
+import { z } from 'zod'
+import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { plural } from '../../../format/numbers.ts'
+import { toNumber } from '../../../math/rational.ts'
+import { leftText } from '../amounts.ts'
+import { tookText } from '../incident.ts'
+import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
+import { hasReview, isListed, outageText, type UnloggedOutage } from './impact.ts'
+import { type Assessed, type Assessment, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
+
+/** Such as "a correction that nobody has confirmed". */
+export function reasonText({ reasons: [reason], logged }: Assessment): string {
+  if (reason?.kind === 'share') return 'how many requests failed'
+  if (!reason || !('startsAt' in reason))
+    return `${logged.incidents.some(({ proposed }) => proposed?.instead[0]) ? 'a correction' : 'an outage'} that nobody has confirmed`
+  if (reason.what) return reason.what
+  if (reason.open)
+    return reason.open === 'part' ? "a part that isn't counted yet" : 'a correction that nobody has confirmed'
+  if (reason.kind === 'talk') return 'what people have written since'
+  return reason.kind === 'unread' ? "messages that I couldn't read" : 'an outage that nobody has logged'
+}
+
+/** Says what it depends on whether the budget is met. Empty if a plain yes or no can be given. */
+export function dependsText(status: SloStatus): string {
+  const assessment = assessmentOf(status)
+  return holdsEitherWay(assessment) === undefined ? `That depends on ${reasonText(assessment)}` : ''
+}
+
+/**
+ * What a first line says of an SLO that is only met by its logged incidents, as in "login is over budget by 15 minutes, counting one
+ * unconfirmed outage". Empty for any other.
+ */
+export function atRiskText(status: Assessed | UnmeasuredStatus, isPast = false): string {
+  const assessment = 'met' in status ? status.assessment : undefined
+  if (!assessment?.logged.met || holdsEitherWay(assessment)) return ''
+  const { likely, counted, reasons } = assessment
+  if (likely.met || reasons[0]?.kind === 'share')
+    return `${status.slo.name} may ${isPast ? 'have been' : 'be'} over budget, depending on ${reasonText(assessment)}`
+  const outages = counted[1] ? `${counted.length} unconfirmed outages` : 'one unconfirmed outage'
+  return `${status.slo.name} ${isPast ? 'was' : 'is'} ${leftText(likely).toLowerCase()}, counting ${outages}`
+}
+
+const MOST_NAMED = 2
+
+function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
+  const now = clock.now.epochMilliseconds
+  const total = outages.reduce((sum, { incident }) => sum + (incident ? incidentLength(incident, now) : 0), 0)
+  if (outages.length > MOST_NAMED) return `${tookText(total)} in all`
+  return outages.map((each) => outageText(each, clock)).join('; ')
+}
+
+const standingText = (status: SloStatus): string =>
+  `${status.slo.name} ${status.met ? 'has' : 'is'} ${leftText(status).toLowerCase()}`
+
+/** Whether a status has the likely figures, and not only the logged ones. */
+export const countsPending = ({ incidents }: SloStatus): boolean =>
+  incidents.some(({ proposed }) => proposed?.isOfChannel)
+
+function countedText(status: SloStatus): string {
+  const { logged, likely, counted: all } = assessmentOf(status)
+  const counted = all.filter(isListed)
+  if (!counted[0]) return ''
+  const [what, them] = counted[1] ? [`${counted.length} outages`, 'them'] : ['an outage', 'it']
+  const where = counted.every(({ isElsewhere }) => isElsewhere) ? ' from another channel' : ''
+  const listed = `${what}${where} that nobody has logged (${outagesText(counted, status.clock)})`
+  const partial = counted.some(({ isPartial }) => isPartial)
+    ? ' A part whose times nobody has given is missing either way.'
+    : ''
+  return countsPending(status)
+    ? `That counts ${listed}. Without ${them}, ${standingText(logged)}.${partial}`
+    : `That leaves out ${listed}. With ${them}, ${standingText(likely)}.${partial}`
+}
+
+/** A thread that was joined has been told so and could have objected, so its report is only mentioned if it could matter. */
+export const doubtedDuplicates = ({ duplicates, likely, worst }: Assessment): UnloggedOutage[] =>
+  duplicates.filter(isListed).filter(({ isJoined }) => !isJoined || (likely.met && worst && !hasEnough(worst)))
+
+function duplicatesText(assessment: Assessment): string {
+  const { likely, duplicates } = assessment
+  const outages = doubtedDuplicates(assessment)
+  if (!outages[0]) return ''
+  const [what, they] = outages[1] ? [`${outages.length} reports`, "they're others"] : ['a report', "it's another one"]
+  return `I took ${what} (${outagesText(outages, likely.clock)}) for the same outage as in another thread. If ${they}, ${standingText(withImpacts(likely, duplicates))}.`
+}
+
+function uncountedText(outage: UnloggedOutage, clock: Clock, thread: string | undefined): string {
+  const { kind, open, doubt, isElsewhere } = outage
+  const which = `(${outageText(outage, clock)})`
+  const where = isElsewhere ? 'another channel' : outage.thread === thread ? 'this thread' : 'another thread'
+  if (open === 'correction') return `I haven't counted a correction ${which}, because nobody has confirmed it.`
+  if (open) return `I haven't counted a part of an outage ${which}, because nobody has given its times.`
+  if (kind === 'talk') return `People have written more in ${where} about its outage ${which}, which I haven't counted.`
+  if (kind === 'unread') return `I couldn't read all of ${where} ${which}, so I may have missed an outage.`
+  const what = hasReview(outage) ? 'an unconfirmed outage' : `an outage from ${where}`
+  return `I haven't counted ${what} ${which}${doubt ? `, because ${doubt}` : ''}.`
+}
+
+export const withFigures = (all: readonly BudgetStatus[]): Assessed[] => all.filter((each) => 'met' in each)
+
+/**
+ * Says what these budgets count or leave out of the channel's list, with the figure the other way. Empty if there's nothing to say.
+ * @param thread the conversation that it's for
+ */
+export function pendingText(all: readonly BudgetStatus[], thread?: string): string {
+  const statuses = withFigures(all)
+  const uncounted = statuses.flatMap((status) =>
+    assessmentOf(status)
+      .uncounted.filter(isListed)
+      .map((each) => uncountedText(each, status.clock, thread)),
+  )
+  const sentences = [...new Set(uncounted)]
+  return compact([
+    ...statuses.map(countedText),
+    ...statuses.map(assessmentOf).map(duplicatesText),
+    ...sentences.slice(0, MOST_NAMED),
+    sentences.length > MOST_NAMED && `I can't count ${plural(sentences.length - MOST_NAMED, 'other')} either.`,
+  ]).join(' ')
+}
+
+/** Only there if something unconfirmed affects the budget. The worst figure is null if it has no bound. */
+export const unconfirmedAnswer = z
+  .strictObject({ count: z.number(), remainingSeconds: z.number(), worstRemainingSeconds: z.number().nullable() })
+  .optional()
+
+export function unconfirmedFields({ assessment }: Pick<Assessed, 'assessment' | 'met'>): {
+  unconfirmed?: z.infer<typeof unconfirmedAnswer>
+} {
+  if (!assessment) return {}
+  const { counted, uncounted, duplicates, likely, worst } = assessment
+  // A question that Nines has asked back changes no field until it's answered.
+  const stored = uncounted.filter(({ kind }) => kind !== 'report' && kind !== 'correction')
+  const count = counted.length + stored.length + duplicates.length
+  const worstRemainingSeconds = worst ? toNumber(worst.left) : null
+  return count > 0 ? { unconfirmed: { count, remainingSeconds: toNumber(likely.left), worstRemainingSeconds } } : {}
+}
