@@ -237,3 +237,6 @@ export async function rowsIn(config: StoreConfig): Promise<Record<string, Record
     )
   return Object.fromEntries(tables.map((table) => [table, byWorkspace(table)]))
 }
+
+/** Leaves the channels' unconfirmed outages as an upgrade finds them, so that they still expire. */
+export const AS_OF_1_8 = 'update channel_reviews set is_lasting = null, remind_at = null'

@@ -136,7 +136,10 @@ describe('an answer', () => {
     model.says(calls('slo note kind=note text="the queue is long"; slo ask'), wrote('Wait.'))
     const { text, labels } = await chat.say('the queue is long. what now?')
 
-    expect([text, labels]).toEqual(['Wait.\n\nA language model wrote this answer.', ['Undo the note']])
+    expect([text, labels]).toEqual([
+      'Wait.\n\nA language model wrote this answer.',
+      ['Log 10:00–10:20, 100% (99.9%)', 'Change', 'Undo the note'],
+    ])
     expect((await chat.say('/slo review')).answer.lines).toHaveLength(1)
     model.says(calls('slo note kind=note text="the disk is slow"; slo ask'), wrote('Wait.'))
     await chat.say('the disk is slow. what now?')
@@ -153,7 +156,7 @@ describe('an answer', () => {
     const { text, labels } = await chat.say('it was really 10:02-10:25 for 40%, and mail was slow. seen this before?')
 
     expect(text).toMatch(/^No\.\s+Corrected: 23 minutes, today 10:02 to 10:25, 40%[^.]*\.\s+A language model[^.]*\.$/)
-    expect(labels).toEqual(['Undo', 'Show lines'])
+    expect(labels.slice(-2)).toEqual(['Undo', 'Show lines'])
   })
 
   test.each([

@@ -8,7 +8,7 @@ import { buttonsOf } from '../../../src/replies/layout.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 import { openModelBot, serveModel, wrote } from '../../support/model.ts'
-import { ENGINES } from '../../support/stores.ts'
+import { AS_OF_1_8, direct, ENGINES } from '../../support/stores.ts'
 import { openBot, remembering } from '../../support/world.ts'
 
 const TOLD = '/slo set api 99.9 || /slo tell when=14:02-14:49'
@@ -18,10 +18,10 @@ const model = await serveModel()
 afterAll(model.close)
 
 test.each(['write the postmortem', '/slo write postmortem'])(
-  '“%s” says that the review will go, until it is logged',
+  'in a direct chat, “%s” says that the review will go, until it is logged',
   async (message) => {
     model.says(wrote('# The disk\n\nIt was full.'))
-    const chat = openChat({}, message.startsWith('/') ? (await openModelBot(model.env)).bot : undefined)
+    const chat = openChat({ direct: true }, message.startsWith('/') ? (await openModelBot(model.env)).bot : undefined)
     const postmortem = await chat.say(`${REVIEW} || ${message}`)
     expect(postmortem.text).toContain("I'll delete it 30 days after its last change")
     expect(postmortem.labels).toContain(message.startsWith('/') ? 'For managers' : 'Publish')
@@ -54,6 +54,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await parts.store()
     const chat = openChat(where, await openBot({ ...parts, cards: { poster, settleMs: 0 } }))
     await chat.say(messages)
+    await direct(config, AS_OF_1_8)
     const tokenOf = (label: string) =>
       notices.flatMap(({ reply }) => buttonsOf(reply)).find((each) => each.label === label)?.token ?? ''
     return { chat, notices, failures, replica, tokenOf, tick: (days: number) => parts.tick(day(days)) }

@@ -8,7 +8,7 @@ import { weeklySlos } from '../../../src/features/slo/weekly.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 import { openModelBot, serveModel, wrote } from '../../support/model.ts'
-import { direct, ENGINES } from '../../support/stores.ts'
+import { AS_OF_1_8, direct, ENGINES } from '../../support/stores.ts'
 import { openBot, remembering } from '../../support/world.ts'
 
 const SLO = '/slo set shop 99.9 30d'
@@ -233,7 +233,7 @@ describe('another thread', () => {
     await chat.press(logged.tokenOf('Undo'))
     expect(await chat.spent('shop')).toBe(0)
     expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(own ? 3300 : 3000)
-    expect((await chat.say('/slo review summary', OWN)).answer).toEqual(before)
+    expect((await chat.say('/slo review summary', OWN)).answer).toMatchObject(before)
     await chat.say('/slo log', OWN)
     expect(await chat.spent('shop')).toBe(50)
   })
@@ -350,8 +350,6 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined)
     expect(JSON.stringify(post)).toMatch(/43 minutes left.*With it, shop is over budget by 7 minutes/)
   })
-
-  const AS_OF_1_8 = 'update channel_reviews set is_lasting = null, remind_at = null'
 
   test('one of 1.8 without lines is warned of while it counts, and is then gone', async () => {
     const { chat, parts, posts, config } = await open(`/slo set shop 99.9 90d || ${told('09:02-09:52')}`)

@@ -13,7 +13,7 @@ import { plainReply } from '../../../src/replies/plain-text.ts'
 import { TimeoutError } from '../../../src/runtime/timeout.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { direct, ENGINES, freshSqlite } from '../../support/stores.ts'
+import { AS_OF_1_8, direct, ENGINES, freshSqlite } from '../../support/stores.ts'
 import { asker, openBot, remembering } from '../../support/world.ts'
 
 /** A Monday. */
@@ -154,7 +154,7 @@ describe.each(ENGINES)("another review's change reaches a card, on $name", ({ fr
   const OTHER = inThread('other')
   const ELSEWHERE = inThread('elsewhere', 'C2')
   const LOGGED = '/slo log checkout 2026-11-10 09:00-09:20'
-  const LEAVES_OUT = "without the channel's other unconfirmed reviews"
+  const LEAVES_OUT = "without the channel's other unconfirmed outages"
   /** A line that begins with a slash is a command in the channel, and any other is said in another thread. */
   const send = ({ say, command }: Replica, line: string) => (line.startsWith('/') ? command(line) : say(line, OTHER))
 
@@ -446,12 +446,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(world.posts).toHaveLength(4)
   })
 
-  test('an open action keeps an unlogged review, for up to a year', async () => {
-    await using world = openWorld(await fresh())
+  test('an open action keeps an unlogged review of 1.8, for up to a year', async () => {
+    const config = await fresh()
+    await using world = openWorld(config)
     const { say, tick } = await world.replica()
     const other = { conversation: { id: 'other' } }
     for (const said of [TIMELINE, 'action: add fencing']) await say(said)
     for (const said of [TIMELINE, 'action: page sooner', '1 is done']) await say(said, other)
+    await direct(config, AS_OF_1_8)
     const shown = async (days: number, more = {}) => (await say('/slo review', { now: later(days * 24), ...more })).text
     for (const days of [40, 200, 360]) await tick(days * 24)
     // Its own review has expired, so only the first thread's is left.

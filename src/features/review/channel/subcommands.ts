@@ -61,6 +61,15 @@ async function withCountedOutage({ form, raw }: Call, context: Context): Promise
   return { ...context, thread: { ...context.thread, subject: await openListed(counted, context) } }
 }
 
+/** A change finds a logged incident by itself, for which "last" is the one that was logged last. */
+async function withMeantReview(call: Call, context: Context): Promise<Call> {
+  const { form, raw } = call
+  if (asksAboutReview(call)) return withMeantIncident(call, context)
+  const mayMeanOther = form === 'edit' || form === 'end' || (raw.incident && (form === 'note' || form === 'line'))
+  const meant = mayMeanOther ? await withMeantIncident(call, context) : call
+  return referredKey(meant.raw.incident) ? meant : call
+}
+
 type Run = (call: Call, context: Context) => Promise<Reply>
 
 async function runInChannel(subcommand: Subcommand, given: Call, asked: Context): Promise<Reply> {
@@ -73,10 +82,7 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
   const context = await withCountedOutage(given, asked)
-  const mayMeanOther =
-    asksAboutReview(given) ||
-    (EDITS.includes(given.form) && (given.raw.incident ?? ['edit', 'end'].includes(given.form)))
-  const call = mayMeanOther ? await withMeantIncident(given, context) : given
+  const call = await withMeantReview(given, context)
   const key = referredKey(call.raw.incident)
   if (key === undefined) return run(call, context)
   if (key === context.thread.subject?.review) return run(withArguments(call, { incident: '' }), context)

@@ -146,7 +146,13 @@ export async function listCounted({ record, review, counts }: Counted, context: 
     const known = record.incidents.filter((each) => affectedService(record, each).slo?.key === count.slo?.key)
     const isFirst = !record.incidents[0] && count.slo?.key === real[0].slo?.key
     const source = { seenAt, ...(isFirst && { review: record.key.review }) }
-    await storeCount({ ...count, slo: await namedSlo(count.slo, context) }, known, source, clock, context)
+    await storeCount(
+      { ...count, slo: count.isNamed ? count.slo : await namedSlo(count.slo, context) },
+      known,
+      source,
+      clock,
+      context,
+    )
   }
   if ((await findRow(record.key.review, context))?.kind === 'guess') await removeRow(record.key.review, context)
   // Added time is an outage of its own by now. A larger share or count of the same time is a correction.

@@ -161,5 +161,5 @@ export async function withOwnLogButton(reply: Reply, { form, raw }: Call, contex
     !(await isMember(asker))
   )
     return reply
-  return withLogButtons(reply, (await logButtons(loggable, review, context)).slice(0, 1))
+  return withLogButtons(reply, await logButtons(loggable, review, context))
 }

@@ -89,13 +89,17 @@ async function measure(review: Review, { target, window }: OutageArguments, inCo
 }
 
 /** The given phases as the review now has them, which may be with a share that it knew already. */
-function countOf({ incidents: all, isEndUnknown }: Given, review: Review, { phases, another }: OutageArguments): Count {
+function countOf(
+  { incidents: all, isEndUnknown }: Given,
+  review: Review,
+  { phases, another, name }: OutageArguments,
+): Count {
   const isGiven = (each: Incident): boolean => all.some((one) => overlap(one, each))
   const incidents = review.incidents.filter(
     (each) => isGiven(each) && (each.clocked || valuesIn(phases).some(namesDay)),
   )
   const openStart = isEndUnknown ? sortedPhases(all).at(-1)?.startsAt : undefined
-  return { slo: review.slo, incidents, openStart, replacesAll: another === 'no' }
+  return { slo: review.slo, isNamed: name !== undefined, incidents, openStart, replacesAll: another === 'no' }
 }
 
 export const outageLookup = subcommand({

@@ -136,6 +136,8 @@ export function outageText({ name, incident, startsAt, doubt }: UnloggedOutage, 
 /** What a language model has had counted on one SLO. */
 export interface Count {
   readonly slo: SloRow | undefined
+  /** The model has named that SLO, so it isn't just the only one in sight. */
+  readonly isNamed?: boolean
   readonly incidents: readonly Incident[]
   /** The start of a further phase whose end nobody knows. */
   readonly openStart?: Ms | undefined
