@@ -436,3 +436,10 @@ test.each([
   expect((await chat.say('can we deploy checkout?', OTHER)).text).toMatch(/^Yes(?!.*counted)/s)
   expect((await ask('slo=checkout')).status).toBe(200)
 })
+
+test('a relapse stays open if another thread logs the first part', async () => {
+  const { ask, chat } = await gateAfter(`${SMALL} || it went down again at 11:30`)
+  await chat.press((await chat.say('/slo deploy', OTHER)).tokenOf('Log it'), OTHER)
+
+  expect([await chat.spent('checkout'), (await ask('')).status]).toEqual([10, 409])
+})

@@ -22,6 +22,7 @@ import { hasOutage } from '../record/review.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
 import { openListed } from './remember.ts'
 import { putRow } from './rows.ts'
+import { updateDoubtsOf } from './waiting-rows.ts'
 
 const REVIEW = needed(freeText, 'The review')
 
@@ -111,7 +112,10 @@ export const logListed = subcommand({
       button: () => undefined,
       answerButton: () => undefined,
     })
-    if (thread?.subject) await tellOtherThreads(thread.subject, context)
+    if (thread?.subject) {
+      await tellOtherThreads(thread.subject, context)
+      await updateDoubtsOf(thread.subject, context)
+    }
     const undo = thread?.undo && withoutRetelling(thread.undo)
     const logged: Reply = { ...reply, thread: { undo }, hasOtherReviews: true }
     return withParts(logged, ranked('first', undo && context.button('Undo', undo)))

@@ -21,6 +21,7 @@ import { offeringTeamSlo } from './other-channels.ts'
 import { openListed, rememberReview } from './remember.ts'
 import { isMember } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
+import { updateDoubtsOf } from './waiting-rows.ts'
 
 /** These add to a review or correct it. */
 const EDITS = ['note', 'line', 'edit', 'end', 'facts', 'tell', 'remove']
@@ -43,6 +44,7 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
   const { thread, awaits, ...reply } = await run(withArguments(call, { incident: '' }), there)
   const turn = { thread: { subject: thread?.subject ?? subject }, writes: true, ...call, isPublic: true }
   await rememberReview(turn, { ...before, asker: { ...context.asker, conversation: { id: listed.thread } } })
+  await updateDoubtsOf(turn.thread.subject, context)
   const { undo } = thread ?? {}
   const which = `That's for the unconfirmed outage in another thread (${outageText(listed, await clockOf(context))}).`
   const edited: Reply = { ...reply, thread: { undo, shown: { incident: referenceTo(listed) } }, hasOtherReviews: true }

@@ -71,7 +71,11 @@ async function updateCorrections({ thread, isPublic, writes }: SavedTurn, contex
 }
 
 /** A review's unresolved questions are stored under `open/<reviewKey>`, even once its thread has moved on. Only starting over drops them. */
-async function updateDoubts(subject: Subject, turn: SavedTurn, context: Context): Promise<void> {
+async function updateDoubts(
+  subject: Subject,
+  turn: Pick<SavedTurn, 'thread' | 'isPublic' | 'form'>,
+  context: Context,
+): Promise<void> {
   const { thread, isPublic, form } = turn
   const isLeft = subject.review !== thread.subject?.review
   const columns = {
@@ -92,6 +96,10 @@ async function updateDoubts(subject: Subject, turn: SavedTurn, context: Context)
   if ((isPublic || isDirect) && (await mayList(context, isDirect)))
     await putRow(columns, { zone: review.clock.zone, isDirect, parts }, found[0].slo, context)
 }
+
+/** The same after a change to the review of another thread. */
+export const updateDoubtsOf = (subject: Subject, context: Context): Promise<void> =>
+  updateDoubts(subject, { thread: {}, isPublic: true, form: undefined }, context)
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function listWaiting(turn: SavedTurn, context: Context): Promise<void> {

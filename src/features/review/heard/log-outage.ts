@@ -117,8 +117,8 @@ export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Loggin
   const logged = await logOnce.call({ name: slo.name, when, after: '0' }, context)
   const thread = { ...saved.thread, ...logged.thread }
   // Loading another thread's review of the same outage gives its lines to the logged incident.
-  for (const { kind, incident, subject, review: key } of await loadUnloggedOutages(context))
-    if (kind === 'review' && incident && incidents.some((each) => overlap(each, incident)))
+  for (const { kind, incident, subject, isPartial, review: key } of await loadUnloggedOutages(context))
+    if (kind === 'review' && !isPartial && incident && incidents.some((each) => overlap(each, incident)))
       await loadReview({ ...subject, review: key }, { ...context, thread: {} })
   const sharedWith = sharing && (await shareFromNowOn(await loadReview(thread.subject ?? NO_SUBJECT, context), context))
   const notice = sharedWith && `Everybody in ${sharedWith} can read this review's lines and actions, later ones too.`
