@@ -11,6 +11,7 @@ import {
   shownSubcommands,
 } from '../src/declarations/command.ts'
 import type { Option } from '../src/declarations/option.ts'
+import { unconfirmedAnswer } from '../src/features/slo/pending/text.ts'
 import type { Variables } from '../src/runtime/config.ts'
 import { readLine } from '../src/typed/command-line.ts'
 import { namedShapes, variants } from './answer-shapes.ts'
@@ -209,6 +210,7 @@ const SHARED: z.ZodType[] = [
         spentSeconds: z.number().nullable(),
         remainingSeconds: z.number().nullable(),
         upperBound: z.literal(true).optional(),
+        unconfirmed: unconfirmedAnswer,
       })
       .optional(),
     without: z.strictObject({ spentSeconds: z.number(), remainingSeconds: z.number() }).optional(),
@@ -253,6 +255,7 @@ const REVIEW_FIELDS = [
   '|---|---|',
   "| `facts` | What's known while it makes no incident yet: `{ day?, part?, from?, to?, share?, detected?, missing }`. `part` is the part of the day, times are ISO instants, and `share` is from 0 to 1. `missing` lists what a figure still needs, such as `start`, `end` or `share`. |",
   '| `doubts` | [What may still change its figures](reviews.md#doubts), as `{ slot, text, seconds? }[]`. `seconds` is what the outage would count if the doubt is right, weighted by its share. The field is left out if there are none. The slot is `thread` if the figure [rests on what people said to each other](reviews.md#answers-from-the-thread), or leaves that out. |',
+  "| `unconfirmed` | In any budget that [something unconfirmed](counting.md#a-verdict) affects: how many such things, and what's likely left with them, and at worst (null without a bound). A typed command's other figures are the logged ones. A sentence has those in `without`. |",
   "| `heard` | Only in `catch-up`: the outage's likeliest `starts`, `ends` and `shares`, up to five of each and the best first. Times are ISO instants, and shares are from 0 to 1. It's left out if Nines found no outage, or only read a part of the thread. |",
 ]
 

@@ -90,7 +90,7 @@ private-replies:
 noise:
   title: What I post unasked
   answer: >-
-    Apart from a greeting and a warning before a review expires, I only post what your team has set up, such as the daily quiz, the weekly post and reminders, which ping only an action's owner.
+    I post a greeting, one question about an unconfirmed outage, a warning before a review expires, and what you've set up, such as the quiz and reminders, which ping only an action's owner.
     Stop those with `/quiz off`, `/slo weekly off` and `/slo reminders off`.
   keywords: [noisy, annoying]
   asked: [how do I mute you, will you spam the channel, you are too noisy, do you post on your own, how do I turn off notifications,
@@ -112,7 +112,7 @@ undo:
   title: Undo a change
   answer: >-
     Press **Undo** under the change or on the review's card, or say `undo that` right after it.
-    Saying `start over` drops a thread's numbers, and its review if that isn't logged, while `new conversation` keeps the review.
+    Saying `start over` drops a thread's numbers, and its review if the outage is unconfirmed, while `new conversation` keeps the review.
   keywords: [undo]
   asked: [how do I undo something, can I take that back, I made a mistake, is there an undo, how do I start over, what if you misread me,
     how do I cancel a review, I started a review by accident, how do I reset this thread, can I discard a review, you got that wrong,

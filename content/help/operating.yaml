@@ -28,7 +28,7 @@ storing:
   title: What I store, and how long
   answer: >-
     I keep SLOs, logged incidents with their reviews, uploaded documents, your terms and quiz answers in your team's own database.
-    What you state to me in a review becomes its lines, and I forget an unlogged one 30 days after its last change, unless an action is open.
+    A channel's unconfirmed outages and their lines stay too, but a direct chat's go after 30 quiet days, unless an action is open.
   tells-of-model: true
   asked: [what data do you store, how long do you keep our data, what is your retention, where is the data stored, do you save our messages,
     do you keep chat logs, do reviews expire, do you store personal data, what do you collect about members,
@@ -39,7 +39,7 @@ storing:
 visibility:
   title: Who can see what
   answer: >-
-    An SLO and its incidents can be seen in its channel, and in the whole workspace only if you share it.
+    An SLO and its incidents stay in its channel unless you share it, and outage times from public channels can reach it.
     A review's lines stay where they were written until somebody shares or publishes them, and nothing reaches another workspace.
   keywords: [confidential, contractor, guest]
   asked: [who can see the incidents we log, can other teams see our reviews, are postmortems private, is our data visible to other channels,

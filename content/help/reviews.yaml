@@ -44,7 +44,7 @@ edit-review:
 finish:
   title: Finish or reopen a review
   answer: >-
-    A review needs no closing, but say "log it" to keep it, and `/slo review missing` shows what it still lacks.
+    A review needs no closing, but its outage is unconfirmed until you say "log it", and `/slo review missing` shows what it still lacks.
     To go back to an incident later, give its number, as in `/slo review 1`.
   asked: [how do I finish a review, how do I close the review, can I reopen an old review, can I continue the review tomorrow,
     how do I save the review, how do I end a review when we are done, can I come back to it later]
@@ -94,7 +94,7 @@ reminders:
   title: Reminders
   answer: >-
     If an action has an owner and a due day, I remind the owner once in its thread, at 09:00 on that day.
-    I can't set any other reminder, and `/slo reminders off` stops them in a channel.
+    I also ask once about an unconfirmed outage, but can't set any other reminder, and `/slo reminders off` stops them in a channel.
   buttons: [Open actions: /slo actions]
   keywords: [remind, nag, nudge]
   asked: [do you remind people of their action items, how do reminders work, can you nag owners about overdue actions,
