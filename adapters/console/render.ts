@@ -77,6 +77,7 @@ export function render(
         (text) => style('bold', text),
       ),
     formula: ({ text }) => boxed(fitted(text)),
+    figure: ({ text, alt }) => `${boxed(text)}\n\n${wrap(alt, terminal.width)}`,
     code: ({ text }) => boxed(text),
     file: ({ name, text }) => `${style('bold', name)}\n${boxed(name.endsWith('.md') ? fitted(text) : text)}`,
     chart: ({ chart, alt }) => `${wrap(alt, terminal.width)}\n${drawChart(chart, terminal.width)}`,

@@ -142,6 +142,7 @@ const createRenderer = (nextChart: () => number, nextMenu: () => number): Render
     linesToDisplays(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
   table: (block) => (tableWidth(block) <= LIMITS.codeColumns ? codeBlocks(alignedTable(block)) : rowsAsList(block)),
   formula: ({ text }) => codeBlocks(text),
+  figure: ({ text, alt }) => [...codeBlocks(text), ...displays(pieces([plain(alt)]))],
   code: ({ text }) => codeBlocks(text),
   file(file) {
     // Discord changes other characters in the name of an upload, and then the component wouldn't find it.

@@ -82,8 +82,8 @@ const inline = (text: Text): Inline[] => {
   return elements.length > 0 ? elements : [{ type: 'text', text: '–' }]
 }
 const rich = (...elements: types.RichTextBlockElement[]): types.RichTextBlock => ({ type: 'rich_text', elements })
-const paragraphs = (text: Text): SlackBlock[] => pieces(text).map((piece) => rich(section(piece)))
-const preformatted = (text: string): SlackBlock[] =>
+const paragraphs = (text: Text): types.RichTextBlock[] => pieces(text).map((piece) => rich(section(piece)))
+const preformatted = (text: string): types.RichTextBlock[] =>
   splitText(text, LIMITS.sectionText).map((piece) =>
     rich({ type: 'rich_text_preformatted', elements: [{ type: 'text', text: piece || ' ' }] }),
   )
@@ -149,6 +149,10 @@ export function createBlockRenderer({
       return preformatted(tableWidth(block) <= LIMITS.codeColumns ? alignedTable(block) : plainBlock(block))
     },
     formula: ({ text }) => preformatted(text),
+    // As one block, its plain text is `alt`, so a screen reader doesn't spell out the drawing.
+    figure: ({ text, alt }) => [
+      rich(...[...preformatted(text), ...paragraphs([plain(alt)])].flatMap(({ elements }) => elements)),
+    ],
     code: ({ text }) => preformatted(text),
     // files.ts has taken out the files that could be uploaded.
     file: (block) => insteadOf(block).flatMap((each) => renderBlock(blockRenderer, each)),

@@ -19,6 +19,8 @@ function* conceptProblems(entry: Concept, library: Library): Generator<string> {
   for (const [name, items] of Object.entries(steps))
     if (entry.kind === 'failure' && items.length === 0) yield `a failure needs the section "${name}"`
   if (!entry.isShort && entry.questions.length === 0) yield 'a full entry needs the section "Questions"'
+  if (/[^\n -~]/.test(entry.figure?.text ?? ''))
+    yield 'draw the figure in ASCII, because a phone may take other characters from a font of another width'
   if (/^(?:not|nor|no|never)\b/i.test(unmarkedText(entry.trap)))
     yield 'a trap names what people get wrong in a whole sentence, so it can\'t start with "not" or "never"'
   if (entry.checkAfter !== undefined && entry.checkAfter < LAST_RELEASE)

@@ -8,6 +8,7 @@ import {
   type Elsewhere,
   splitQuestion,
   type Topic,
+  unmarkedText,
   type WrittenAnswer,
 } from './entry.ts'
 import type { comparisonFront, conceptFront, elsewhereFront, topicFront } from './front-matter.ts'
@@ -25,6 +26,7 @@ export const toConcept = (
 ): Omit<Concept, 'asked'> => {
   const one = (name: string): Text => section(name).items[0] ?? []
   const assumes = section('Assumes').items[0]
+  const [drawing, alt] = [section('Figure').figure, unmarkedText(one('Figure'))]
   return {
     type: 'concept',
     id,
@@ -39,6 +41,7 @@ export const toConcept = (
     why: one('Why'),
     number: one('Number'),
     trap: one('Trap'),
+    ...(drawing && alt && { figure: { text: drawing, alt } }),
     how: section('How').items,
     tradeoffs: section('Trade-offs').items,
     useWhen: section('Use when').items,

@@ -47,6 +47,8 @@ export interface Concept extends SearchText, Ownership {
   readonly why: Text
   readonly number: Text
   readonly trap: Text
+  /** A drawing, and the same in words. The search reads neither. */
+  readonly figure?: { readonly text: string; readonly alt: string }
   readonly how: readonly Text[]
   readonly tradeoffs: readonly Text[]
   readonly useWhen: readonly Text[]

@@ -103,13 +103,18 @@ type ItemLayout = 'pair' | 'linked' | 'question'
 /** From `least` to `items` items or rows. */
 type Counts = Readonly<Record<'least' | 'items' | 'most', number>>
 
+export type FigureSize = Readonly<Record<'lines' | 'columns' | 'most', number>>
+
 /** What a section may hold. `most` counts characters as shown, of the paragraph or of each item. */
 export type Shape =
   | { readonly shape: 'paragraph'; readonly most: number }
   | ({ readonly shape: 'list'; readonly form?: ItemLayout } & Counts)
   | { readonly shape: 'how'; readonly words: number }
   | ({ readonly shape: 'table'; readonly columns: number } & Counts)
-  | { readonly shape: 'figure'; readonly lines: number; readonly columns: number; readonly most: number }
+  /** A table or a fenced drawing, and perhaps a paragraph. */
+  | ({ readonly shape: 'overview' } & FigureSize)
+  /** A fenced drawing, and a paragraph that says the same. */
+  | ({ readonly shape: 'figure' } & FigureSize)
   /** A fence with a phrase on each line, taken as it stands. */
   | { readonly shape: 'phrases' }
 
@@ -162,10 +167,13 @@ export const MORE_SECTIONS: readonly SectionRule[] = [
   optional(paragraph('Assumes', 160)),
 ]
 
+const FIGURE: SectionRule = optional({ name: 'Figure', rule: { shape: 'figure', lines: 10, columns: 36, most: 200 } })
+
 const STEPS: readonly SectionRule[] = ['Check', 'Do now', 'Prevent'].map((name) => optional(list(name, 2, 3, 150)))
 
 export const CONCEPT_SECTIONS: readonly SectionRule[] = [
   ...CARD_SECTIONS,
+  FIGURE,
   ...MORE_SECTIONS,
   optional(paragraph('In plain words', 220)),
   ...STEPS,
@@ -176,6 +184,7 @@ export const CONCEPT_SECTIONS: readonly SectionRule[] = [
 export const SHORT_SECTIONS: readonly SectionRule[] = [
   paragraph('Definition', 200),
   paragraph('Why', 160),
+  FIGURE,
   optional(list('Looks like', 2, 4, 160)),
   ...STEPS,
   optional(list('Questions', 1, 6, 300, 'question')),
@@ -184,7 +193,7 @@ export const SHORT_SECTIONS: readonly SectionRule[] = [
 export const TOPIC_SECTIONS: readonly SectionRule[] = [
   paragraph('Covers', 400),
   paragraph('Why', 160),
-  { name: 'How they hang together', rule: { shape: 'figure', lines: 14, columns: 64, most: 300 } },
+  { name: 'How they hang together', rule: { shape: 'overview', lines: 14, columns: 64, most: 300 } },
   paragraph('Where to start', 300),
   list('Mistakes', 3, 5, 180),
   list('Examples', 2, 3, 240),

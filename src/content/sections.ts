@@ -4,6 +4,7 @@ import type { Paragraph, RootContent, Table as TableNode } from 'mdast'
 import type { Text } from '../declarations/reply.ts'
 import { splitQuestion, type Table, unmarkedText, wordCount } from './entry.ts'
 import type { ReportFault } from './faults.ts'
+import { drawingProblems, readFigure } from './figure.ts'
 import { ANSWER_WORDS, BANNED, LONGEST_PHRASE, LONGEST_QUESTION, type SectionRule, type Shape } from './front-matter.ts'
 import { flat, lineOf, type Section, shownLength, toSpans } from './parse-markdown.ts'
 
@@ -154,7 +155,12 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
     return { table }
   },
 
-  figure({ lines: most, columns, most: longest }, work) {
+  figure(size, work) {
+    const read = readFigure(work.nodes, size, work.report)
+    return read ? { figure: read.drawing, items: paragraph(read.sentence, size.most, work) } : {}
+  },
+
+  overview(size, work) {
     const { nodes, report } = work
     const [node, after, extra] = nodes
     if (node?.type !== 'table' && node?.type !== 'code') {
@@ -163,13 +169,9 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
     }
     if (after && after.type !== 'paragraph') wrong(work, after, 'at most one paragraph after the figure')
     if (extra) wrong(work, extra, 'a table or figure and at most one paragraph')
-    const items = after?.type === 'paragraph' ? paragraph(after, longest, work) : []
+    const items = after?.type === 'paragraph' ? paragraph(after, size.most, work) : []
     if (node.type === 'table') return { items, table: readTable(node, report) }
-    const widths = node.value.split('\n').map((line) => [...line].length)
-    if (widths.length > most) report(lineOf(node), `a figure has at most ${most} lines, here ${widths.length}`)
-    const wide = widths.findIndex((width) => width > columns)
-    if (wide >= 0)
-      report(lineOf(node) + 1 + wide, `a line of a figure has at most ${columns} columns, here ${widths[wide]}`)
+    for (const problem of drawingProblems(node, size)) report(...problem)
     return { items, figure: node.value }
   },
 

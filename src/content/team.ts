@@ -8,6 +8,7 @@ import type { EntryDraft } from './cross-check.ts'
 import { splitQuestion, type Table, unmarkedText } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import type { ReportFault } from './faults.ts'
+import { readFigure } from './figure.ts'
 import type { ContentFile } from './files.ts'
 import {
   COMPARISON_SECTIONS,
@@ -170,7 +171,8 @@ function readSections(page: MarkdownFile, rules: readonly SectionRule[], report:
   return sectionsOf(read)
 }
 
-function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: SectionRule, report: ReportFault) {
+function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, report: ReportFault) {
+  const { shape } = rule
   const items: Text[] = []
   const links: Link[] = []
   const drawn: { table?: Table; figure?: string } = {}
@@ -178,13 +180,18 @@ function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: Sec
   const take = (node: RootContent): void => {
     if (node.type === 'paragraph') items.push(readText(node, links, report, () => {}))
     else if (node.type === 'list') for (const item of node.children) item.children.forEach(take)
-    else if (node.type === 'table' && (shape === 'table' || shape === 'figure')) drawn.table = readTable(node, report)
-    else if (node.type === 'code' && shape === 'figure') drawn.figure = node.value
+    else if (node.type === 'table' && (shape === 'table' || shape === 'overview')) drawn.table = readTable(node, report)
+    else if (node.type === 'code' && shape === 'overview') drawn.figure = node.value
     else if (node.type === 'code')
       items.push(...node.value.split('\n').flatMap((text): Text[] => (text.trim() ? [[{ kind, text }]] : [])))
     else if (flat(node) !== '') report(lineOf(node), `"${name}" can only hold text, so I left this part out`)
   }
-  nodes.forEach(take)
+  if (shape === 'figure') {
+    const read = readFigure(nodes, rule, (line, problem) => report(line, `${problem}, so I left it out`))
+    if (!read) return { items, links }
+    drawn.figure = read.drawing
+    take(read.sentence)
+  } else nodes.forEach(take)
   const isOne = shape === 'paragraph' && items.length > 1
   const whole = isOne ? [items.flatMap((each, at) => (at > 0 ? [plain(' '), ...each] : each))] : items
   const fitting = whole.filter((each) => unmarkedText(each).length <= LONGEST_TEXT)

@@ -97,6 +97,8 @@ interface Blocks {
   table: { readonly caption: string; readonly head: readonly string[]; readonly rows: readonly (readonly Text[])[] }
   /** A worked formula or a text diagram. It's shown in a monospace font, with its line breaks. */
   formula: { readonly text: string }
+  /** A drawing in a monospace font. `alt` says the same in words: under it, or instead of it in plain text. */
+  figure: { readonly text: string; readonly alt: string }
   /** Verbatim text that somebody copies. */
   code: { readonly text: string }
   /** A text file to download. `instead` is shown if it can't be uploaded; by default that's its text as code. */

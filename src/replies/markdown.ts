@@ -63,6 +63,7 @@ const block: Renderer<string> = {
   table: ({ head, rows }) =>
     [row(head.map(literal)), row(head.map(() => '---')), ...rows.map((cells) => row(cells.map(inline)))].join('\n'),
   formula: ({ text }) => fencedCode(text),
+  figure: ({ text, alt }) => `${fencedCode(text)}\n\n${literal(alt)}`,
   code: ({ text }) => fencedCode(text),
   file: ({ text }) => fencedCode(text),
   chart: ({ alt }) => literal(alt),

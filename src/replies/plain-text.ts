@@ -42,6 +42,7 @@ const block: Renderer<string> = {
       .map((row) => row.map((cell) => cell || '–').join(' | '))
       .join('\n'),
   formula: ({ text }) => text,
+  figure: ({ alt }) => alt,
   code: ({ text }) => text,
   file: ({ text }) => text,
   chart: ({ alt }) => alt,

@@ -442,6 +442,7 @@ describe('any reply', () => {
         { kind: 'table', caption: 'x', head: ['', 'a'], rows: [[[], [{ kind: 'plain', text: 'v' }]]] },
         { kind: 'table', caption: 'x', head: [nasty, 'b'], rows: [[[{ kind: 'plain', text: nasty }], []]] },
         { kind: 'formula', text: nasty },
+        { kind: 'figure', text: nasty, alt: nasty },
         { kind: 'code', text: nasty },
         {
           kind: 'chart',

@@ -28,6 +28,7 @@ test.each<[Partial<Concept>, string]>([
   [{ prevent: [] }, 'a failure needs the section "Prevent"'],
   [{ questions: [] }, 'needs the section "Questions"'],
   [{ trap: spans('Not a slow query.') }, 'in a whole sentence'],
+  [{ figure: { text: 'A → B', alt: 'A waits for B.' } }, 'draw the figure in ASCII'],
   [{ checkAfter: '2020-01-01' }, 'look up its numbers again'],
   [{ aliases: ['quorum'] }, '"quorum" leads to another entry'],
   [{ neighbours: ['pkce'] }, 'the neighbour "pkce" leads to another entry'],

@@ -28,11 +28,11 @@ const lead = (entry: Concept): Block => text(...nameOf(entry), ...entry.definiti
 const nextButton = (entry: Concept, context: Context): Button | undefined =>
   calculators(entry, context)[0] ?? opens(relatedConcepts(entry, context), context)[0]
 
-/** What stands under an answer. A short entry has said nearly all by then, so it offers its nearest entry. */
+/** What stands under an answer. A short entry has said nearly all by then, so it only offers More for a figure. */
 export const answerButtons = (entry: Concept, context: Context): Block[] =>
   buttons(
     entry.isShort
-      ? [...pageButtons(entry, ['sources'], context), nextButton(entry, context)]
+      ? [...pageButtons(entry, entry.figure ? ['more', 'sources'] : ['sources'], context), nextButton(entry, context)]
       : pageButtons(entry, ['card', 'more', 'sources'], context),
   )
 
@@ -41,6 +41,7 @@ export function card(entry: Concept, context: Context): Block[] {
   return [
     lead(entry),
     ...sentence(entry.why),
+    ...figure(entry),
     ...core(entry),
     ...acronyms(entry, context),
     ...buttons([...pageButtons(entry, ['more', 'sources'], context), nextButton(entry, context)]),
@@ -60,6 +61,8 @@ function acronyms(entry: Concept, { library }: Context): Block[] {
 
 /** A team's entry may have no more than a definition. */
 export const sentence = (of: Text): Block[] => (of.length > 0 ? [text(...of)] : [])
+
+const figure = (entry: Concept): Block[] => (entry.figure ? [{ kind: 'figure', ...entry.figure }] : [])
 
 function core({ number, trap }: Concept): Block[] {
   const facts = [
@@ -82,6 +85,7 @@ export function more(entry: Concept, context: Context): Block[] {
 function detail(entry: Concept): Block[] {
   const { how, assumes } = entry
   return [
+    ...figure(entry),
     ...section('How it works', how),
     ...section('Trade-offs', entry.tradeoffs.map(withBut)),
     // Nobody uses or avoids a failure: it is recognised.
