@@ -230,7 +230,6 @@ questions:
         why: "That's only two queries a second. The real risk is that all 20 checks fail together."
       - text: "The check would be so slow that dead instances stay in rotation for longer"
         why: "The interval and the failure threshold decide how soon a dead instance is removed. A short query hardly changes that."
-    check: "20 / 10 = 2 queries/s"
     source: { who: "Yanacek (AWS)", year: 2019, title: "Implementing health checks", url: "https://builder.aws.com/content/3Ev53O39izHCtWLzp4XU6t8PC1O/implementing-health-checks" }
 
   - id: ttl-lowered-on-the-night

@@ -64,7 +64,7 @@ questions:
         why: "There are still 25 slots, but each call now holds its slot twenty times as long."
       - text: "None, because a supplier that slow makes the bulkhead open"
         why: "Circuit breakers open, but bulkheads don't. A bulkhead only counts the calls in flight."
-    check: "25/0.05 = 500"
+    check: "25 / 1 = 25 calls/s"
     source: { who: "Microsoft", year: 2025, title: "Azure architecture center: Bulkhead pattern", url: "https://learn.microsoft.com/en-us/azure/architecture/patterns/bulkhead" }
 
   - id: retries-multiply-over-layers
@@ -359,7 +359,7 @@ questions:
       why: "A partition is read in order, so one bad message blocks everything behind it. Put it in a dead-letter topic and look at it later."
     wrong:
       - text: "Add more consumers to the group"
-        why: "Only one consumer in the group reads that partition, and any of them would hit the same message."
+        why: "Only one member of a consumer group reads that partition, and any of them would hit the same message."
       - text: "Restart the consumer that logs the error"
         why: "It resumes from the last committed offset, and reaches the same message again."
       - text: "Retry with exponential backoff instead of every second"

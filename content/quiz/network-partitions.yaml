@@ -14,7 +14,7 @@ questions:
         why: "To survive one more failure, you need two more voters. Three voters survive one failure, five survive two, and seven survive three."
       - text: "Three, since the last one is a majority of the living"
         why: "A majority counts all voters, reachable or not. Otherwise every isolated node would be its own majority."
-    check: "floor(4/2)+1 = 3"
+    check: "4 - (floor(4 / 2) + 1) = 1"
     source: { who: "Thomas", year: 1979, title: "A majority consensus approach to concurrency control for multiple copy databases", doi: "10.1145/320071.320076" }
 
   - id: two-sites-and-five-voters
@@ -389,7 +389,7 @@ questions:
         why: "If it waited for everybody, a single failed node would stop all writes."
       - text: "One"
         why: "Two copies aren't a majority. The other three nodes could elect a leader that lacks the write."
-    check: "floor(5 / 2) + 1 = 3"
+    check: "(floor(5 / 2) + 1) - 1 = 2 followers"
     source: { who: "Ongaro and Ousterhout", year: 2014, title: "In search of an understandable consensus algorithm", url: "https://www.usenix.org/conference/atc14/technical-sessions/presentation/ongaro" }
 
   - id: beating-but-stuck

@@ -252,8 +252,8 @@ questions:
     difficulty: 1
     ask: "A TV ad will bring 300 orders a second for ten minutes. Your servers can take them. The payment provider allows you 100 charges a second. What should the requirements say?"
     right:
-      text: "Orders are accepted at once and charged within 30 minutes"
-      why: "Put the charges in a queue and work through it at the provider's pace. Or ask for a higher limit weeks before the ad."
+      text: "Orders are accepted at once and charged within 20 minutes"
+      why: "Put the charges in a queue and work through it at the provider's pace. That takes 30 minutes, so the last order, placed after 10, waits for 20. Or ask for a higher limit weeks before the ad."
     wrong:
       - text: "300 orders a second, which is what the load test has shown"
         why: "If the test ran against a fake provider, it has shown your half only."
@@ -261,7 +261,7 @@ questions:
         why: "They'll try again at once, and then it's more than 300 a second."
       - text: "More servers, so that each sends fewer charges"
         why: "The provider counts your account, not your servers."
-    check: "10 * 300 / 100 = 30 min"
+    check: "(300 - 100) * 10 / 100 = 20 min"
     source: { who: "Stripe", year: 2026, title: "Rate limits", url: "https://docs.stripe.com/rate-limits" }
 
   - id: tool-for-office-hours
@@ -278,7 +278,6 @@ questions:
         why: "That allows seven hours a month, and all of them may fall on a Monday morning."
       - text: "100% between 8 and 18 on working days"
         why: "Nobody can promise that, and each step towards it costs more than the last."
-    check: "22 * 10 * 0.1% * 60 = 13.2 min"
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 4: Service level objectives", url: "https://sre.google/sre-book/service-level-objectives/" }
 
   - id: hundred-virtual-users

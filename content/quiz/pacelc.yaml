@@ -194,7 +194,7 @@ questions:
         why: "That would be four copies. The leader's own counts, so two answers are enough."
       - text: "120 ms: each voter has to hold a copy"
         why: "The commit only needs three of the five nodes, so it doesn't wait for the slowest."
-    check: "floor(5/2) + 1 = 3"
+    check: "max(5, 30) = 30 ms"
     source: { who: "Corbett et al.", year: 2012, title: "Spanner: Google's globally-distributed database", url: "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett" }
 
   - id: settings-for-a-ledger

@@ -148,7 +148,6 @@ questions:
         why: "You can't average percentiles, even with weights. No request took 15 ms."
       - text: "1,000 ms: the larger of the two p99 values, to be safe"
         why: "That's the slow host's figure. It would be the fleet's if B had served more than 1% of the requests."
-    check: "0.99 * 10,000 = 9,900"
     source: { who: "Masson, Rim, Lee", year: 2019, title: "DDSketch: a fast and fully-mergeable quantile sketch with relative-error guarantees", doi: "10.14778/3352063.3352135" }
 
   - id: p99-along-a-path
@@ -215,7 +214,7 @@ questions:
         why: "If each shard is slow 0.1% of the time, 1 - 0.999^100 = 9.5% of searches are slow."
       - text: "Its p50, because most of the shards must be quick for a quick search"
         why: "The search waits for all shards, not for most. Medians can be fine on every shard while nearly every search is slow."
-    check: "1 - 0.99^(1/100) = 0.01%"
+    check: "0.99^(1/100) = 99.99%"
     source: { who: "Dean and Barroso", year: 2013, title: "The tail at scale", doi: "10.1145/2408776.2408794" }
 
   - id: hedging-when-all-is-slow
@@ -264,7 +263,7 @@ questions:
         why: "That's the developer's page with 10 orders."
       - text: "About 8 s"
         why: "401 queries of 2 ms are 802 ms."
-    check: "(1 + 400) * 2 = 802 ms"
+    check: "(1 + 400) * 2 / 1,000 = 0.8 s"
     source: { who: "Ruby on Rails Guides", year: 2026, title: "Active Record query interface: N + 1 queries problem", url: "https://guides.rubyonrails.org/active_record_querying.html#n-1-queries-problem" }
 
   - id: a-backup-through-the-wire

@@ -390,7 +390,7 @@ questions:
       - text: "Double the number of partitions"
         why: "One key always goes to one partition, however many there are."
       - text: "Double the number of consumers"
-        why: "Only one consumer in the group reads the busy partition."
+        why: "Only one member of a consumer group reads the busy partition."
       - text: "Raise the replication factor"
         why: "Replicas are copies of the same partition. They don't split its work among consumers."
     source: { who: "Apache Kafka", year: 2026, title: "Design: consumer position", url: "https://kafka.apache.org/documentation/#design_consumerposition" }

@@ -63,11 +63,26 @@ function giveaways(questions: readonly QuizQuestion[]): (readonly [what: string,
   ]
 }
 
+const SPELLED = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
+
+/** How far an answer may be from its result, as a share. It may be rounded, or the nearest target that's met. */
+const TOLERANCE = 0.1
+
+/** The number in an option's first three words, as in "Two" or "At most 25 a second". */
+function openingNumber(text: string): number | undefined {
+  const words = text.toLowerCase().split(/[,:]? /, 3)
+  return words.flatMap((word) => (SPELLED.includes(word) ? SPELLED.indexOf(word) : numbersIn(word)))[0]
+}
+
 function* questionProblems({ id, working = '', options }: QuizQuestion): Generator<string> {
   const [result = Number.NaN] = numbersIn(working.split('=').at(-1) ?? '')
   const withResult = options.filter(({ text }) => numbersIn(text).includes(result))
   if (withResult.length > 0 && !withResult.some(({ right }) => right))
     yield `the "check" of ${id} ends in the number of a wrong option`
+  const answer = openingNumber(options.find(({ right }) => right)?.text ?? '')
+  const isSum = options.every(({ text }) => openingNumber(text) !== undefined)
+  if (working && isSum && answer !== undefined && Math.abs(result - answer) > answer * TOLERANCE)
+    yield `the "check" of ${id} ends in ${result}, but the answer is ${answer}`
   if (encodePress({ act: 'call', call: reportCall(id) }) === undefined) yield `the id ${id} is too long for a button`
 }
 

@@ -70,6 +70,10 @@ test.each<[RegExp, (question: QuizQuestion) => QuizQuestion | []]>([
   [/"may" or "might"/, withTexts('it may', 'it does', 'it can', 'no')],
   [/a middle one.*\n.*the second smallest of four numbers/, withTexts('53 min', '8 h', '2 days', '900 ms')],
   [/ends in the number of a wrong/, (each) => ({ ...withTexts('1', '2', '3', '4')(each), working: '1 + 1 = 2' })],
+  [
+    /ends in 3, but the answer is 1/,
+    (each) => ({ ...withTexts('One, as 3 must agree', 'Two', 'About 4', 'Five')(each), working: '2 + 1 = 3' }),
+  ],
   [/too long for a button/, (each) => ({ ...each, id: each.id.repeat(9) })],
   [/need difficulty 3/, (each) => ({ ...each, difficulty: 1 })],
 ])('questions that break a rule are named: %s', (problem, change) => {
