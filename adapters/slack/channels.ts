@@ -10,6 +10,7 @@ import { ifAnswered } from '../../src/runtime/timeout.ts'
 import type { Store } from '../../src/store/store.ts'
 import { reasonOf } from './errors.ts'
 import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
+import { createReadLimits, type ReadLimit } from './read-limit.ts'
 import { type Sender, threadOf, workspaceOf } from './receive.ts'
 import { createStatusWarning, showWaiting } from './send.ts'
 
@@ -48,6 +49,7 @@ export function createChannels(
   log: LogProblem,
 ): Channels {
   const warnOfStatus = createStatusWarning(log)
+  const limitOf = createReadLimits()
   const described = new LRUCache<string, ChannelFacts>({ ...CACHE, noDeleteOnStaleGet: true })
   const homes = new LRUCache<string, string>(CACHE)
   const withBot = new LRUCache<string, boolean>({ max: CACHE.max })
@@ -120,7 +122,7 @@ export function createChannels(
       const stored = workspace === undefined ? { readOnly: storeIsDown().message } : { workspace }
       const showWorking = () => showWaiting(delivery.client, sender, warnOfStatus)
       const lookups = {
-        ...threadReaders(delivery, { ...sender, direct }, () => describe(delivery, sender)),
+        ...threadReaders(delivery, { ...sender, direct }, limitOf(sender.workspace), () => describe(delivery, sender)),
         showWorking,
         isDirect: (place: string) => isDirect(delivery, sender, place),
         hasOutsiders: async () => isOutside || (!direct && (await mayBeShared(delivery, sender.place))),
@@ -130,10 +132,16 @@ export function createChannels(
   }
 }
 
-function threadReaders(delivery: Delivery, sender: Sender, describe: ChannelReader['describe']): Partial<Sender> {
+function threadReaders(
+  delivery: Delivery,
+  sender: Sender,
+  limit: ReadLimit,
+  describe: ChannelReader['describe'],
+): Partial<Sender> {
   const { event, is_ext_shared_channel } = delivery.body as Body
   const reader: Reader = {
     ...delivery,
+    limit,
     isOutside: (person, user_team) =>
       isOutsider({ ...delivery, body: { is_ext_shared_channel, event: { user_team } } }, { ...sender, person }),
   }

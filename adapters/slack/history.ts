@@ -1,6 +1,6 @@
 // Reads the messages of a thread or a channel, when somebody there asks for that.
 
-import type { AllMiddlewareArgs } from '@slack/bolt'
+import type { AllMiddlewareArgs, webApi } from '@slack/bolt'
 import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
 import {
   type ChannelPart,
@@ -22,6 +22,7 @@ import { isRefused, reasonOf } from './errors.ts'
 import { HISTORY_SCOPES } from './manifest.ts'
 import { decodeByAuthor, hasPicture, messageUrl, WRITTEN } from './markup.ts'
 import { isPerson } from './profiles.ts'
+import type { ReadLimit } from './read-limit.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { retried } from './send.ts'
 
@@ -61,6 +62,12 @@ const isPinned = ({ pinned_to = [], reactions = [] }: SlackMessage): boolean =>
 export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
   /** Whether somebody of this workspace is from another company. */
   isOutside(person: string, team: string): Promise<boolean>
+  readonly limit: ReadLimit
+}
+
+function fetchReplies({ client, limit }: Reader, request: webApi.ConversationsRepliesArguments) {
+  limit.count()
+  return client.conversations.replies(request)
 }
 
 const isToBot = ({ text = '' }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
@@ -134,7 +141,7 @@ export async function readThread(reader: Reader, sender: Sender, after = 0): Pro
       ...(after > 0 && { oldest: tsOf(after) }),
       ...(cursor && { cursor }),
     }
-    const page = await retried(() => client.conversations.replies(request), seconds)
+    const page = await retried(() => fetchReplies(reader, request), seconds)
     const all = (page.messages ?? []) as readonly SlackMessage[]
     const messages = await decode(all.filter(isNew))
     return {
@@ -167,8 +174,8 @@ function startOfLastPage(page: readonly SlackMessage[], first: SlackMessage | un
 }
 
 /** As much of a thread as Slack gives at once, from `oldest` on. Every page has the thread's first message too. */
-async function fetchPage({ client }: Reader, channel: string, thread: string, oldest: string | undefined) {
-  const page = await client.conversations.replies({
+async function fetchPage(reader: Reader, channel: string, thread: string, oldest: string | undefined) {
+  const page = await fetchReplies(reader, {
     channel,
     ts: thread,
     limit: LARGEST_PAGE,
@@ -241,8 +248,17 @@ async function* pagesOf(reader: Reader, { place: channel }: Sender, part: Channe
   } while (cursor)
 }
 
+/** One of a channel's threads. They're begun in the order of their last messages, so it's the oldest that go unread. */
+async function* readWithinLimit(reader: Reader, sender: Sender, thread: string): AsyncGenerator<Recent> {
+  if (!reader.limit.hasRoom()) return yield { messages: [], missing: 'part' }
+  for await (const soFar of readEnd(reader, sender, thread, MOST_MESSAGES)) {
+    yield soFar
+    if (!reader.limit.hasRoom()) return
+  }
+}
+
 export function readChannelPart(reader: Reader, sender: Sender, part: ChannelPart, ms: number): Promise<Recent> {
-  const readThread = part === 'whole' ? (id: string) => readEnd(reader, sender, id, MOST_MESSAGES) : undefined
+  const readThread = part === 'whole' ? (id: string) => readWithinLimit(reader, sender, id) : undefined
   return readInTime(readChannel(pagesOf(reader, sender, part), readThread), isRefused, ms)
 }
 
@@ -252,7 +268,7 @@ export async function readParent(
   { place: channel }: Sender,
   thread: string,
 ): Promise<ThreadMessage | undefined> {
-  const page = await within(PARENT_MS, reader.client.conversations.replies({ channel, ts: thread, limit: 1 }))
+  const page = await within(PARENT_MS, fetchReplies(reader, { channel, ts: thread, limit: 1 }))
   const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
   return (await decode(((page.messages ?? []) as readonly SlackMessage[]).slice(0, 1)))[0]
 }

@@ -2,6 +2,7 @@
 // @module-tag slow
 
 import { describe, expect, test } from 'vitest'
+import { createReadLimits } from '../../adapters/slack/read-limit.ts'
 import { isIncidentChannel, withChannelTalk } from '../../src/bot/read/channel-talk.ts'
 import { HOUR_MS } from '../../src/values/time.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
@@ -114,4 +115,31 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
     expect([team.reads(), upgraded.reads()]).toEqual([0, 0])
   })
+})
+
+test("three questions in a channel with 20 threads stay within Slack's limit, and the last says that it saw a part", async () => {
+  await using team = await openWorkspace(PLATFORMS[0])
+  await team.write('incident', hoursAgo(30), 'checkout is down, all requests are failing')
+  for (let nth = 0; nth < 20; nth++)
+    await team.write(
+      'incident',
+      hoursAgo(21 - nth),
+      `reply ${nth}`,
+      await team.write('incident', hoursAgo(25), `topic ${nth}`),
+    )
+  const answers = []
+  for (let nth = 0; nth < 3; nth++) answers.push(await team.ask('incident', 'how long were we down?'))
+
+  expect(team.reads()).toBeLessThan(50)
+  expect(answers[2]?.[0]?.text).toContain('I could only read some of the messages')
+})
+
+test("Slack's limit is for each workspace, and has room again after a minute", () => {
+  let now = 0
+  const limitOf = createReadLimits(() => now)
+  for (let nth = 0; nth < 50; nth++) limitOf('A').count()
+  now = 59_000
+  expect([limitOf('A').hasRoom(), limitOf('B').hasRoom()]).toEqual([false, true])
+  now = 60_000
+  expect(limitOf('A').hasRoom()).toBe(true)
 })
