@@ -33,21 +33,50 @@ const formAt = ({ pathname }: URL): Form | undefined => FORMS.find(({ path }) =>
 const isTemplate = (address: string): boolean => address.includes('{title}')
 const refusal = (message: string): Refusal => new Refusal('bad-choice', message, TRACKER_EXAMPLE)
 
+/** Paths that begin like this belong to no repository: the boards of GitHub and GitLab, and Jira's projects. */
+const NO_OWNERS = ['orgs', 'users', 'groups', 'dashboard', 'projects', 'browse', 'jira']
+/** GitLab still serves these pages of a project without the "/-/" before them. */
+const GITLAB_PAGES = ['issues', 'boards', 'merge_requests', 'milestones', 'tree', 'blob']
+
+const repositoryPath = (parts: readonly string[]): string => `/${parts.join('/')}/`.replace('.git/', '/')
+
 /** People mostly have the address of a project or of its issues at hand. */
 function formPath({ hostname, pathname }: URL): string | undefined {
   const parts = pathname.split('/').filter(Boolean)
   const path = `/${parts.join('/')}`
   const team = parts.find((_, at) => parts[at - 1] === 'team')
   if (hostname === 'linear.app') return team && `/team/${team}/new`
-  if (path.endsWith('/issues/new') || path.endsWith(JIRA.path)) return path
-  if (parts.length < 2) return undefined
-  if (hostname === 'github.com') return `/${parts[0]}/${parts[1]}/issues/new`
-  if (hostname === 'gitlab.com' || parts.includes('-')) return `${path.split('/-/')[0]}/-/issues/new`
-  return parts.length === 3 && parts[2] === 'issues' ? `${path}/new` : undefined
+  if (path.endsWith(JIRA.path)) return path
+  if (hostname.endsWith('.atlassian.net')) return undefined
+  const isGitLab = hostname.split('.').includes('gitlab') || parts.includes('-')
+  if (path.endsWith(isGitLab ? '/-/issues/new' : '/issues/new')) return path
+  if (parts.length < 2 || parts.slice(0, 2).includes('-') || NO_OWNERS.includes(parts[0] ?? '')) return undefined
+  const isGitHub = ['github.com', 'www.github.com'].includes(hostname)
+  if (isGitLab && !isGitHub) {
+    const end = parts.includes('-')
+      ? parts.indexOf('-')
+      : parts.findIndex((part, at) => at > 1 && GITLAB_PAGES.includes(part))
+    return `${repositoryPath(end < 0 ? parts : parts.slice(0, end))}-/issues/new`
+  }
+  return isGitHub || parts[2] === 'issues' ? `${repositoryPath(parts.slice(0, 2))}issues/new` : undefined
+}
+
+/** A chat hands over a link as "<address>", "<address|label>", "[label](address)" or "label (address)". */
+const withoutLabel = (given: string): string =>
+  (/^<([^\s|<>]+)(?:\|[^<>]*)?>$/.exec(given) ?? /[ \]]\((\w+:\/\/\S+)\)$/.exec(given))?.[1] ?? given
+
+/** A tracker would take an address's own title or text in place of the action's. */
+function withoutFilledFields(address: string): string {
+  const url = new URL(address)
+  const { title = '', text = '' } = formAt(url) ?? {}
+  for (const name of [title, text]) if (url.searchParams.has(name)) url.searchParams.delete(name)
+  return url.href
 }
 
 /** The address of the form, or a template with {title} and maybe {text}. Throws a Refusal for anything else. */
-export function readTracker(given: string): string {
+export function readTracker(typed: string): string {
+  // A chat hands over a link that it has made by itself without its scheme.
+  const given = withoutLabel(typed).replace(/^(?=[\w-]+(?:\.[\w-]+)+\/)/, 'https://')
   const url = URL.parse(given)
   if (!url || !['https:', 'http:'].includes(url.protocol) || given.split(/\s/).length > 1)
     throw refusal("I need the tracker's address, which begins with https:// or http://.")
@@ -64,7 +93,7 @@ export function readTracker(given: string): string {
   if (path.endsWith(JIRA.path) && !['pid', 'issuetype'].every((id) => Number(url.searchParams.get(id)) > 0))
     throw refusal('Jira needs the numbers of the project and of the issue type, as in ?pid=10000&issuetype=10001.')
   // A form's own parameters, such as a label, stay. Those of a list of issues are only its filter.
-  return `${url.origin}${path}${path === url.pathname ? url.search : ''}`
+  return withoutFilledFields(`${url.origin}${path}${path === url.pathname ? url.search : ''}`)
 }
 
 export interface Ticket {
@@ -86,7 +115,9 @@ function fillIn(tracker: string, { action, details, link }: Ticket): string {
   const form = isTemplate(tracker) ? undefined : formAt(new URL(tracker))
   const text = encoded(`${form?.verbatim(words) ?? words}${link ? `\n\nReview: ${link}` : ''}`)
   if (!form) return tracker.replaceAll('{title}', title).replaceAll('{text}', text)
-  return `${tracker}${tracker.includes('?') ? '&' : '?'}${encoded(form.title)}=${title}&${encoded(form.text)}=${text}`
+  // Version 1.8 saved addresses with such fields.
+  const base = withoutFilledFields(tracker)
+  return `${base}${base.includes('?') ? '&' : '?'}${encoded(form.title)}=${title}&${encoded(form.text)}=${text}`
 }
 
 /** A chat can't split a link over two messages, so a long action is cut short. Undefined if even that is too long. */

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
+import { decode } from '../../../adapters/slack/markup.ts'
 import { sloCall } from '../../../src/declarations/call.ts'
 import { unnamedReply } from '../../../src/replies/plain-text.ts'
 import { ticketLink } from '../../../src/values/tracker.ts'
@@ -35,6 +36,19 @@ test.each([
     'issue[description]',
   ],
   ['https://linear.app/acme/team/OPS/active', 'https://linear.app/team/OPS/new', 'title', 'description'],
+  ['https://github.com/acme/shop.git', GITHUB, 'title', 'body'],
+  [`${GITHUB}?title=Bug&labels=ops&body=Steps`, `${GITHUB}?labels=ops&`, 'title', 'body'],
+  ['<https://github.com/acme/shop|our shop>', GITHUB, 'title', 'body'],
+  [decode('<https://github.com/acme/shop|our shop>', true), GITHUB, 'title', 'body'],
+  [decode('<https://github.com/acme/shop|github.com/acme/shop>', true), GITHUB, 'title', 'body'],
+  ['[our shop](https://github.com/acme/shop)', GITHUB, 'title', 'body'],
+  ...['.git', '/issues', '/issues/new', '/boards/3'].map((end): [string, string, string, string] => [
+    `https://gitlab.com/acme/shop${end}`,
+    'https://gitlab.com/acme/shop/-/issues/new',
+    'issue[title]',
+    'issue[description]',
+  ]),
+  [`${JIRA}&summary=Bug`, JIRA, 'summary', 'description'],
   [JIRA, JIRA, 'summary', 'description'],
   ['https://todo.example/add?list=7&name={title}&notes={text}', 'https://todo.example/add?list=7', 'name', 'notes'],
 ])('after /slo tracker %s, an action has a link to its form', async (given, form, title, text) => {
@@ -68,6 +82,13 @@ test.each([
   'https://acme.atlassian.net/browse/OPS',
   'https://acme.atlassian.net/secure/CreateIssueDetails!init.jspa?pid=OPS&issuetype=Task',
   'https://linear.app/acme/team',
+  'https://github.com/orgs/acme/projects/4',
+  'https://github.com/users/mia/projects/1/views/2',
+  'https://gitlab.com/groups/acme/-/boards',
+  'https://gitea.internal/acme/-/projects/2',
+  'https://acme.atlassian.net/projects/OPS/issues',
+  'https://jira.acme.dev/projects/OPS/issues',
+  '<javascript:alert(1)//{title}|shop>',
   `https://github.com/acme/${'x'.repeat(300)}`,
 ])('the address %s is refused, and changes nothing', async (given) => {
   const chat = openChat()
