@@ -12,6 +12,7 @@ import {
 import type { ModelRequest } from '../declarations/model.ts'
 import { usesProxy } from '../runtime/proxy.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
+import { withUsualError } from './server-errors.ts'
 
 /** In a server's error, these words blame the reasoning setting. */
 export const ABOUT_REASONING = /reasoning|think/i
@@ -65,7 +66,12 @@ async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
  */
 async function connect(config: ModelConfig) {
   const { provider, name, url: baseURL, key } = config
-  const settings = { baseURL, apiKey: key ?? '', fetch: await fetchFor(config) }
+  const send = await fetchFor(config)
+  const settings = {
+    baseURL,
+    apiKey: key ?? '',
+    fetch: (...args: Parameters<typeof fetch>) => send(...args).then(withUsualError),
+  }
   if (provider === 'anthropic') return (await import('@ai-sdk/anthropic')).createAnthropic(settings)(name)
   // Unlike the Responses API, chat completions aren't stored by default, and every gateway has them.
   if (provider === 'openai') return (await import('@ai-sdk/openai')).createOpenAI(settings).chat(name)
@@ -123,6 +129,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
   const model = wrapLanguageModel({ model: await connect(config), middleware: extractJsonMiddleware() })
   const hasBreakpoint = needsCacheBreakpoint(config)
   let reasoning = config.reasoning ?? 'none'
+  let structuredOutputMode: 'auto' | 'jsonTool' = 'auto'
 
   async function send<T>(request: ModelRequest<T>, abortSignal: AbortSignal): Promise<Completion<T>> {
     let tokens = countTokens()
@@ -145,6 +152,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
         output: Output.object({ schema: request.schema }),
         reasoning: reasoning === 'default' ? 'provider-default' : reasoning,
         providerOptions: {
+          anthropic: { structuredOutputMode },
           openai: {
             // The SDK knows a reasoning model by its name, and an Azure deployment can have any name.
             ...(config.reasoning && reasoning !== 'default' && { forceReasoning: true }),
@@ -179,16 +187,20 @@ export async function createClient(config: ModelConfig, shared: string): Promise
   }
 
   const client: Client = async (request, signal) => {
-    const sentWith = reasoning
+    const [sentWith, sentAs] = [reasoning, structuredOutputMode]
     const done = await send(request, signal)
     if (done.outcome !== 'error') return done
     if (STALE_CONNECTION.test(done.reason)) return send(request, signal)
     const { reason, message = '' } = done
-    const refusesSetting = /^HTTP (?:400|422)$/.test(reason) && ABOUT_REASONING.test(message)
-    if (!refusesSetting || config.reasoning || sentWith === 'default') return done
-    // A model that can't stop reasoning gets a low level, since its default is higher. Other servers refuse any level.
-    const knowsLevels = config.provider !== 'compatible' || message.includes('none')
-    reasoning = sentWith === 'none' && knowsLevels ? 'low' : 'default'
+    if (!/^HTTP (?:400|422)$/.test(reason)) return done
+    // Bedrock and Vertex take no schema for some of Anthropic's models, but they take a tool that has it.
+    if (config.provider === 'anthropic' && sentAs === 'auto' && message.includes('output_config')) {
+      structuredOutputMode = 'jsonTool'
+      return client(request, signal)
+    }
+    if (!ABOUT_REASONING.test(message) || config.reasoning || sentWith === 'default') return done
+    // A model that can't stop reasoning gets a low level, since its default is higher. A server that refuses that too gets none.
+    reasoning = sentWith === 'none' ? 'low' : 'default'
     return client(request, signal)
   }
   return client

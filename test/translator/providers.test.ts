@@ -161,12 +161,13 @@ test.each([
 test("a server that refuses to be told about reasoning isn't told again", async () => {
   const server = nock('https://llm.example')
     .post('/v1/chat/completions', (body) => 'reasoning_effort' in body)
+    .twice()
     .reply(400, { error: { message: 'Unrecognized request argument supplied: reasoning_effort' } })
     .post('/v1/chat/completions', (body) => !('reasoning_effort' in body))
     .twice()
     .reply(200, COMPLETION)
   const { bot, fallbacks } = await openModelBot({ NINES_MODEL: 'x', NINES_MODEL_URL: 'https://llm.example/v1' })
-  await openChat({}, bot).say('wibble 99.5 wobble 12 minutes? || wobble 99.5 wibble 12 minutes?')
+  await openChat({}, bot).say('wibble 99.5 wobble 12 minutes? || ^wobble 99.5 wibble 12 minutes?')
 
   expect([fallbacks(), server.isDone()]).toEqual([[], true])
 })
@@ -213,3 +214,56 @@ test("a redirect isn't followed", async () => {
 
   expect([fallbacks(), elsewhere.isDone()]).toEqual([['error'], false])
 })
+
+const GATEWAY = { NINES_MODEL: 'x', NINES_MODEL_URL: 'https://llm.example/v1' }
+
+/** Sends two messages, which both have to reach the model and use up the server's replies. */
+async function expectTwoAnswers(env: Record<string, string>, server: nock.Scope): Promise<void> {
+  const { bot, fallbacks } = await openModelBot(env)
+  await openChat({}, bot).say('wibble 99.5 wobble 12 minutes? || ^wobble 99.5 wibble 12 minutes?')
+  expect([fallbacks(), server.isDone()]).toEqual([[], true])
+}
+
+test("Gemini's refusal to stop thinking comes in an array, and gets a low effort from then on", async () => {
+  const server = nock('https://llm.example')
+    .post('/v1/chat/completions', (body) => body.reasoning_effort === 'none')
+    .reply(400, [{ error: { code: 400, message: 'This model needs a thinking budget.', status: 'INVALID_ARGUMENT' } }])
+    .post('/v1/chat/completions', (body) => body.reasoning_effort === 'low')
+    .twice()
+    .reply(200, COMPLETION)
+  await expectTwoAnswers(GATEWAY, server)
+})
+
+test.each([
+  { error: { code: 502 } },
+  { error: { code: 429, message: 'Slow down' } },
+  { choices: [{ finish_reason: 'error', message: { content: '{"ca' }, error: { code: 502, message: 'Cut off' } }] },
+])("OpenRouter's error under status 200 is retried: %j", async (failure) => {
+  const server = nock('https://llm.example')
+    .post('/v1/chat/completions')
+    .reply(200, failure, { 'retry-after': '0' })
+    .post('/v1/chat/completions')
+    .twice()
+    .reply(200, COMPLETION)
+  await expectTwoAnswers(GATEWAY, server)
+})
+
+const NO_FORMAT = { message: 'output_config.format: Extra inputs are not permitted' }
+
+test.each([NO_FORMAT, { type: 'error', error: { type: 'invalid_request_error', ...NO_FORMAT } }])(
+  'Bedrock gets the schema as a tool once it has refused it: %j',
+  async (refusal) => {
+    const server = nock('https://llm.example')
+      .post('/v1/messages', (body) => body.output_config?.format !== undefined)
+      .reply(400, refusal)
+      .post('/v1/messages', (body) => !body.output_config?.format && body.tools[0].name === 'json')
+      .twice()
+      .reply(200, {
+        type: 'message',
+        content: [{ type: 'tool_use', id: 'tool_1', name: 'json', input: JSON.parse(REPLY) }],
+        stop_reason: 'tool_use',
+        usage: { input_tokens: 3000, output_tokens: 40 },
+      })
+    await expectTwoAnswers({ ...GATEWAY, NINES_MODEL: 'anthropic/claude-haiku-4-5' }, server)
+  },
+)
