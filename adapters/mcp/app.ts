@@ -5,6 +5,7 @@ import { z } from 'zod'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { versionText } from '../../src/runtime/version.ts'
+import { inputSchemaOf } from './input.ts'
 import { render, textResult } from './render.ts'
 import { type Need, toolsOf } from './tools.ts'
 
@@ -21,7 +22,7 @@ export function createServers(bot: Bot, has: readonly Need[]): (asker: () => Ask
   const info = { name: 'nines', version: versionText() }
   const tools = Object.entries(toolsOf(bot.commands))
     .filter(([, { needs }]) => !needs || has.includes(needs))
-    .map(([name, tool]) => ({ name, ...tool, inputSchema: z.strictObject({ ...tool.input, page: PAGE }) }))
+    .map(([name, tool]) => ({ name, ...tool, inputSchema: inputSchemaOf({ ...tool.input, page: PAGE }) }))
   return (asker) => {
     const server = new McpServer(info, { instructions: INSTRUCTIONS, capabilities: { tools: { listChanged: false } } })
     for (const { name, about, inputSchema, calls } of tools)

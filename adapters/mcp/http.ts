@@ -81,7 +81,7 @@ export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
     if (origin !== undefined && !localhostAllowedOrigins().includes(URL.parse(origin)?.hostname ?? ''))
       throw new HttpError(403, "I don't answer web pages.")
     const url = URL.parse(request.url ?? '', 'http://nines')
-    const found = url && routes.get(url.pathname)
+    const found = url && routes.get(url.pathname.replace(/\/$/, ''))
     if (!found) throw new HttpError(404, 'I only serve /mcp and /v1/deploy here.')
     if (request.method !== found.method) throw new HttpError(405, `Use ${found.method}.`, { allow: found.method })
     return found.answer(request, url, await authenticate(authorization, request.socket.remoteAddress ?? ''))

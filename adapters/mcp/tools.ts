@@ -17,8 +17,8 @@ export interface Tool<Shape extends z.ZodRawShape = z.ZodRawShape> {
 
 const tool = <Shape extends z.ZodRawShape>(declared: Tool<Shape>): Tool => declared as unknown as Tool
 
-/** Every value is text until its option parses it, but a model may well send 99.9 as a number. */
-const value = z.preprocess((given) => (typeof given === 'number' ? String(given) : given), z.string().max(4000))
+/** Every value is text until its option parses it. */
+const value = z.string().max(4000)
 const needed = (about: string) => value.describe(about)
 const optional = (about: string) => value.optional().describe(about)
 
@@ -41,12 +41,17 @@ const calculations = (commands: Commands) =>
 function calculate(commands: Commands): Tool {
   const all = calculations(commands)
   return tool({
-    about: `Exact reliability arithmetic, with its working. Call it without values to learn what a calculator takes.\n${[...all].map(([name, { about }]) => `${name}: ${about}`).join('\n')}`,
+    // Some clients cut a description at about 2,000 characters, so the list of calculators is a result.
+    about:
+      'Exact reliability arithmetic, with its working. Call it without values to learn what a calculator takes, and without a name to learn what each one is for.',
     input: {
-      name: z.enum([...all.keys()]),
-      values: z.record(z.string(), value).optional().describe('By option, with units: {"rate": "250 rps"}'),
+      name: z.enum([...all.keys()]).optional(),
+      // A record's schema would have `propertyNames`, which Gemini refuses.
+      values: z.object({}).catchall(value).optional().describe('By option, with units: {"rate": "250 rps"}'),
     },
     calls({ name, values = {} }) {
+      if (!name)
+        return ['Give one of these as name:', ...[...all].map(([each, { about }]) => `- ${each}: ${about}`)].join('\n')
       const { command = '', form = '', about, options = {} } = all.get(name) ?? {}
       if (Object.keys(values).length > 0) return [{ command, form, raw: values }]
       const takes = Object.entries(options).map(

@@ -7,7 +7,7 @@ import { table } from './table.ts'
 
 export const TOKEN_LIFETIME_MS = 365 * DAY_MS
 /** It lets the log, and scanners for leaked secrets, recognize a token. */
-const PREFIX = 'nines_pat_'
+export const TOKEN_PREFIX = 'nines_pat_'
 
 /** A token has 192 random bits, so nobody can guess it from a fast hash either. */
 export const hashToken = (token: string): string => createHash('sha256').update(token).digest('hex')
@@ -17,7 +17,7 @@ export function storedTokens(db: Db) {
   return {
     /** Resolves to the new token, which can't be looked up again. */
     async create(owner: Omit<TokenRow, 'hash'>): Promise<string> {
-      const token = PREFIX + randomBytes(24).toString('hex')
+      const token = TOKEN_PREFIX + randomBytes(24).toString('hex')
       await tokens.add({ ...owner, hash: hashToken(token) })
       return token
     },

@@ -12,7 +12,7 @@ import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { TokenRow } from '../../store/schema.ts'
-import { hashToken, TOKEN_LIFETIME_MS } from '../../store/tokens.ts'
+import { hashToken, TOKEN_LIFETIME_MS, TOKEN_PREFIX } from '../../store/tokens.ts'
 import { namedChoice } from '../../values/choice.ts'
 import { plainText } from '../../values/literals.ts'
 import { spotOfMatch } from '../../values/spots.ts'
@@ -70,7 +70,7 @@ async function create(context: Context): Promise<TokensReply> {
       { kind: 'code', text: token },
       text(
         "Whoever has it can read this channel's budgets, reviews and documents, and change nothing. ",
-        `It ends on ${made.ends}, or when you leave the channel. Its id is `,
+        `It ends on ${made.ends}, and only works while you're in the channel. Its id is `,
         code(made.id),
         '.',
       ),
@@ -106,7 +106,22 @@ async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
   }
 }
 
+/** Whoever has found a leaked token may end it, from anywhere in its workspace. */
+async function revokeLeaked(secret: string, context: Context): Promise<TokensReply> {
+  const { workspace, now } = context.asker
+  const hash = hashToken(secret)
+  const isRevoked = await withStore(context, async ({ tokens }) => {
+    const found = await tokens.find(hash, now.epochMilliseconds)
+    return found?.workspace === workspace && tokens.remove({ workspace, place: found.place, hash })
+  })
+  return listTokens(
+    context,
+    isRevoked ? `I've revoked ${idOf(hash)}. ` : 'This workspace has no such token. It may have ended already. ',
+  )
+}
+
 async function revoke(id: string, context: Context): Promise<TokensReply> {
+  if (id.startsWith(TOKEN_PREFIX)) return revokeLeaked(id, context)
   const found = (await loadTokens(context)).find(({ hash }) => idOf(hash) === id)
   if (!found) return listTokens(context, 'No token here has that id. It may have ended already. ')
   await checkOwner(context.asker, found.person, 'made that token', EXAMPLE)
@@ -116,16 +131,18 @@ async function revoke(id: string, context: Context): Promise<TokensReply> {
 
 const ACTS = ['new', 'list', 'revoke'].map((name) => ({ name, written: name }))
 
+const ID_OR_TOKEN = new RegExp(`${TOKEN_PREFIX}\\w+|\\b[\\da-f]{8}\\b`)
+
 const tokenId: ValueKind<string> = {
-  ...plainText('id', 8, EXAMPLE),
-  spot: ({ text: line }) => spotOfMatch(/\b[\da-f]{8}\b/.exec(line)),
+  ...plainText('id', 200, EXAMPLE),
+  spot: ({ text: line }) => spotOfMatch(ID_OR_TOKEN.exec(line)),
 }
 
 export const token = subcommand({
   about: "A token with which your assistant or pipeline reads this channel's record",
   options: {
     what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, list or revoke'),
-    id: optional(tokenId, 'Which one to revoke'),
+    id: optional(tokenId, 'Its id or the token itself, to revoke it'),
   },
   example: EXAMPLE,
   // A sentence may be misread, so it only gets the buttons.
