@@ -10,6 +10,7 @@ import { plural } from '../format/numbers.ts'
 import { type CheckResult, type Finding, fine, probe, wrong } from '../ops/findings.ts'
 import type { HttpOptions } from '../ops/http.ts'
 import { ConfigError } from '../runtime/config.ts'
+import { readEnvFile } from '../runtime/env-file.ts'
 import { OLDEST_NODE } from '../runtime/node-version.ts'
 import { CACHES, CONTENT } from '../runtime/paths.ts'
 import { usesProxy } from '../runtime/proxy.ts'
@@ -41,6 +42,7 @@ export async function doctor(): Promise<number> {
 async function* check(): AsyncGenerator<Finding> {
   // main.ts has already refused an older one.
   yield fine('Node', `${process.versions.node} (needs ${OLDEST_NODE} or later)`)
+  for (const says of readEnvFile().warnings) yield wrong('Configuration', says, 'Correct the file')
   for (const says of misspeltVariables()) yield wrong('Configuration', says, 'Rename it or unset it')
   let config: Config
   try {

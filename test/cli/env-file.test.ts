@@ -2,13 +2,14 @@
 // @module-tag slow
 
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { folderWith } from '../documents/archive.ts'
 
-function runWith(file: string, args: readonly string[], env: Record<string, string> = {}) {
-  const cwd = folderWith({ 'nines.env': file })
+function runWith(file: string | Buffer, args: readonly string[], env: Record<string, string> = {}) {
+  const cwd = folderWith({})
+  writeFileSync(join(cwd, 'nines.env'), file)
   const main = join(import.meta.dirname, '../../src/main.ts')
   return { cwd, ...spawnSync(process.execPath, [main, ...args], { cwd, env, input: '', encoding: 'utf8' }) }
 }
@@ -34,4 +35,28 @@ test('a misspelt name in it gets a warning, and the demo ignores it all', () => 
 
   expect(runWith(file, ['manifest']).stderr).toContain('Did you mean NINES_MODEL?')
   expect(runWith(file, ['demo'])).toMatchObject({ status: 0, stderr: '' })
+})
+
+test.each([
+  ['UTF-16', Buffer.from('\ufeff# Ours\r\nCOMMAND_PREFIX=ops-\r\n', 'utf16le')],
+  ['lines that end in CR', '# Ours\rCOMMAND_PREFIX=ops-\r'],
+])('it may have %s', (_, file) => {
+  expect(runWith(file, ['manifest'])).toMatchObject({ stdout: expect.stringContaining('/ops-concept'), stderr: '' })
+})
+
+test('what only a shell would understand gets a warning with its line, and stays as it is', () => {
+  const lines = [
+    'DATA_DIR=~/nines',
+    'DATA_DIR="$HOME/nines"',
+    'A=pa$sW#rd',
+    'B="one # two"',
+    'DATA_DIR=store # big disk',
+  ]
+  const named = (output: string) => [...output.matchAll(/line (\d) of nines.env/g)].map(([, line]) => line)
+  const { cwd, stderr } = runWith(lines.join('\n'), ['ask', '/slo set checkout 99.9'])
+  const { stdout, status } = runWith(lines.join('\n'), ['doctor'])
+
+  expect([named(stderr), named(stdout), status]).toEqual([['1', '2', '5'], ['1', '2', '5'], 1])
+  expect(stderr).not.toContain('big disk')
+  expect(existsSync(join(cwd, 'store # big disk/nines.db'))).toBe(true)
 })
