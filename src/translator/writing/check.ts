@@ -8,7 +8,8 @@ import { cut, listText } from '../../format/text.ts'
 import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
-import { knownFigures } from './figures.ts'
+import { isCommonFactor, recommendedTargets } from './common-figures.ts'
+import { type KnownFigures, knownFigures } from './figures.ts'
 import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
@@ -87,6 +88,21 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
   }
 }
 
+/** Finds the results whose operands are all backed, and the operands that aren't. A sum may use an earlier sound result. */
+function checkSums(sums: readonly Sum[], known: KnownFigures) {
+  const sound: string[] = []
+  const invented: string[] = []
+  for (const { operands, factors = operands, isCost, result, unrounded } of sums) {
+    const unbacked = operands.filter((operand) => !known.hasOperand(operand, sound))
+    // Constants alone make no cost.
+    const hasBasis = !isCost || unbacked.length < operands.length
+    const unknown = unbacked.filter((each) => !(hasBasis && factors.includes(each) && isCommonFactor(each)))
+    invented.push(...unknown)
+    if (unknown.length === 0) sound.push(...compact([result, unrounded]))
+  }
+  return { sound, invented }
+}
+
 /**
  * Turns a model's reply into blocks with its sums worked out, and lists what the evidence doesn't back.
  * @param longest the most characters that the text may have
@@ -129,17 +145,10 @@ export function checkRound(
   const lostCommand = words.includes(LEFT_OUT)
   const madeUp = [...addresses].flatMap(([address, origin]) => (origin === 'new' ? address : []))
   const { isAdapted, warnings } = checkCommands(blocks, origins, evidence.documents !== undefined)
-  const known = knownFigures(facts)
+  const known = knownFigures([facts, ...(isAnswer ? recommendedTargets(words) : [])].join('\n'))
   const results = sums.flatMap(({ result }) => result ?? [])
-  // A sum may use the result of an earlier sum, as long as all of that sum's operands are backed.
-  const sound: string[] = []
-  const invented: string[] = []
-  for (const { operands, result } of sums) {
-    const unknown = operands.filter((operand) => !known.hasOperand(operand, sound))
-    invented.push(...unknown)
-    if (result !== undefined && unknown.length === 0) sound.push(result)
-  }
-  const missing = known.missingFrom(words, results, isAnswer)
+  const { sound, invented } = checkSums(sums, known)
+  const missing = known.missingFrom(words, [...results, ...sound], isAnswer)
   const unchecked = [...new Set([...missing, ...results.filter((result) => !sound.includes(result))])]
   const all = (figures: readonly string[]): string => listText([...new Set(figures)].map((each) => quoted(each)))
   return {

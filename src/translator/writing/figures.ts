@@ -8,6 +8,7 @@ import { minutesOf, startBefore } from '../../values/clock-time.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
+import { isUsualTarget, isWindowLength, SMALL } from './common-figures.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1" or "24/7". */
 const NAME =
@@ -24,11 +25,6 @@ const CLOCK = /noon|midday|midnight|\d{1,2}(?:[:.h]\d\d){0,2}(?:\s?[ap]\.?m)?/gi
 const DAYS = new RegExp(DAY, 'giu')
 const NUMERAL = /\p{N}+(?:[.,]\p{N}+)*/gu
 
-/**
- * Numbers up to this one appear in any material, as the numbers of lines and phases. Written as words, they usually
- * count things that the material lists.
- */
-const SMALL = 12
 /** What a sum may use without a source: the units of time and of percent. */
 const CONSTANTS = ['1', '2', '7', '12', '24', '60', '100', '1,000', '1000', '1440', '3600', '100%']
 
@@ -46,6 +42,8 @@ const figure = (unit: string, value: number, rounding = 0): Figure => ({ unit, v
 /** What an answer is checked for. Its other numbers are mostly advice, and people can see the thread. */
 const COSTS = ['length', 'percent', 'part', 'nines', 'money']
 
+const isWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && isWindowLength(value)
+
 /** Reads a time of day. People leave out the "pm", so "2:05" may be 14:05, but "02:05" can't. */
 const timeFigure = (text: string): Figure => ({
   ...figure('time', Math.floor(minutesOf(text))),
@@ -56,14 +54,14 @@ const HALF_DAY_MINUTES = 720
 /** The number that stands before its unit. */
 const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.replaceAll(',', '') ?? ''
 
-/** How far a rounded value may be off, which is half of its last digit's worth. An availability isn't rounded, since that could turn a missed target into a met one. */
+/** How far a rounded value may be off, which is half of its last digit's worth. Nothing is rounded into a target, which would then look met. */
 function roundingMargin({ kind, text, value }: ScannedValue): number {
   const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
   if (second !== undefined) return kind === 'length' ? 30 : 0
   // "Three hours" is rounded as "3 hours" is.
   if (numeral === '' && kind === 'length') return value > 3600 && value % 3600 === 0 ? 1800 : 0
-  const isAvailability = kind === 'percent' && value > 0.99 && value <= 1
-  if (!Number(numeral) || isAvailability) return 0
+  const isTarget = kind === 'percent' && value > 0.99 && (value === 1 || isUsualTarget(numeral))
+  if (!Number(numeral) || isTarget) return 0
   const [whole = '', places = ''] = numeral.split('.')
   // "About 170,000" is rounded to its last digit that isn't 0, but "100,000" doesn't stand for 140,000.
   const zeros = places === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
@@ -128,15 +126,21 @@ const bareHours = (line: string): Figure[] =>
     kind === 'time' && /^\d\d?$/.test(text) ? timeFigure(`${text}:00`) : [],
   )
 
-/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, 58% in 0.58, five minutes in a TTL of 300, and 11:00 in "at 11". */
+/** What an engineer reads into the material without a sum: the 0.5% that 99.5% allows, 1% beyond a p99, 58% in 0.58, five minutes in a TTL of 300, and 11:00 in "at 11". */
 function impliedFigures(figures: readonly Figure[], material: string): Figure[] {
+  const percentiles = [...material.matchAll(/\bp(9\d(?:\.\d+)?)\b/gi)].map(([, rank]) => Number(rank) / 100)
   const targets = figures.flatMap(({ unit, value }) => {
     // A lower percentage is more often a full disk than a target.
     if (unit === 'percent') return value >= 0.99 && value < 1 ? value : []
     return unit === 'number' && value > 99 && value < 100 ? value / 100 : []
   })
   return [
-    ...targets.map((target) => figure('percent', 1 - target)),
+    ...targets.flatMap((target) => [
+      figure('percent', 1 - target),
+      figure('number', 1 - target),
+      figure('number', target),
+    ]),
+    ...percentiles.flatMap((share) => [figure('percent', share), figure('percent', 1 - share)]),
     ...[...material.matchAll(IN_SECONDS)].map(([, after, before]) => figure('length', Number(after ?? before))),
     ...material.split('\n').flatMap(bareHours),
     ...figures.flatMap(({ unit, value }) => (unit === 'number' && value < 1 ? figure('percent', value) : [])),
@@ -210,13 +214,17 @@ export function knownFigures(material: string): KnownFigures {
     writtenValues.some((value) => Math.abs(value - numeral) <= rounding + 1e-9 * numeral)
 
   function missingFrom(text: string, results: readonly string[] = [], isChecked = isFigure): string[] {
-    const backing = [...all, ...results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)]
+    const worked = results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)
+    const backing = [...all, ...worked, ...impliedFigures(worked, '')]
     // The model may put a unit on a sum's plain result, as in "${= 400,000 * 10%}".
     const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(lastNumeral(result)) : []))
     const numbers = results.map((result) => Number(lastNumeral(result)))
+    const isRoundedResult = (amount: ScannedValue): boolean =>
+      numbers.some((each) => Math.abs(each - amount.value) <= roundingMargin(amount))
     const isBacked = (amount: ScannedValue): boolean =>
       splitIntoFigures(amount).every((each) => backing.some((known) => backs(known, each))) ||
       isKnownWithOtherUnit(amount, amount.kind === 'number' ? numbers : bare) ||
+      (amount.kind === 'number' && isRoundedResult(amount)) ||
       isCopied(amount) ||
       isDistance(amount, words, all)
     const words = withoutNames(text)
@@ -225,7 +233,7 @@ export function knownFigures(material: string): KnownFigures {
 
   function hasOperand(operand: string, results: readonly string[]): boolean {
     const isBackedWith = (more: readonly string[]): boolean =>
-      missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), more, () => true).length === 0
+      missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), more, (amount) => !isWindow(amount)).length === 0
     // Most operands are backed without the results, and scanning the results again for each operand would be slow.
     return CONSTANTS.includes(operand) || isBackedWith([]) || isBackedWith([...new Set(results)])
   }
@@ -235,7 +243,7 @@ export function knownFigures(material: string): KnownFigures {
       missingFrom(
         text,
         results,
-        (amount, words) => (!isAnswer || COSTS.includes(amount.kind)) && isFigure(amount, words),
+        (amount, words) => (!isAnswer || (COSTS.includes(amount.kind) && !isWindow(amount))) && isFigure(amount, words),
       ),
     hasOperand,
   }

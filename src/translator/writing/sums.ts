@@ -23,6 +23,12 @@ export interface Sum {
   readonly fault?: string
   /** The numbers, lengths and times that went into the sum, as they were written. */
   readonly operands: readonly string[]
+  /** The operands that only count or convert. Any other is itself a length, a time or a cost. */
+  readonly factors?: readonly string[]
+  /** It gives a length, a time, money or a share of a budget. */
+  readonly isCost?: boolean
+  /** The result before rounding. The model doesn't see how Nines rounds, so it goes on with digits of its own. */
+  readonly unrounded?: string | undefined
 }
 
 /**
@@ -46,7 +52,7 @@ const MINUTE_MS = 60_000n
 
 const TIME = String.raw`\d{4}-\d\d-\d\d(?:[ T]\d\d?:\d\d(?::\d\d)?)?|\d\d?:\d\d(?::\d\d)?`
 const NUMBER = String.raw`\d+(?:,\d{3})*(?:\.\d+)?`
-const TOKEN = new RegExp(String.raw`${TIME}|(?:${NUMBER}[dhms])+\d*|${NUMBER}[%kM]?|\S`, 'g')
+const TOKEN = new RegExp(String.raw`${TIME}|${NUMBER}ms|(?:${NUMBER}[dhms])+\d*|${NUMBER}[%kM]?|\S`, 'g')
 const UNITS: Readonly<Record<string, Ratio>> = {
   '': exact.ONE,
   '%': ratio(1, 100),
@@ -56,6 +62,7 @@ const UNITS: Readonly<Record<string, Ratio>> = {
   h: ratio(60),
   m: exact.ONE,
   s: ratio(1, 60),
+  ms: ratio(1, 60_000),
 }
 /** The last number of "2h05" or "2m30" is in the next smaller unit. */
 const NEXT_UNIT: Readonly<Record<string, string>> = { d: 'h', h: 'm', m: 's' }
@@ -66,7 +73,7 @@ function readOperand(token: string, { zone, day }: Calendar): Value {
     const local = Temporal.PlainDateTime.from(whole.replace(/[ T](?=\d:)/, ' 0'))
     return { amount: ratio(local.toZonedDateTime(zone).epochMilliseconds, MINUTE_MS), times: 1 }
   }
-  const parts = [...token.replaceAll(',', '').matchAll(/([\d.]+)(\D?)/g)]
+  const parts = [...token.replaceAll(',', '').matchAll(/([\d.]+)(\D*)/g)]
   const amounts = parts.map(([, digits = '', given], at) => {
     const unit = given || (at === 0 ? '' : NEXT_UNIT[parts[at - 1]?.[2] ?? ''])
     if (unit === undefined) throw new RangeError('a number after the seconds needs a unit')
@@ -148,12 +155,24 @@ const FORMATS: Readonly<Record<string, (amount: Ratio, zone: string) => string>>
   estimate: (amount) => withCommas(exact.toPrecision(amount, 2)),
   money: (amount) => roundedAmountText(amount, 2).replace(/\.\d$/, '$&0'),
   percent: percentText,
+  seconds: (amount) => `${roundedAmountText(exact.mul(amount, ratio(60)), 3)} seconds`.replace(/^(1 \w+)s$/, '$1'),
   minutes: minutesText,
   hours: hoursText,
   time: (amount, zone) => localTime(amount, zone).toPlainTime().toString({ smallestUnit: 'minute' }),
   date: (amount, zone) =>
     localTime(amount, zone).toPlainDate().toLocaleString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' }),
 }
+
+const LENGTHS = ['seconds', 'minutes', 'hours']
+
+function unroundedText({ amount, times }: Value, format: string): string | undefined {
+  if (times !== 0) return undefined
+  if (format === 'percent') return `${exact.toFixed(exact.mul(amount, ratio(100)), 8)}%`
+  return `${exact.toFixed(amount, 8)}${LENGTHS.includes(format) ? ' minutes' : ''}`
+}
+
+const isFactor = (at: number, tokens: readonly string[]): boolean =>
+  ['*', '/'].includes(tokens[at - 1] ?? '') || tokens[at + 1] === '*'
 
 function print({ amount, times }: Value, wanted: string, calendar: Calendar): string {
   const [format = '', zoneName] = (wanted || (times === 1 ? 'time' : 'number')).split(/ +(?:in +)?/)
@@ -162,7 +181,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
     throw new RangeError(`the formats are ${Object.keys(FORMATS).join(', ')}`)
   if (times !== Number(format === 'time' || format === 'date'))
     throw new RangeError('a time or a date is one time, plus or minus lengths. Anything else needs times in pairs')
-  if ((format === 'minutes' || format === 'hours') && exact.sign(amount) < 0)
+  if (LENGTHS.includes(format) && exact.sign(amount) < 0)
     throw new RangeError("a length can't be negative. Across midnight, give both days")
   return FORMATS[format]?.(amount, zone) ?? ''
 }
@@ -186,7 +205,11 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
     const result = print(value, format, sumCalendar)
     const shown = isOfBudget ? aboutShare(value.amount) : result
     const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
-    return { written, result: factor.endsWith('times') ? factor : shown, operands }
+    const isCost = isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
+    const terms = isCost ? tokens.filter((_, at) => !isFactor(at, tokens)) : []
+    const factors = operands.filter((operand) => !terms.includes(operand))
+    const unrounded = unroundedText(value, format)
+    return { written, result: factor.endsWith('times') ? factor : shown, operands, factors, isCost, unrounded }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     return { written, fault: error.message, operands }
@@ -196,7 +219,7 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
 /** Stands in the text for a sum that can't be worked out. */
 const NO_RESULT = '(no figure)'
 /** A model may write the unit behind a sum whose format prints it already. */
-const UNIT_TWICE = /(?<=%) ?%|(?<=\b(?:minute|hour)s?) (?:minute|hour)s?\b/g
+const UNIT_TWICE = /(?<=%) ?%|(?<=\b(minute|hour|second)s?) (?:\1|hour)s?\b/g
 
 /** The text with each sum's result in its place. */
 export function withSums(
