@@ -2,7 +2,7 @@
 #
 # Each is said in a new thread, after the typed lines of its group. A reply is right if its answer has the `fields`, its text matches
 # `has`, and it stored something only if the case `writes`. `talk` wants silence. `means` is a right reply of a model, which a test
-# sends through the guards: calls, then after "=>" the words of the passage to pick.
+# sends through the guards: calls, then after "=>" the words of the passage that answers.
 # What a model quotes stands in angle brackets. A case with `words` wants an answer in the model's own, which `means` has after "=>".
 #
 # A group's `overheard` messages are what people said to each other in the thread. For those, `means` may have a lookup between two "=>".

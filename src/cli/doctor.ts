@@ -67,7 +67,7 @@ async function* check(): AsyncGenerator<Finding> {
     const findings = await checkModel(model, hasStrangers)
     yield* findings
     if (findings[0]?.ok && model.mayWrite) yield await checkAnswers(core, model)
-    if (findings[0]?.ok && model.mayWrite && config.documents) yield* adviseOnContext(model)
+    if (findings[0]?.ok && model.mayWrite) yield* adviseOnContext(model, config.documents !== undefined)
   }
   if (slack) {
     const { checkSlack } = await import('../../adapters/slack/doctor.ts')

@@ -3,6 +3,7 @@
 import { operator } from '../../adapters/console/receive.ts'
 import { commands } from '../commands.ts'
 import { sloCall } from '../declarations/call.ts'
+import { MOST_RECENT } from '../declarations/history.ts'
 import { quoted } from '../declarations/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { type Finding, fine, wrong } from '../ops/findings.ts'
@@ -12,6 +13,8 @@ import { ABOUT_REASONING, createClient } from '../translator/client.ts'
 import type { ModelConfig } from '../translator/config.ts'
 import { CALLS, cachedCatalogue } from '../translator/prompt.ts'
 import { REPLY_TOKENS } from '../translator/size.ts'
+import { sizesFor } from '../translator/writing/loop.ts'
+import { conversationWithin } from '../translator/writing/thread-text.ts'
 import { type Config, open } from './open.ts'
 
 const MESSAGE = 'we were down for 12 minutes and our SLO is 99.5, how much of the budget is left?'
@@ -90,10 +93,24 @@ export async function checkModel(config: ModelConfig, hasStrangers: boolean): Pr
 /** Below this, a runbook, a postmortem and the thread don't fit one request. */
 const ROOMY_CONTEXT = 16_384
 
+const USUAL_MESSAGE =
+  'Rolled back the 14:02 deploy, but about 30% of checkouts are still failing. Looking at the pool now.'
+
+/** How many messages of a long thread an answer sees, if there's no record or document beside them. */
+function messagesThatFit(contextTokens: number): number {
+  const messages = Array.from({ length: MOST_RECENT }, (_, at) => ({ author: '@1', text: USUAL_MESSAGE, at }))
+  const { room } = sizesFor({ kind: 'answer', instructions: '' }, contextTokens, commands)
+  return conversationWithin({ messages, others: 'all', isCut: false }, 'UTC', room).seen.length
+}
+
 /** A small context still works, so this is advice and no fault. */
-export function adviseOnContext({ contextTokens }: ModelConfig): Finding[] {
-  const says = `${countText(contextTokens)} tokens only hold parts of your documents. For better answers, give the model 32,000 and set NINES_MODEL_CONTEXT=32000`
-  return contextTokens < ROOMY_CONTEXT ? [fine('Context', says)] : []
+export function adviseOnContext({ contextTokens }: ModelConfig, hasDocuments: boolean): Finding[] {
+  if (contextTokens >= ROOMY_CONTEXT) return []
+  const count = Math.floor(messagesThatFit(contextTokens) / 10) * 10
+  const says = `${countText(contextTokens)} tokens only hold about ${count} one-line messages of a thread${hasDocuments ? ', and parts of your documents' : ''}`
+  return [
+    { ...fine('Context', says), fix: 'If the model takes 32,000, as hosted ones do, set NINES_MODEL_CONTEXT=32000' },
+  ]
 }
 
 const REVIEW = ['/slo set api 99.9 30d', '/slo log api 2026-11-03 09:10-09:28', '/slo log api 2026-11-19 14:02-14:39']

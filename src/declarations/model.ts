@@ -100,6 +100,8 @@ export interface Written {
   readonly proposed: readonly Call[]
   /** The replies to its lookups, the last one last. */
   readonly lookups: readonly Reply[]
+  /** Shows the working of the last calculation that it was given. */
+  readonly working: Call | undefined
 }
 
 /** A numbered list to choose from. */

@@ -26,9 +26,13 @@ type InThread = Pick<Context, 'asker' | 'overhears' | 'thread'>
 export const loadTalk = async ({ asker, overhears }: InThread): Promise<readonly ThreadMessage[]> =>
   (overhears && !asker.direct && (await asker.recent?.())?.messages) || []
 
-/** It has a review, or other people's messages that Nines may read. A language model words every answer there. */
+/** It has a review, or other people's messages that Nines may read. */
 export const isTeamThread = async (context: InThread): Promise<boolean> =>
   isReview(context.thread) || (await loadTalk(context)).length > 0
+
+/** Nothing has been said here that the message could be about. */
+export const opensConversation = async (context: InThread): Promise<boolean> =>
+  !context.thread.calls && !context.thread.term && !context.asker.repliedTo && !(await isTeamThread(context))
 
 /** When the last of these messages was written or edited, or 0. */
 export const lastChange = (talk: readonly ThreadMessage[]): number =>

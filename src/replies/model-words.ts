@@ -34,6 +34,8 @@ export const MARKS = {
   answer: 'A language model wrote this answer.',
 }
 
+export const MODEL_FAILED = "I couldn't get an answer from the language model."
+
 const schema = z.object({
   kind: z.enum(['draft', 'answer']),
   title: z.string(),

@@ -68,21 +68,21 @@ export async function pickLines(
 
 /**
  * Searches the library with the model's queries, which are never shown, and has the model pick the best passages.
- * Returns undefined if the model fails, and `none` if no passage answers the message.
+ * That's for a model that may not write. Returns undefined if it fails.
  */
 export async function pickPassages(
   message: string,
   asked: readonly Call[],
   { context, thread }: ReaderContext,
   model: Model,
-): Promise<Call | 'none' | undefined> {
+): Promise<Call | undefined> {
   const searches = asked.flatMap(({ raw: { term, other, aspect, query } }) => [
     query,
     (term ?? aspect) && [term, other && `vs ${other}`, aspect].filter(Boolean).join(' '),
   ])
   const queries = [...searches, message].flatMap((each) => (each ? cut(each, LONGEST_LINE) : [])).slice(0, MOST_QUERIES)
   const passages = shortlist(queries, thread.term?.ids ?? [], (await forAllReaders(context)).library)
-  if (passages.length === 0) return 'none'
+  if (passages.length === 0) return passagesCall([], message)
   const about = `Message: ${message}\nSearched for: ${queries.join('; ')}`
   const items = passages.map(({ heading, text }) => `${heading}. ${text}`)
   const room = MOST_TOKENS - cachedCatalogue(context.commands).tokens - TASK_TOKENS - estimateLinesTokens([about])
@@ -97,5 +97,5 @@ export async function pickPassages(
   })
   const keys = picked?.answer.flatMap((at) => passages[at]?.key ?? [])
   if (keys) model.explain(`picked of ${passages.length} passages: ${keys.join(', ') || 'none'}`)
-  return keys && (keys.length > 0 ? passagesCall(keys, message) : 'none')
+  return keys && passagesCall(keys, message)
 }

@@ -7,7 +7,6 @@ import type { ReaderContext } from '../declarations/context.ts'
 import type { Model, Translation } from '../declarations/model.ts'
 import { isTeamThread } from '../declarations/team-thread.ts'
 import { hasBlockQuote, hasForeignText } from '../format/text.ts'
-import { passagesCall } from '../replies/calls.ts'
 import { stemsIn } from '../values/review/quoting.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
 import { checkCall, INVENTED, type TranslationContext } from './check-call.ts'
@@ -76,13 +75,16 @@ function isPartOfWish(proposal: Proposal, all: readonly Proposal[], subcommands:
   return subcommands.get(callName(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
 }
 
+const termQuery = ({ raw: { term, other, ...more } }: Call): string =>
+  [term, other && `vs ${other}`, ...Object.values(more)].filter(Boolean).join(' ')
+
 /**
  * Builds the `slo ask` call with the whole message as its question, because the model may have shortened or reworded
  * the message. The model's own words are only searched for.
  */
 function askCall(ask: Call, terms: readonly Call[], { sources, model }: TranslationContext): Call {
   const { incident, name, lines, term, words, search = words } = ask.raw
-  const searches = [term, ...terms.map(({ raw }) => Object.values(raw).join(' '))].filter(Boolean)
+  const searches = [term, ...terms.map(termQuery)].filter(Boolean)
   const hasOnlyKnownWords = (value = ''): boolean => stemsIn(value).every((word) => sources.words.has(word))
   return sloCall('ask', {
     question: sources.message,
@@ -212,11 +214,12 @@ async function requestCalls(
     review,
   )
   const terms = wanted.filter((each) => callName(each) === TERM)
-  // In a team's thread, a term is asked about for the sake of its incident, which no passage knows. Catching up is a summary there.
-  const isOfThread = (each: Proposal): boolean => [TERM, CATCH_UP].includes(callName(each))
-  const hasOneVoice = model.mayWrite && wanted.some(isOfThread) && (await isTeamThread(readerContext.context))
-  const ask = wanted.find((each) => ASKS.includes(callName(each))) ?? (hasOneVoice ? ASK : undefined)
-  const others = wanted.filter((each) => ![TERM, ...ASKS, hasOneVoice && CATCH_UP].includes(callName(each)))
+  // In a team's thread, catching up is a summary.
+  const sumsUp =
+    wanted.some((each) => callName(each) === CATCH_UP) && model.mayWrite && (await isTeamThread(readerContext.context))
+  const needsWords = sumsUp || (model.mayWrite && terms.length > 0)
+  const ask = wanted.find((each) => ASKS.includes(callName(each))) ?? (needsWords ? ASK : undefined)
+  const others = wanted.filter((each) => ![TERM, ...ASKS, sumsUp && CATCH_UP].includes(callName(each)))
   const isAnswered = ask !== undefined && model.mayWrite
   const checked = await checkAll(
     others,
@@ -228,11 +231,9 @@ async function requestCalls(
   // A repair that fails, or forgets the other calls, mustn't cost those.
   if (repaired && countSound(repaired.candidates) >= countSound(checked.candidates)) return repaired
 
-  const needsPassages = terms.length > 0 && !isAnswered
-  const picked = needsPassages ? await pickPassages(sources.message, terms, readerContext, model) : undefined
-  const unanswered = needsPassages && !picked ? terms.map((term) => faulty(term, undefined)) : []
-  const withoutPassage = model.mayWrite ? askCall(ASK, terms, translationContext) : passagesCall([], sources.message)
-  const passages = picked === 'none' ? withoutPassage : picked
+  const needsPassages = terms.length > 0 && !model.mayWrite
+  const passages = needsPassages ? await pickPassages(sources.message, terms, readerContext, model) : undefined
+  const unanswered = needsPassages && !passages ? terms.map((term) => faulty(term, undefined)) : []
   const answers = [passages, ask && askCall(ask, terms, translationContext)].flatMap((call) => (call ? { call } : []))
   const candidates = [
     ...withNumbers(withOneSlotAsked(checked.candidates, isAnswered), others, translationContext, isAnswered),

@@ -14,7 +14,8 @@ export async function reviewsWithModel() {
     const chat = openChat({}, bot)
     for (const line of typed) await chat.say(line)
     const tell = (message: string, written: string, person?: string) => {
-      model.says(calls(written))
+      // The step that answers has nothing to add, so Nines' own reply shows.
+      model.says(([, request = '']) => calls(request.includes('THE NEW MESSAGE') ? '' : written))
       return chat.say(message, person ? { person } : {})
     }
     return { ...chat, tell }

@@ -138,13 +138,9 @@ describe('a timeline line without a time', () => {
 describe('a question on a concept', () => {
   const QUESTION = 'would jitter help if all my clients are cron jobs?'
 
-  test('that no passage answers is answered from whole entries, with their cards as buttons', async () => {
+  test('is answered from whole entries, with their cards as buttons', async () => {
     const chat = openChat({}, bot)
-    model.says(
-      calls('concept answer term=jitter'),
-      '{"answer":[]}',
-      wrote('Yes, spread them.', { entries: ['jitter'] }),
-    )
+    model.says(calls('concept answer term=jitter'), wrote('Yes, spread them.', { entries: ['jitter'] }))
     const { text, tokenOf } = await chat.say(QUESTION)
 
     expect(text).toMatch(/^Yes, spread them\.\s+A language model wrote this answer\.$/)

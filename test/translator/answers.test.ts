@@ -60,7 +60,7 @@ describe('a question', () => {
 
     expect(text).toMatch(/^Yes, it would have saved 16 minutes\.\n\nA language model wrote this answer\.$/)
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
-    expect(labels).toEqual(['Undo the lesson'])
+    expect(labels).toEqual(['Undo the lesson', 'Show the working'])
   })
 
   test.each(['slo cannot what=know', 'slo prevent', 'slo similar', 'slo actions; slo incidents', ''])(
@@ -144,7 +144,7 @@ describe('a question', () => {
     )
     const { labels } = await chat.say('would a circuit breaker have helped here?')
 
-    expect([labels, model.requests.length]).toEqual([['Circuit breaker'], 2])
+    expect([labels, model.requests.length]).toEqual([['Circuit breaker', 'Sources'], 2])
     expect(sent()).toContain('[circuit-breaker] Circuit breaker: definition')
   })
 

@@ -31,8 +31,7 @@ function rightReply([, request = '', ...later]: readonly string[]): string {
       ?.means.split(' => ') ?? []
   const passage = rest.at(-1)
   if (request.includes('THE NEW MESSAGE')) return rest[1] && !later[0] ? calls(rest[0] ?? '') : wrote(passage ?? '')
-  if (!request.includes('These are passages')) return calls(means)
-  return `{"answer":[${new RegExp(`^\\[(\\d+)\\] [^:]*(?:${passage})`, 'm').exec(request)?.[1] ?? ''}]}`
+  return calls(means)
 }
 
 test('a model that is right gets every case right, without a repair', { tags: 'slow' }, async () => {
@@ -48,7 +47,8 @@ test('a model that is right gets every case right, without a repair', { tags: 's
 })
 
 test('an interrupted run prints its totals', async () => {
-  model.says(rightReply, rightReply, () => {
+  model.says((turns) => {
+    if (!turns[1]?.includes(cases[2]?.say ?? '')) return rightReply(turns)
     process.emit('SIGINT')
     return new Promise(() => {})
   })

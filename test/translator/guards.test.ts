@@ -108,12 +108,12 @@ describe('numbers', () => {
   ])('may be parts of a total, or lie ahead: %s', async (message, call, shown) => {
     const chat = openChat({}, bot)
     await chat.say('/slo set api 99.9 30d')
-    model.says(calls(`${call} name=api`))
+    model.says(calls(`${call} name=api`), calls(''))
     const reply = await chat.say(`wibble: ${message}`)
 
     expect(reply.text).toContain(shown)
     expect(reply.answer).toMatchObject({ remainingSeconds: 1392 })
-    expect(model.requests).toHaveLength(1)
+    expect(model.requests.filter((turns) => turns.length > 2)).toEqual([])
   })
 
   test('of a timeline that counts from T reach the model with their offsets', async () => {

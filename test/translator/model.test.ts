@@ -20,7 +20,7 @@ const { bot } = await openModelBot(model.env)
 afterAll(model.close)
 
 const SUM = 'with an SLO of 99.5 over 30 days, what is left after 12 minutes down?'
-const RIGHT = calls('budget left target=99.5 outages=12m')
+const RIGHT = calls('budget left target=99.5 window=30d outages=12m')
 
 /** A reply that waits until the test lets it go. */
 function held(reply: string) {
@@ -184,10 +184,11 @@ describe('the model picks by number', () => {
     expect((await openChat({}, bot).say(PASTE)).labels.join()).toContain('13:04 more talk')
   })
 
-  test('a passage, in a second request, and its search words are never shown', async () => {
+  test('a passage if it may not write, in a second request, and its search words are never shown', async () => {
     const pick = ([, list = '']: readonly string[]) => `{"answer":[${/\[(\d+)\] Jitter/.exec(list)?.[1]}]}`
     model.says(calls('concept answer query="jitter zanzibar"'), pick)
-    const reply = await openChat({}, bot).say('why would anybody wobble their waits?')
+    const { bot: quoting } = await openModelBot({ ...model.env, NINES_MODEL_WRITING: '0' })
+    const reply = await openChat({}, quoting).say('why would anybody wobble their waits?')
 
     expect(reply.answer).toMatchObject({ type: 'concept', id: 'jitter' })
     expect(reply.text).not.toContain('zanzibar')
@@ -237,7 +238,7 @@ describe('the built-in reader answers', () => {
     const chat = openChat({}, bot)
     await chat.say(Array(5).fill(SUM).join(' || '))
     now = 60_000
-    await chat.say(SUM)
+    await chat.say(`^${SUM}`)
 
     expect(fallbacks()).toEqual(['error', 'error', 'error', 'paused', 'paused'])
     expect(model.requests).toHaveLength(4)

@@ -6,7 +6,7 @@ import { calls, openModelBot, serveModel } from '../support/model.ts'
 import { remembering } from '../support/world.ts'
 
 const model = await serveModel()
-const { bot } = await openModelBot(model.env, {}, remembering())
+const { bot } = await openModelBot({ ...model.env, NINES_MODEL_WRITING: '0' }, {}, remembering())
 afterAll(model.close)
 
 async function ask(message: string, outages: string) {

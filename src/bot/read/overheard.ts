@@ -51,7 +51,7 @@ function withNewFigure(request: CallRequest, { thread: { subject } }: Context): 
 const overhearingOf = ({ commands }: Context): Overhearing | undefined =>
   commands.find((command) => command.overhearing)?.overhearing
 
-/** Defined if the request is for a language model's own words in a team's thread. */
+/** Defined if the request is for a language model's own words. */
 export async function leaveToModel(request: CallRequest, context: Context): Promise<HeardRequest | undefined> {
   const hearing = context.model && !request.ask && (await overhearingOf(context)?.hearForModel(request.call, context))
   return hearing ? { request: { ...request, call: hearing.meant(request.call) ?? request.call }, hearing } : undefined

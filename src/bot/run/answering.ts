@@ -1,14 +1,16 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
-import { type Candidate, findCommand, findSubcommand } from '../../declarations/command.ts'
+import { type Candidate, findCommand, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import { caveat, ranked, withParts } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
-import { formOf, hasFile } from '../../declarations/reply.ts'
-import { isTeamThread, loadTalk } from '../../declarations/team-thread.ts'
-import { writerOf } from '../../replies/model-words.ts'
+import { formOf, hasFile, type Reply } from '../../declarations/reply.ts'
+import { loadTalk, opensConversation } from '../../declarations/team-thread.ts'
+import { asksYesOrNo } from '../../english/yes-or-no/question.ts'
+import { MODEL_FAILED, writerOf } from '../../replies/model-words.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
-import type { TurnResult } from '../turn/turn.ts'
+import { addParts, type TurnResult } from '../turn/turn.ts'
 
 /** Replies that only say that Nines doesn't know, or that give a term's general signs and cures. */
 const NO_ANSWER: readonly Call['form'][] = [
@@ -30,6 +32,8 @@ const FINAL = ['not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 
 const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
 export const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
+const isReport = (answered: TurnResult): boolean =>
+  callName(answered) === 'slo report' && hasFile(answered.outcome.reply)
 export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
 export const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
@@ -38,7 +42,8 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, {
   const subcommand = request && findSubcommand(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
   const isOffer = (awaits !== undefined || subcommand?.offers) && event.code === undefined
-  const isWords = !formOf(reply) && !hasFile(reply) && request?.call.raw.part !== 'card'
+  const { part, as: format } = request?.call.raw ?? {}
+  const isWords = !formOf(reply) && !hasFile(reply) && part !== 'card' && format === undefined
   return (
     isWords &&
     subcommand !== undefined &&
@@ -50,12 +55,12 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, {
   )
 }
 
-/**
- * Whether a reply answers its question by itself. The reply of `slo similar` doesn't, because it only matches words,
- * and says "Yes" to "was this the first time?".
- */
-const answersWholly = (answered: TurnResult): boolean =>
-  !isNoAnswer(answered) && callName(answered) !== 'slo similar' && !answered.request?.unread?.length
+/** A calculation that has used all of the message's numbers, and whose figure is all that was asked for. */
+function isPlainSum(answered: TurnResult, { commands }: Context): boolean {
+  const { call, message, unread = [] } = answered.request ?? {}
+  if (!call || !message || !isCalculation(commands, call)) return false
+  return !isRefused(answered) && unread.length === 0 && !asksYesOrNo(message)
+}
 
 const hasOverheard = async (context: Context): Promise<boolean> =>
   context.asker.repliedTo !== undefined || (await loadTalk(context)).length > 0
@@ -67,8 +72,8 @@ function asksForWords(call: Call, { commands }: Context): boolean {
 }
 
 /**
- * Whether the model should answer in its own words. In a team's thread it words all that only reads, also what waits for a question back,
- * since whoever chose the calls hasn't seen the thread. Elsewhere it should unless one call answers the whole question.
+ * Whether the model should answer in its own words. It words all that only reads, also what waits for a question back, since whoever
+ * chose the calls hasn't seen the thread.
  */
 async function needsWords(
   made: readonly TurnResult[],
@@ -80,15 +85,15 @@ async function needsWords(
   const canModelAnswer = message && translation && writerOf(context)
   const hasDraft = made.some(({ request }) => request?.call.form === 'write')
   if (!canModelAnswer || hasDraft || FINAL.includes(last.event.code ?? '')) return false
+  if (made.length + undone.length === 1 && isPlainSum(last, context) && (await opensConversation(context))) return false
   const reads = made.filter((each) => onlyReads(each, context))
   // A Yes may carry the calls that depend on it.
   const asking = made.filter((each) => reads.includes(each) || each.event.code === 'confirm')
   const calls = [...asking.flatMap(({ request }) => request ?? []), ...undone].flatMap(({ call }) => partsOf(call))
-  if (calls.some((call) => asksForWords(call, context)) && (await isTeamThread(context))) return true
+  if (calls.some((call) => asksForWords(call, context))) return true
   if (last.event.code === 'confirm') return false
   if (isRefused(last)) return hasOverheard(context)
-  if (!message.asks || (reads.length <= 1 && reads.every(answersWholly))) return false
-  return reads.some(({ event }) => event.command === 'slo') || isTeamThread(context)
+  return message.asks && reads.some(isNoAnswer)
 }
 
 const proposedCalls = ({ awaits }: TurnResult): readonly Call[] =>
@@ -103,6 +108,18 @@ function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context)
   const isAlike = ({ form }: Call): boolean =>
     form === call.form || [form, call.form].every((each) => OUTAGE_SUBCOMMANDS.includes(each))
   return call.form !== 'ask' && (changes === true || waits === true) && !proposed.some(isAlike)
+}
+
+const quotesNothing = ({ answer }: Reply): boolean =>
+  'lines' in answer && Array.isArray(answer.lines) && answer.lines.length === 0
+
+/** If the model has failed, a figure is still the answer, and the failure only its caveat. */
+function withoutWords(made: readonly TurnResult[], context: Context): readonly TurnResult[] {
+  const failed = made.find((each) => isAsk(each) && (isRefused(each) || quotesNothing(each.outcome.reply)))
+  const figure = made.findLast((each) => onlyReads(each, context) && !isRefused(each))
+  if (!failed || !figure || !context.model?.failure()) return made
+  const notice = caveat(MODEL_FAILED)
+  return made.filter((each) => each !== failed).map((each) => (each === figure ? addParts(each, notice) : each))
 }
 
 /**
@@ -120,12 +137,16 @@ export async function withWords(
 ): Promise<{ readonly shown: readonly TurnResult[]; readonly notMade: readonly Candidate[] }> {
   const { message } = made.at(-1)?.request ?? {}
   const wanted = { call: sloCall('ask', { question: message?.text }) }
-  const asked = made.find(isAsk) ?? ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
-  if (!asked || !hasWords(asked)) return { shown: made, notMade: undone }
+  const asked =
+    made.find(isAsk) ??
+    made.find(hasWords) ??
+    ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
+  if (!asked || !hasWords(asked)) return { shown: withoutWords(made, context), notMade: undone }
 
   const proposed = proposedCalls(asked)
   const others = made.filter((each) => each !== asked)
-  const isReplaced = (each: TurnResult): boolean => onlyReads(each, context) || (isRefused(each) && proposed.length > 0)
+  const isReplaced = (each: TurnResult): boolean =>
+    onlyReads(each, context) || isReport(each) || (isRefused(each) && proposed.length > 0)
   const {
     read = [],
     done = [],
@@ -142,15 +163,21 @@ export async function withWords(
     !isNoAnswer(each) && each.outcome.reply.answer.type !== 'review-offer'
   const figures = asked.whole?.lookedUp ?? (read.findLast(hasFigures) ?? done.at(-1))?.outcome.reply.answer
   const allDoubts = figures?.doubts ? [...figures.doubts, ...(doubts ?? [])] : doubts
-  const answer = { ...(figures ?? reply.answer), ...omitUndefined({ words, documents, doubts: allDoubts }) }
+  const fields = 'draft' in reply.answer ? reply.answer : (figures ?? reply.answer)
+  const report = read.find(isReport)?.request?.call
+  const answer = { ...fields, ...omitUndefined({ words, documents, doubts: allDoubts }) }
   const answered: TurnResult = {
     ...asked,
-    outcome: { ...asked.outcome, reply: { ...reply, answer } },
+    outcome: {
+      ...asked.outcome,
+      reply: withParts({ ...reply, answer }, ranked('first', report && context.button('Show the report', report))),
+    },
     changes: Object.assign({}, ...read.map(({ changes }) => changes), asked.changes),
   }
+  const later = done.filter((each) => made.includes(asked) && made.indexOf(each) > made.indexOf(asked))
   const notMade = [...dropped.flatMap(({ request }) => request ?? []), ...undone]
   return {
-    shown: [...done, answered, ...open],
+    shown: [...done.filter((each) => !later.includes(each)), answered, ...later, ...open],
     notMade: notMade.filter(({ call }) => isLeftOut(call, proposed, context)),
   }
 }

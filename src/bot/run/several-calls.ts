@@ -9,7 +9,6 @@ import { note, question } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { OpenQuestion } from '../../declarations/question-back.ts'
 import { hasExample } from '../../declarations/refusal.ts'
-import { isTeamThread } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../thread/answered-question.ts'
@@ -40,6 +39,10 @@ export function unpackCalls(request: CallRequest): CallRequest {
 /** Whether a subcommand refused one of the call's values, which the model may have written badly. */
 const isRepairable = ({ event: { code }, request }: TurnResult): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
+
+/** The model has written nothing, and its search words haven't found a document to quote either. */
+const isEmptyAsk = (made: TurnResult): boolean =>
+  isAsk(made) && !hasWords(made) && made.outcome.reply.answer.type !== 'documents'
 
 const isQuestion = (made: TurnResult): boolean =>
   made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)
@@ -207,11 +210,9 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)
   }
-  const isUnanswered =
-    translation && context.model?.failure() && run.made.every((each) => isAsk(each) && !hasWords(each))
+  const isUnanswered = translation && context.model?.failure() && run.made.every(isEmptyAsk)
   // A model that has failed isn't asked again, so the built-in reader answers.
-  if (isUnanswered && (await isTeamThread(context)))
-    return withOtherCalls(await make(undefined, context.thread), context, make)
+  if (isUnanswered) return withOtherCalls(await make(undefined, context.thread), context, make)
   const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)
   return { all: run.made, shown: await withCallsNotMade(shown, notMade, run), answered: run.answered }
 }

@@ -79,6 +79,8 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     .map((clause) => clause.map((word) => (NAMES_OF_SLO.includes(word) ? 'slo' : word)))
 }
 
+export const asksYesOrNo = (message: Message): boolean => questionsIn(message).length > 0
+
 /** Whether the question asks nothing but what its phrases say. */
 function isPlain(question: readonly string[], phrases: readonly string[], { name = '', mood }: Message): boolean {
   const factsAt = question.findIndex((word) => FACTS_FOLLOW.includes(word))

@@ -1,6 +1,7 @@
 // Gets an answer or a draft from the model: a few rounds of calls that only read, then its text, then one more try if a check fails.
 
 import type { ForeignCall } from '../../declarations/call.ts'
+import type { Commands } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Model, Task, Written } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -16,7 +17,7 @@ import { checkRound, LONGEST_NOTE } from './check.ts'
 import { type FittedMaterial, loadMaterial, type Material } from './material.ts'
 import { mayBeProposed, ROUND, type Round, systemPrompt } from './prompt.ts'
 import { checkProposals, MOST_PROPOSED } from './propose.ts'
-import { lookUp, type PrintedResult, printedText } from './results.ts'
+import { lookUp, type PrintedResult, printedText, workingCall } from './results.ts'
 import { textWithin } from './thread-text.ts'
 
 /** Only the model has this command, so it isn't among the declared ones. */
@@ -82,6 +83,19 @@ function limitsText(kind: Task['kind'], outputTokens: number): string {
   return `At most: ${characters} characters, ${more}, ${MOST.calls} lookups at once.`
 }
 
+/** A task's fixed words, the tokens for its reply, and the room that those leave for its material. */
+export function sizesFor(task: Pick<Task, 'kind' | 'instructions'>, contextTokens: number, commands: Commands) {
+  const outputTokens = Math.min(LIMITS[task.kind].tokens, Math.floor(contextTokens * SHARE.reply))
+  const instructions = `${task.instructions}\n${limitsText(task.kind, outputTokens)}`
+  const system = systemPrompt(commands)
+  return {
+    outputTokens,
+    instructions,
+    system,
+    room: contextTokens - outputTokens - estimateLinesTokens([system, instructions]),
+  }
+}
+
 /** A request can take minutes, in which somebody may remove a document. */
 async function checkUnchanged(versions: readonly string[], context: Context): Promise<void> {
   if (!(await areReadable(versions, context)))
@@ -92,17 +106,11 @@ async function checkUnchanged(versions: readonly string[], context: Context): Pr
 }
 
 async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs: number): Promise<Dialogue> {
-  const limit = LIMITS[task.kind]
-  const limits = {
-    timeoutMs: Math.max(limit.ms, ANSWER_TIMEOUTS * timeoutMs),
-    outputTokens: Math.min(limit.tokens, Math.floor(model.contextTokens * SHARE.reply)),
-  }
+  const { outputTokens, instructions, system, room } = sizesFor(task, model.contextTokens, asked.commands)
+  const limits = { timeoutMs: Math.max(LIMITS[task.kind].ms, ANSWER_TIMEOUTS * timeoutMs), outputTokens }
   const signal = AbortSignal.timeout(limits.timeoutMs)
   const forReaders = await forAllReaders(asked)
   const context = { ...forReaders, hidesOtherReviews: task.isPublic }
-  const instructions = `${task.instructions}\n${limitsText(task.kind, limits.outputTokens)}`
-  const system = systemPrompt(context.commands)
-  const room = model.contextTokens - limits.outputTokens - estimateLinesTokens([system, instructions])
   const material = await loadMaterial(task, context, forReaders !== asked, room)
   const fitted = material.within(room)
   const turns: string[] = []
@@ -213,6 +221,7 @@ async function checkModelReply(reply: Round, { task, material, context, fitted, 
     },
     proposed: proposed.calls,
     lookups: results.flatMap(({ reply }) => reply ?? []),
+    working: workingCall([...material.results, ...results], context),
   }
   return { written, faults: [...faults, ...proposed.faults] }
 }

@@ -224,11 +224,7 @@ export async function loadMaterial(
       SHARE.results,
     )
     const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
-    const today = take(
-      `\nBUDGETS TODAY, ${isAhead ? 'without what is only in the thread' : "with this thread's outage"}`,
-      all(budgets),
-      SHARE.budgets,
-    )
+    const today = take(budgetsTitle(review, isAhead), all(budgets), SHARE.budgets)
     const past = take('\nOTHER INCIDENTS', (limit) => historyWithin(history, limit), task.isPublic ? 0 : SHARE.history)
     const layout = take(LAYOUT, (limit) => (task.followsLayout && archive?.layout(limit)) || [], SHARE.layout)
     const documents = take(documentsTitle(hits.isDraft), (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
@@ -251,6 +247,11 @@ export async function loadMaterial(
   }
   const others = history.reviews.map((each) => each.review)
   return { review, clocks, conversation, results, archive, versions, corpus, others, within }
+}
+
+function budgetsTitle({ incidents }: Review, isAhead: boolean): string {
+  const scope = isAhead ? 'without what is only in the thread' : incidents[0] && "with this thread's outage"
+  return compact(['\nBUDGETS TODAY', scope]).join(', ')
 }
 
 function historyWithin({ reviews, count }: History, room: number): string[] {

@@ -8,7 +8,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
-import { digits, minutesText } from '../../features/review/reading.ts'
+import { minutesText } from '../../features/review/reading.ts'
 import { aboutBalance } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
@@ -59,6 +59,18 @@ const SKIPPED = ['phases', 'lines', 'target', 'windowSeconds', 'remainingRatio']
  */
 const IN_TIME = ['budget', 'spent', 'remaining', 'remainingAtStart', 'remainingAtEnd'].map((name) => `${name}Seconds`)
 
+/** Three places, and more near 0 and near `whole`, where the small rest is what matters: 99.99397% isn't 100%. */
+function digits(value: number, whole = 1): string {
+  const rest = Math.min(Math.abs(value), Math.abs(whole - value)) || 1
+  const places = Math.min(12, Math.max(3, 2 - Math.floor(Math.log10(rest))))
+  return value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
+}
+
+function lengthText(seconds: number): string {
+  if (seconds === 0 || Math.abs(seconds) >= 60) return minutesText(seconds)
+  return Math.abs(seconds) < 1 ? `${digits(seconds * 1000)} ms` : `${digits(seconds)} seconds`
+}
+
 function fieldText(name: string, value: unknown, zone: string, isInEvents: boolean): string | undefined {
   if (SKIPPED.includes(name) || value === null || value === '' || (isInEvents && IN_TIME.includes(name)))
     return undefined
@@ -71,9 +83,11 @@ function fieldText(name: string, value: unknown, zone: string, isInEvents: boole
     return LABELS.includes(name) ? `${name} ${isInstant ? dateTimeText(Date.parse(value), zone) : value}` : undefined
   }
   if (typeof value !== 'number') return `${name} ${value}`
-  if (/seconds$/i.test(name)) return `${name.replace(/seconds$/i, '') || 'length'} ${minutesText(value)}`
+  if (/seconds$/i.test(name)) return `${name.replace(/seconds$/i, '') || 'length'} ${lengthText(value)}`
   if (name === 'spentRatio') return `${name} ${partOfBudget(fromNumber(value))}`
-  return /Ratio$|^share$|^availability$/.test(name) ? `${name} ${digits(value * 100)}%` : `${name} ${digits(value)}`
+  return /Ratio$|^share$|^availability$/.test(name)
+    ? `${name} ${digits(value * 100, 100)}%`
+    : `${name} ${digits(value)}`
 }
 
 export function fieldsText(fields: object, zone: string, isInEvents = false): string {
@@ -85,6 +99,13 @@ export function fieldsText(fields: object, zone: string, isInEvents = false): st
         (value !== undefined && fieldText(name, value, zone, isInEvents || 'budgetEvents' in fields)) || [],
     )
     .join(', ')
+}
+
+/** With a shared cause, a system's other fields are still those without it, and a model would quote them as the result. */
+function resultFields(answer: Reply['answer']): object {
+  if (!('sharedAvailability' in answer) || typeof answer.sharedAvailability !== 'number') return answer
+  const { sharedAvailability: availability, ...withoutSharedCause } = answer
+  return { availability, withoutSharedCause }
 }
 
 /**
@@ -125,11 +146,14 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   const replyText = cut(unnamedReply({ ...reply, blocks, parts }).replace(/\n+/g, '\n'), LONGEST.reply)
   if (reply.answer.type === 'refusal') return failedResult(call, `Not done. Nines asked back: ${replyText}`)
   if (reply.private) return failedResult(call, 'Only the asker may see that.')
-  const figures = cut(fieldsText(reply.answer, zone), LONGEST.figures)
+  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
   const text = /\d/.test(figures) ? `${replyText}\nExactly: ${figures}` : replyText
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
   const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
-  const echoes = words.filter((word) => /[\d./]/.test(word)).map((word) => RegExp.escape(cut(word, LONGEST.echo)))
+  const echoes = words
+    .filter((word) => /[\d./]/.test(word))
+    // A result of 99.94% is no echo of a part's 99.9.
+    .map((word) => RegExp.escape(cut(word, LONGEST.echo)) + (word.length > LONGEST.echo ? '' : '(?![.,]?\\d)'))
   return {
     call,
     text,
@@ -138,10 +162,22 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   }
 }
 
+/** The call behind Show the working. There's none if the thread's outage was counted, since no other call's figures have that. */
+export function workingCall(results: readonly PrintedResult[], { commands }: Context): Call | undefined {
+  if (results.some(({ reply }) => reply?.counted)) return undefined
+  const last = results.findLast(
+    ({ call, reply }) =>
+      reply?.blocks.some(({ kind }) => kind === 'formula') && !findSubcommand(commands, call)?.changes,
+  )
+  return last?.reply?.again ?? last?.call
+}
+
 /** The best passages come first, because a small context cuts the end. */
 function search(call: Call, { library, thread }: Context): PrintedResult {
   const query = cut(Object.values(call.raw).join(' '), LONGEST.query)
-  const best = shortlist([query], thread.term?.ids ?? [], library).slice(0, MOST.passages)
+  // The thread's last term only stands in for an "it".
+  const earlier = library.namesIn(query).length > 0 ? [] : (thread.term?.ids ?? [])
+  const best = shortlist([query], earlier, library).slice(0, MOST.passages)
   const entryId = (key: string): string => key.split('/')[0] ?? ''
   const entries = [...new Set(best.map(({ key }) => entryId(key)))]
   const rest = entries.slice(0, MOST.entries).flatMap((id) => wholeEntry(id, library) ?? [])

@@ -157,6 +157,8 @@ function namedUndo(undo: Button | undefined, changes: readonly ReviewChange[]): 
   return { ...undo, label: second ? `Undo the ${changes.length} notes` : `Undo the ${noun}` }
 }
 
+const inOneLine = (lines: string): string => lines.replaceAll('\n', ' · ')
+
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {
   const { stated, hasAnswer, hasWords } = beside
   const reviews = byReview(receipts)
@@ -188,9 +190,10 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
     const details = detailsText(receipt, named, figures.length > 0)
     const isSmall = hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after)
     const isOnButton = hasWords && (undo ?? showLinesButton(named, receipt.after, context)) !== undefined
-    const mark = wordedLines(named)[0] && 'Worded by a language model.'
+    // A model's answer has its own mark.
+    const mark = !hasWords && wordedLines(named)[0] && 'Worded by a language model.'
     return {
-      lines: [...(isEcho ? [] : figures), ...(details && !isSmall ? [[details]] : [])],
+      lines: [...(isEcho ? [] : figures), ...(details && !isSmall ? [[hasWords ? inOneLine(details) : details]] : [])],
       smallPrint: sentences(
         isEcho && figures[0] && `Noted: ${figures.flat().join(' ')}`,
         isSmall && !isOnButton && details,

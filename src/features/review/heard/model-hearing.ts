@@ -1,4 +1,4 @@
-// Lets a language model answer or draft from a team's thread by itself. Nines only adds the buttons that keep what was counted.
+// Lets a language model answer or draft from a thread by itself. Nines only adds the buttons that keep what was counted.
 
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Hearing } from '../../../declarations/command.ts'
@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { hasNewTalk, isTeamThread, loadTalk } from '../../../declarations/team-thread.ts'
+import { hasNewTalk, loadTalk } from '../../../declarations/team-thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { mayBeOutage } from '../imports/picked.ts'
 import { NEW } from '../record/find.ts'
@@ -49,7 +49,7 @@ async function withKeeping(reply: Reply, guess: Copy | undefined, context: Conte
 }
 
 /**
- * Undefined unless the call is for the model's own words in a team's thread, and the model is there.
+ * Undefined unless the call is for the model's own words, and the model is there.
  * @param hearAlone how the thread is read if the model fails
  */
 export async function hearForModel(
@@ -59,7 +59,7 @@ export async function hearForModel(
 ): Promise<Hearing | undefined> {
   const writer = writerOf(context)
   const isOwn = form === 'ask' || (form === 'write' && (raw.incident ?? NEW) === NEW)
-  if (command !== 'slo' || !isOwn || !writer || writer.failure() || !(await isTeamThread(context))) return undefined
+  if (command !== 'slo' || !isOwn || !writer || writer.failure()) return undefined
   const guess = await guessFrom(context)
   return {
     context,

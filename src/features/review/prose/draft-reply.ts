@@ -128,7 +128,7 @@ export const answerFor = async (name: string, review: Review, context: Context):
   buildReviewAnswer(isForCustomers(name) ? 'customers' : 'summary', review, await costsOfReview(review, context))
 
 /** What was asked for. */
-interface Order {
+export interface Order {
   /** Its reader. */
   readonly name: string
   readonly wishes: readonly string[]
@@ -151,7 +151,11 @@ export async function asDraft(reply: Reply, order: Order, context: Context): Pro
   const { words = '', documents } = reply.answer
   const fields = await answerFor(order.name, reply.counted?.review ?? context.guessedReview ?? order.record, context)
   const answer = { ...fields, words, draft: words, ...(documents && { documents }) }
-  const thread = { ...reply.thread, drafted: lastDraft(order, words) }
+  const thread = {
+    ...(order.record.incidents[0] && threadAfter(order.record, context)),
+    ...reply.thread,
+    drafted: lastDraft(order, words),
+  }
   return withParts({ ...reply, answer, lookedUp: undefined, thread }, ranked('spare', shorterButton(order, context)))
 }
 

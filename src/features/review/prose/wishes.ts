@@ -7,7 +7,7 @@ import { plainText } from '../../../values/literals.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 
 const MOST_WISHES = 5
-const LONGEST_WISH = 500
+export const LONGEST_WISH = 500
 const BETWEEN_WISHES = '; '
 const SHORTER = 'shorter'
 const AUTHOR = new RegExp(`~${MENTION.source}$`)

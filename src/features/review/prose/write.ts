@@ -1,20 +1,32 @@
 // /slo write: the language model drafts the postmortem, or a short text for some reader. A draft never changes the record.
 
-import { sloCall } from '../../../declarations/call.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Task } from '../../../declarations/model.ts'
 import { optional, type ValueKind } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { isTeamThread } from '../../../declarations/team-thread.ts'
+import { opensConversation } from '../../../declarations/team-thread.ts'
 import { mentionsIn } from '../../../format/mentions.ts'
+import { shortened } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { plainText } from '../../../values/literals.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { answerInWords } from '../questions/model-answer.ts'
-import { findReview, NEW, noOutage, optionsToFindReview, POINTER, pointedReview, type Which } from '../record/find.ts'
+import {
+  findReview,
+  hasOwnReview,
+  NEW,
+  noOutage,
+  optionsToFindReview,
+  POINTER,
+  pointedReview,
+  type Which,
+} from '../record/find.ts'
+import { threadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { CUSTOMERS, callWithoutModel, isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
@@ -22,8 +34,8 @@ import { loadPostmortem } from '../views/postmortem.ts'
 import { costSection } from '../views/postmortem-parts.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
 import { assumedText } from '../wording/caveats.ts'
-import { answerFor, asDraft, draftReply, isPrivateFor, type LastDraft, wantsStory } from './draft-reply.ts'
-import { printWishes, wishKind, withWish, wordsOf } from './wishes.ts'
+import { answerFor, asDraft, draftReply, isPrivateFor, type LastDraft, type Order, wantsStory } from './draft-reply.ts'
+import { LONGEST_WISH, printWishes, wishKind, withWish, wordsOf } from './wishes.ts'
 
 declare module '../../../declarations/context.ts' {
   interface Context {
@@ -48,6 +60,7 @@ const TASKS = {
   postmortem: `Write the team's blameless postmortem, ready to publish, as "we", in about 500 words, under a "# " title. Open with a summary of the impact, its length, the cause, the fix, the cost, and any earlier incident of this kind. Give the cost once, exactly, as in "That used 35 minutes of our 21.6-minute error budget", with a sum only for a partial outage, and what is really left. Round other lengths as people say them. Capitalise names, and title any link you have. Give one timeline. Explain why it broke, why it lasted and what we learned. List every agreed action with its owner and day, and what became of that earlier incident's. End with what is still unexplained or has no owner, if anything. The reader knows nothing of the chat or you. Name people only as owners. Your own ideas, and what differs from the record, go only into the note, in 60 words. ${WISHES}`,
   inside: `Write a text of 3 to 5 sentences on this incident for the reader that is named, in words that they know. Managers want the impact, the cause, what it cost of the error budget, and who does what by when. If it's still running, say so. ${WISHES}`,
   outside: `Write only the text that was asked for, ready to paste, for people outside the company, as "we". It has 3 to 5 sentences unless they ask for another length: what those people saw, when and in which zone, whether it's fixed, and what they should do if anything. Only apologise to customers. Leave out internals, people, and systems or vendors that they don't know. ${WISHES} Otherwise leave the note empty.`,
+  general: `Write only the text that was asked for, ready to paste, as "we", in the asker's language and in 3 to 5 sentences unless they ask for another length. Claim nothing that people haven't told you. For people outside the company, leave out internals, people, and systems or vendors that they don't know. ${WISHES} Otherwise leave the note empty.`,
   blog: `Write a public postmortem for people outside the company, as "we", in about 400 words, under a "# " title: what they saw and for how long, a short timeline with its zone, the cause in plain words, the fix, what will change as the team agreed, and a short apology. Leave out people, tickets, internal links and names, vendors and the error budget. ${WISHES}`,
 }
 
@@ -69,7 +82,13 @@ async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which,
   return { ...reply, ...(isPrivate && { private: true }), blocks: [...lead, ...rest, ...share], again: call }
 }
 
-function taskFor(name: string, wishes: readonly string[], last: LastDraft | undefined, which: Which): Task {
+function taskFor(
+  name: string,
+  wishes: readonly string[],
+  last: LastDraft | undefined,
+  which: Which,
+  hasOutage: boolean,
+): Task {
   const request = [
     `Draft: ${name === POSTMORTEM ? 'the postmortem' : `a text for ${name}`}`,
     ...wishes.map((each) => `Wish: ${wordsOf(each)}`),
@@ -78,14 +97,55 @@ function taskFor(name: string, wishes: readonly string[], last: LastDraft | unde
   if (name === POSTMORTEM)
     return { kind: 'document', instructions: TASKS.postmortem, request, which, followsLayout: true }
   const isPublic = isForCustomers(name)
+  if (!hasOutage) return { kind: 'text', instructions: TASKS.general, request, which, isPublic }
   if (wantsStory(name)) return { kind: 'document', instructions: TASKS.blog, request, which, isPublic }
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
-/** The message, if it asks in a team's thread for a text that stays inside the company. That's answered like any question. */
-async function questionForColleague(name: string, context: Context): Promise<string | undefined> {
-  const message = context.isInWords && name !== POSTMORTEM && !isForCustomers(name) && context.exchange?.message
-  return message && (await isTeamThread(context)) ? message : undefined
+/**
+ * The review that a text is about. Asked for in words, a text needs none: in a conversation on something else it's about that, and
+ * not about the channel's last incident.
+ */
+async function reviewFor(which: Which, isInWords: boolean, context: Context, call: Call): Promise<Review> {
+  const isNamed = call.raw.incident ?? which.name ?? context.thread.subject?.slo
+  if (!isInWords || isNamed || hasOwnReview(context)) return findReview(which, context, call)
+  // What the message's other calls have found, such as a month's report, never reaches a text for outsiders.
+  const isOfResults = context.exchange?.results[0] && !isForCustomers(call.raw.for ?? MANAGERS)
+  if (isOfResults || !(await opensConversation(context))) return threadReview(context)
+  return findReview(which, context, call).catch((error: unknown) => {
+    if (!(error instanceof Refusal) || error.code.startsWith('which')) throw error
+    return threadReview(context)
+  })
+}
+
+const orLastIncident = (asked: Which, { asker, thread }: Context): Which => ({
+  ...asked,
+  incident: asked.incident ?? (asker.conversation || thread.subject ? undefined : 'last'),
+})
+
+const isPostmortem = (name: string): boolean => name === POSTMORTEM || wantsStory(name)
+
+/** Without an outage, Nines has no text of its own to fall back on. */
+function noText({ model }: Context): never {
+  model?.overrule('silent')
+  throw new Refusal('not-known', "I couldn't get a draft from the language model. Try again in a minute.")
+}
+
+/** Without any reader, a command means the postmortem, and a sentence a summary for whoever asks, which is `inside`. */
+function readersMeant(given: string | undefined, last: LastDraft | undefined): { name: string; inside: string } {
+  // When the model is shown the thread's last call, a reader that somebody typed appears as "…", and the model may copy that.
+  const name = (given === '…' ? undefined : given) ?? last?.reader ?? POSTMORTEM
+  return { name, inside: given === undefined && !last ? MANAGERS : name }
+}
+
+/** Where a reply can't be for the asker alone, that of a button still is. */
+async function offerPrivately({ name, wishes, record, which }: Order, context: Context): Promise<Reply> {
+  const show = context.button('Show me the draft', sloCall('write', { ...which, for: name, wish: printWishes(wishes) }))
+  return {
+    blocks: [text(`Only you should see a draft for ${name} until you share it.`), ...buttons([show])],
+    answer: await answerFor(name, context.guessedReview ?? record, context),
+    thread: threadAfter(record, context),
+  }
 }
 
 export const writeSubcommand = subcommand({
@@ -97,57 +157,48 @@ export const writeSubcommand = subcommand({
   options: {
     for: optional(
       reader,
-      '"postmortem", "managers", "customers", "blog" or the reader as named. By default the last one',
+      '"postmortem", "managers", "customers", "blog" or the reader, in English. By default the last one',
     ),
     wish: optional(wishKind, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
   },
   example: '/slo write managers',
-  async run({ for: given, wish, ...asked }, context, raw): Promise<Reply> {
+  async run({ for: given, wish: typedWish, ...asked }, context, raw): Promise<Reply> {
     const { asker, thread } = context
-    // When the model is shown the thread's last call, a reader that somebody typed appears as "…", and the model may
-    // copy that.
-    const name = (given === '…' ? undefined : given) ?? thread.drafted?.reader ?? POSTMORTEM
-    const meant = {
-      ...asked,
-      incident: asked.incident ?? (asker.conversation || context.thread.subject ? undefined : 'last'),
-    }
+    const { name, inside } = readersMeant(given, thread.drafted)
+    const meant = orLastIncident(asked, context)
     const writer = writerOf(context)
     if (!writer) return inOwnWords('off', name, meant, context)
-    const record = await findReview(meant, context, sloCall('write', raw))
+    const message = context.isInWords && !isPostmortem(inside) ? context.exchange?.message : undefined
+    const record = await reviewFor(meant, message !== undefined, context, sloCall('write', raw))
     const { guessedReview } = context
-    if (record.incidents.length === 0 && !guessedReview) throw noOutage()
-    const which = guessedReview && meant.incident === NEW ? { incident: NEW } : optionsToFindReview(record)
-    if (isPrivateFor(name, context) && asker.canWhisper === false) {
-      const show = context.button(
-        'Show me the draft',
-        sloCall('write', { ...which, for: name, wish: printWishes(withWish(wish, asker.person)) }),
-      )
-      const lead = `Only you should see a draft for ${name} until you share it.`
-      return {
-        blocks: [text(lead), ...buttons([show])],
-        answer: await answerFor(name, guessedReview ?? record, context),
-        thread: threadAfter(record, context),
-      }
-    }
+    const hasOutage = record.incidents.length > 0 || guessedReview !== undefined
+    // Only the message says what such a text is about, so its buttons carry that as a wish.
+    const wish = hasOutage || !message ? typedWish : shortened(message, LONGEST_WISH / 2)
+    if (!hasOutage && (!wish || isPostmortem(inside))) throw noOutage()
+    const isOfThread = guessedReview && meant.incident === NEW
+    const which = isOfThread || !hasOutage ? { incident: NEW } : optionsToFindReview(record)
+    if (isPrivateFor(name, context) && asker.canWhisper === false)
+      return offerPrivately({ name, wishes: withWish(wish, asker.person), record, which }, context)
 
-    const last = wish !== undefined && thread.drafted?.reader === name ? thread.drafted : undefined
+    const last = typedWish !== undefined && thread.drafted?.reader === name ? thread.drafted : undefined
     const wishes = withWish(wish, asker.person, last?.wishes)
-    const task = taskFor(name, wishes, last, which)
-    const { request } = task
+    const task = taskFor(name, wishes, last, which, hasOutage)
     const order = { name, wishes, record, which }
-    // Without any reader, it's a summary for whoever asks.
-    const inside = given === undefined && !thread.drafted ? MANAGERS : name
-    const question = await questionForColleague(inside, context)
-    if (question) {
-      const reply = await answerInWords({ question: last ? request : question, ...which }, writer, context)
-      if (typeof reply === 'string') return inOwnWords('model', inside, meant, context)
-      return asDraft(reply, { ...order, name: inside }, context)
+    const withoutModel = hasOutage
+      ? (reader: string) => inOwnWords('model', reader, meant, context)
+      : () => noText(context)
+    // A text that stays inside the company is answered like any question.
+    if (message && !isForCustomers(inside)) {
+      const reply = await answerInWords({ question: last ? task.request : message, ...which }, writer, context)
+      if (typeof reply === 'string') return withoutModel(inside)
+      const draft = await asDraft(reply, { ...order, name: inside }, context)
+      return { ...draft, blocks: [...assumedText(record, asked, context), ...draft.blocks] }
     }
 
     const authors = mentionsIn(printWishes(wishes))
     const written = await writer.write({ ...task, authors }, context)
-    if (!written?.blocks[0]) return inOwnWords('model', name, meant, context)
+    if (!written?.blocks[0]) return withoutModel(name)
     const reply = await draftReply(written, order, context)
     return { ...reply, blocks: [...assumedText(record, asked, context), ...reply.blocks] }
   },

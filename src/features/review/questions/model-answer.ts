@@ -6,11 +6,20 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Block, bold, compact, list, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
-import { isTeamThread } from '../../../declarations/team-thread.ts'
+import {
+  type Block,
+  type Button,
+  bold,
+  compact,
+  list,
+  type Reply,
+  spans,
+  type Text,
+  text,
+} from '../../../declarations/reply.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { opens, showCall } from '../../../replies/calls.ts'
+import { opens, pairCall, showCall } from '../../../replies/calls.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
 import { MARKS, repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
@@ -56,7 +65,7 @@ export const countedFor = ({ lookups }: Written): Counted | undefined =>
   lookups.findLast(({ counted }) => counted)?.counted
 
 // Every further wish here becomes a paragraph that nobody has asked for.
-const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it: what was asked, first, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
+const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
 If it asks for a change that hasn't been made, propose all calls for it, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
@@ -95,11 +104,24 @@ export interface Question extends Which {
 
 const searchesIn = (list = ''): string[] => compact(list.split(';').map((each) => each.trim())).slice(0, MOST_SEARCHES)
 
-/** In a team's thread the model words a term's answer too, and a script still gets the entry's fields. */
-async function termFields(entry: Entry | undefined, context: Context): Promise<Reply['answer'] | undefined> {
-  return entry && (await isTeamThread(context))
-    ? (await delegateTo(showCall(entry, 'card'), context)).answer
-    : undefined
+/** A script gets the fields of the pair that was asked about, or of the entry that the words rest on, or of the one that was searched for. */
+async function termFields(
+  term: string,
+  cited: Entry | undefined,
+  context: Context,
+): Promise<Reply['answer'] | undefined> {
+  const [query = ''] = searchesIn(term)
+  const found = context.library.look(query)
+  const entry = cited ?? (found.type === 'entry' ? found.entry : undefined)
+  const call = found.type === 'pair' ? pairCall(...found.pair) : entry && showCall(entry, 'card')
+  return call && (await delegateTo(call, context)).answer
+}
+
+/** The main entry's card and its sources, and then the other cards. */
+function libraryButtons(entries: readonly Entry[], context: Context): (Button | undefined)[] {
+  const [main] = entries
+  const sources = main?.sources[0] && context.button('Sources', showCall(main, 'sources'))
+  return opens(entries, context).toSpliced(1, 0, sources)
 }
 
 /**
@@ -119,8 +141,8 @@ export async function answerInWords(
   if (!written) return 'failed'
   const { blocks, proposed, gaps, citations, versions } = written
   if (blocks.length + proposed.length === 0) {
-    if (!countedFor(written)) return 'silent'
-    // It had a cost to tell.
+    if (!countedFor(written) && !(term && context.exchange?.message)) return 'silent'
+    // It had a cost to tell, or a term to explain.
     writer.overrule('silent')
     return 'failed'
   }
@@ -146,7 +168,9 @@ export async function answerInWords(
       words: blocks.map(plainBlock).join('\n\n'),
       ...citationsToJson(citations),
     } as Reply['answer'],
-    lookedUp: written.lookups.at(-1)?.answer ?? (term && isOnTerm ? await termFields(entries[0], context) : undefined),
+    lookedUp:
+      written.lookups.at(-1)?.answer ??
+      (term && !isReview(context.thread) ? await termFields(term, entries[0], context) : undefined),
     counted: countedFor(written),
     remembered: withVersions(withoutUnchecked([...cited, ...proposal].map(plainBlock).join('\n'), written), versions),
     thread: {
@@ -163,6 +187,7 @@ export async function answerInWords(
     note(MARKS.answer),
     note(...sources),
     ranked('answer', ...answers),
-    ranked('usual', ...citationButtons(citations, context), ...opens(entries, context)),
+    ranked('usual', written.working && context.button('Show the working', written.working)),
+    ranked('usual', ...citationButtons(citations, context), ...libraryButtons(entries, context)),
   )
 }

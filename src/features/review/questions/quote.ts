@@ -9,7 +9,7 @@ import { bold, buttons, compact, link, list, type Reply, spans, type Text, text 
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
-import { writerOf } from '../../../replies/model-words.ts'
+import { MODEL_FAILED, writerOf } from '../../../replies/model-words.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { readAlert } from '../../../values/review/alert-names.ts'
 import { documentsField } from '../../documents/document.ts'
@@ -140,7 +140,6 @@ async function wordsInDocuments(searches: string | undefined, context: Context):
   return words.filter((word) => termsOfWord(word).every(isKnown)).join(' ')
 }
 
-const MODEL_FAILED = "I couldn't get an answer from the language model."
 const afterFailure = (reply: Reply): Reply => ({ ...reply, blocks: [text(MODEL_FAILED), ...reply.blocks] })
 
 export const askSubcommand = subcommand({

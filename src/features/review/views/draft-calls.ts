@@ -15,11 +15,15 @@ const INSIDERS = new Set(
   `postmortem manager management leadership leader exec executive boss director head vp ceo cto cio coo cfo ciso board
   engineer engineering developer dev devop sre op operation on-call oncall on call responder shift handover team teammate colleague
   staff employee internal stakeholder support success helpdesk sale marketing finance legal security product qa standup all-hand
-  me tech`.split(/\s+/),
+  me tech pm em coworker stand-up retro department dept hr accounting billing compliance design platform infra backend frontend`.split(
+    /\s+/,
+  ),
 )
 const LEADING = ['team', 'tech', 'engineering']
 const JOINING = new Set(
-  'the a an our my and of next new day night senior upper whole non-technical technical'.split(' '),
+  'the a an our my and of at in daily weekly meeting other another project next new day night senior upper whole non-technical technical'.split(
+    ' ',
+  ),
 )
 /** "Customer support" and "our payments team" are inside, though "customer" and "payments" may not be. */
 const DEPARTMENT = /\b[Cc]ustomer[ -](?:[Ss]upport|[Ss]uccess|[Ss]ervice|[Cc]are)\b|^(?:our|my) [a-z-]+ team$/g
