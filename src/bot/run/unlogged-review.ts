@@ -72,7 +72,10 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
     asker.direct && !answered.writes && told[0] && scope.incidents.length === 0 && !answered.changes?.earlier
   if (lines.length === 0 && !isKept) return answered
 
-  const expiry = `This thread's earlier review isn't logged, so ${lines[0] ? `its ${plural(lines.length, 'line')}` : 'it'} will expire.`
+  const expiry =
+    !asker.direct && !asker.isPrivateThread && told[0]
+      ? "This thread's earlier outage is still unconfirmed."
+      : `This thread's earlier review isn't logged, so ${lines[0] ? `its ${plural(lines.length, 'line')}` : 'it'} will expire.`
   const call = sloCall('go-back', { review, subject: printJson(scope) })
   const start = Temporal.Instant.fromEpochMilliseconds(told[0]?.from ?? asker.now.epochMilliseconds)
   const day = told[0]?.day ?? `${start.toZonedDateTimeISO(scope.zone ?? scope.firstZone ?? 'UTC').toPlainDate()}`

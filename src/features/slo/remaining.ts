@@ -26,7 +26,7 @@ import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, gapsText, impactText, periodText, unloggedGaps } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
 import { withPending } from './pending/load.ts'
-import { atRiskText, reasonText, withFigures } from './pending/text.ts'
+import { atRiskText, pendingText, reasonText, withFigures } from './pending/text.ts'
 import { assessmentOf, currentTrouble, decideDeploy, hasEnough, holdsEitherWay } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
@@ -223,10 +223,13 @@ export async function withVerdict(
     own ?? (withFigures(all).some((each) => holdsEitherWay(assessmentOf(each)) === false) ? EXAMPLE_POLICY : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
-  // Skip an SLO that includes an unlogged outage, because its own line already says what it counted.
+  // Skip an SLO with anything unconfirmed, because another line says what it counted.
   const logged = all.filter(
-    ({ slo, incidents }) =>
-      !slo.indicator && !context.thread.subject?.corrected && incidents.every(({ number }) => number > 0),
+    (each) =>
+      !each.slo.indicator &&
+      !context.thread.subject?.corrected &&
+      each.incidents.every(({ number }) => number > 0) &&
+      !pendingText([each]),
   )
   const source =
     logged.length === 0

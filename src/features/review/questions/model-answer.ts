@@ -6,19 +6,13 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Block, bold, compact, list, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
-import { isTeamThread } from '../../../declarations/team-thread.ts'
+import { type Button, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { isReview } from '../../../declarations/thread.ts'
-import type { Clock } from '../../../declarations/values.ts'
-import { opens, showCall } from '../../../replies/calls.ts'
+import { opens, pairCall, showCall } from '../../../replies/calls.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
 import { MARKS, repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
-import { VERBS } from '../../../replies/values-text.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { LINE_KINDS, lineTitle } from '../../../values/review/kinds.ts'
-import { toLocalTimesText } from '../../../values/unpinned.ts'
 import {
   citationButtons,
   citationsToJson,
@@ -29,6 +23,7 @@ import {
 import type { Count } from '../../slo/pending/impact.ts'
 import type { Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
+import { proposalBlocks } from './proposal-text.ts'
 
 /** The thread's review as it's stored, and with the outage that a lookup has counted. */
 export interface Counted {
@@ -59,30 +54,10 @@ export const countedFor = ({ lookups }: Written): Counted | undefined =>
   lookups.findLast(({ counted }) => counted)?.counted
 
 // Every further wish here becomes a paragraph that nobody has asked for.
-const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it: what was asked, first, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
+const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
 If it asks for a change that hasn't been made, propose all calls for it, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
-
-/** Describes a proposed call with every one of its values, because a yes approves them all. */
-function proposalText({ form, raw: { kind, wording, ...raw } }: Call, clock: Clock): Text {
-  const lineKind = form === 'note' ? LINE_KINDS.find((each) => each === kind) : undefined
-  const { text: words, ...others } = lineKind ? raw : { ...raw, ...(kind && { kind }) }
-  const values = Object.entries(others).map(([name, value]) => `${name} ${toLocalTimesText(value, clock)}`)
-  const label = lineKind ? lineTitle(lineKind) : (VERBS[form] ?? 'Keep')
-  const details = values.join(', ')
-  return spans(
-    bold(`${label}${words || details ? ':' : ''}`),
-    words && ` “${words}”`,
-    details && (words ? ` (${details})` : ` ${details}`),
-  )
-}
-
-function proposalBlocks({ proposed }: Written, clock: Clock): Block[] {
-  if (proposed.length === 0) return []
-  const steps = proposed.map((call) => proposalText(call, clock))
-  return [text("Should I make these changes? I haven't made any yet."), list(steps, true)]
-}
 
 /** A proposal may quote the documents that the model was shown, so its call names them. */
 const proposalCall = ({ proposed, versions }: Written): Call =>
@@ -98,11 +73,24 @@ export interface Question extends Which {
 
 const searchesIn = (list = ''): string[] => compact(list.split(';').map((each) => each.trim())).slice(0, MOST_SEARCHES)
 
-/** In a team's thread the model words a term's answer too, and a script still gets the entry's fields. */
-async function termFields(entry: Entry | undefined, context: Context): Promise<Reply['answer'] | undefined> {
-  return entry && (await isTeamThread(context))
-    ? (await delegateTo(showCall(entry, 'card'), context)).answer
-    : undefined
+/** A script gets the fields of the pair that was asked about, or of the entry that the words rest on, or of the one that was searched for. */
+async function termFields(
+  term: string,
+  cited: Entry | undefined,
+  context: Context,
+): Promise<Reply['answer'] | undefined> {
+  const [query = ''] = searchesIn(term)
+  const found = context.library.look(query)
+  const entry = cited ?? (found.type === 'entry' ? found.entry : undefined)
+  const call = found.type === 'pair' ? pairCall(...found.pair) : entry && showCall(entry, 'card')
+  return call && (await delegateTo(call, context)).answer
+}
+
+/** The main entry's card and its sources, and then the other cards. */
+function libraryButtons(entries: readonly Entry[], context: Context): (Button | undefined)[] {
+  const [main] = entries
+  const sources = main?.sources[0] && context.button('Sources', showCall(main, 'sources'))
+  return opens(entries, context).toSpliced(1, 0, sources)
 }
 
 /**
@@ -122,13 +110,13 @@ export async function answerInWords(
   if (!written) return 'failed'
   const { blocks, proposed, gaps, citations, versions } = written
   if (blocks.length + proposed.length === 0) {
-    if (!countedFor(written)) return 'silent'
-    // It had a cost to tell.
+    if (!countedFor(written) && !(term && context.exchange?.message)) return 'silent'
+    // It had a cost to tell, or a term to explain.
     writer.overrule('silent')
     return 'failed'
   }
   const yes = proposed.length > 0 ? proposalCall(written) : undefined
-  const proposal = proposalBlocks(written, await clockOf(context))
+  const proposal = await proposalBlocks(proposed, context)
   const entries = written.entries.flatMap((id) => context.library.entry(id) ?? [])
   const answers = yes ? [context.answerButton('Yes', yes), context.answerButton('No', homeCall('dropped'))] : []
   const remarks = compact([uncheckedText(written), ...gaps]).join(' ')
@@ -149,7 +137,9 @@ export async function answerInWords(
       words: blocks.map(plainBlock).join('\n\n'),
       ...citationsToJson(citations),
     } as Reply['answer'],
-    lookedUp: written.lookups.at(-1)?.answer ?? (term && isOnTerm ? await termFields(entries[0], context) : undefined),
+    lookedUp:
+      written.lookups.at(-1)?.answer ??
+      (term && !isReview(context.thread) ? await termFields(term, entries[0], context) : undefined),
     counted: countedFor(written),
     remembered: withVersions(withoutUnchecked([...cited, ...proposal].map(plainBlock).join('\n'), written), versions),
     thread: {
@@ -166,6 +156,7 @@ export async function answerInWords(
     note(MARKS.answer),
     note(...sources),
     ranked('answer', ...answers),
-    ranked('usual', ...citationButtons(citations, context), ...opens(entries, context)),
+    ranked('usual', written.working && context.button('Show the working', written.working)),
+    ranked('usual', ...citationButtons(citations, context), ...libraryButtons(entries, context)),
   )
 }

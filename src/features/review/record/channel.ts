@@ -89,7 +89,7 @@ export function loadListed(outage: UnloggedOutage, context: Context): Promise<Re
 const PREFIX = 'review:'
 
 /** The value of an `incident` option that means this review. */
-export const referenceTo = ({ review }: UnloggedOutage): string => `${PREFIX}${review}`
+export const referenceTo = ({ review }: { readonly review: string }): string => `${PREFIX}${review}`
 
 export const referredKey = (incident: string | undefined): string | undefined =>
   incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
