@@ -57,5 +57,8 @@ export const offeringTeamSlo =
     const lacksSlo =
       error instanceof Refusal && error.example === SET_EXAMPLE && ['missing', 'no-slo'].includes(error.code)
     const choice = lacksSlo && !error.choices.includes(USE_TEAM_SLO) && (await teamSloChoice(context))
-    throw choice ? error.offering([choice, ...error.choices], error.understood) : error
+    if (!choice) throw error
+    // It takes the place of the likely targets, whose press would save a second SLO beside the team's.
+    const { code, message, example, option, choices, understood } = error
+    throw new Refusal(code, message, example, [], option).offering([choice, ...choices], understood)
   }
