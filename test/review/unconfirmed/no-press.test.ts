@@ -1,0 +1,300 @@
+// An outage that nobody logs is remembered, asked about once, and passed over by no verdict.
+
+import { describe, expect, test } from 'vitest'
+import { calls, wrote } from '../../support/model.ts'
+import { direct } from '../../support/stores.ts'
+import { firstLine, HOUR, ITS_PHASES, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
+
+const SHORT = '14:12 Ana checkout was down for everybody from 14:00 to 14:10'
+const SHORT_PHASES = 'phases="14:00-14:10 100%"'
+
+async function dismiss(team: Team) {
+  const thread = team.thread()
+  return thread.press(await thread.say('/slo deploy'), "Don't count")
+}
+const reminderOf = (team: Team) => team.reminders()[0] ?? expect.unreachable('There was no reminder.')
+
+describe.each(['counted', 'told'])('an outage that was %s', (how) => {
+  async function open() {
+    const team = await openTeam({ hasModel: how === 'counted' })
+    const thread = team.thread(how === 'counted' ? HOUR : '')
+    await (how === 'counted' ? thread.count() : thread.say('checkout was down from 14:00 to 15:00 for everybody'))
+    return { team, thread }
+  }
+
+  test("is in its month's report 200 days later, with its lines", async () => {
+    const { team, thread } = await open()
+    await thread.say('/slo note action: add a llama probe')
+    for (const days of [3, 25, 10, 162]) await team.wait(24 * days)
+    expect(firstLine(await team.aside('/slo report period=2026-11'))).toMatch(
+      /over budget by 17 minutes, counting one unconfirmed outage/,
+    )
+    expect((await team.aside('/slo actions')).text).toContain('llama')
+    expect([team.posts.length, await team.gate()]).toEqual([1, 'enough'])
+  })
+
+  test.each([
+    '/slo',
+    '/slo checkout',
+    '/slo incidents',
+    '/slo checkout period=2026-11',
+    'how are we doing?',
+    'any incidents this month?',
+  ])('is in the first line of “%s”', async (words) => {
+    expect(firstLine(await (await open()).team.aside(words))).toMatch(/unconfirmed|over budget|nobody has logged/i)
+  })
+
+  test('is asked about once by two replicas, in its thread, on Monday at 09:00', async () => {
+    const { team, thread } = await open()
+    const replicas = [await team.openReplica(), await team.openReplica()]
+    await team.wait(TO_MONDAY_AT_NINE - 1, replicas)
+    expect(team.reminders()).toEqual([])
+    await team.wait(1, replicas)
+    expect(team.reminders()).toMatchObject([
+      { thread: thread.id, labels: ['Log 20 Nov 14:00–15:00, 100%', "Don't count it"] },
+    ])
+    await thread.count()
+    await thread.say('/slo edit share=90%')
+    await team.wait(24, replicas)
+    expect(team.reminders()).toHaveLength(1)
+  })
+
+  test('is asked about later if the platform is busy', async () => {
+    const { team } = await open()
+    team.failures.push({ outcome: 'later', seconds: 60 })
+    for (const hours of [TO_MONDAY_AT_NINE, 1, 1]) await team.wait(hours)
+    expect([team.failures, team.reminders().length]).toEqual([[], 1])
+  })
+
+  test("isn't dismissed by a reminder from before its relapse", async () => {
+    const { team, thread } = await open()
+    await team.wait(TO_MONDAY_AT_NINE)
+    await thread.say('/slo tell phases="2026-11-20 14:00-15:00 100%; 15:30-16:30 100%"')
+    await thread.press(reminderOf(team), "Don't count it")
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test("is logged by the reminder's button 200 days later, once", async () => {
+    const { team, thread } = await open()
+    await team.wait(TO_MONDAY_AT_NINE)
+    await team.wait(200 * 24)
+    await thread.press(reminderOf(team), 'Log ')
+    await thread.press(reminderOf(team), 'Log ')
+    expect(await direct(team.config, 'select ends_at - starts_at as ms from incidents')).toEqual([{ ms: 3_600_000 }])
+    expect((await team.aside('/slo report period=2026-11')).text).not.toContain('unconfirmed')
+  })
+
+  test("is dismissed by the reminder's button, even after a note", async () => {
+    const { team, thread } = await open()
+    await team.wait(TO_MONDAY_AT_NINE)
+    await thread.say('/slo note cause: a drill')
+    await thread.press(reminderOf(team), "Don't count it")
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test("isn't dismissed by a guest", async () => {
+    const { team, thread } = await open()
+    await team.wait(TO_MONDAY_AT_NINE)
+    await thread.guest.press(reminderOf(team), "Don't count it")
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test("isn't made small by a guest in another thread", async () => {
+    const { team } = await open()
+    await team.thread().guest.say('/slo edit end=14:05')
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test.each<[string, (team: Team) => Promise<unknown>]>([
+    ['reminders are off', (team) => team.aside('/slo reminders off')],
+    ["it's logged", (team) => team.aside('/slo log checkout 14:00-15:00')],
+    ["it's dismissed", dismiss],
+    ["it's a week old", (team) => team.wait(7 * 24, [])],
+  ])('gets no reminder once %s', async (_, act) => {
+    const { team } = await open()
+    await act(team)
+    await team.wait(TO_MONDAY_AT_NINE)
+    expect(team.reminders()).toEqual([])
+  })
+
+  test('is logged whole by the reminder after a part of it was', async () => {
+    const { team, thread } = await open()
+    await team.aside('/slo log checkout 14:00-14:20')
+    await team.wait(TO_MONDAY_AT_NINE)
+    await thread.press(reminderOf(team), 'Log ')
+    expect(await team.logged()).toBe(60)
+  })
+
+  test.each(['15:30 to 16:30', '14:00 to 16:30'])(
+    'is only dismissed for its own times, and not for %s',
+    async (times) => {
+      const { team, thread } = await open()
+      await dismiss(team)
+      expect(await team.gate()).toBe('enough')
+      const words = `${times.startsWith('14') ? 'actually checkout was down' : 'checkout was down again'} from ${times} for everybody`
+      thread.add(`16:40 Raj ${words}`)
+      await (how === 'told' ? thread.say(words) : thread.count(`phases="${times} 100%"`))
+      expect(await team.gate()).toBe('unconfirmed')
+    },
+  )
+
+  test("isn't hidden by a smaller share that another channel has for the same time", async () => {
+    const { team } = await open()
+    await team.wait(0.1)
+    await team.aside('checkout was down from 14:00 to 15:00 for 5% of users', 'inc-checkout')
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+})
+
+test.each([`${ITS_PHASES} what-if=yes`, 'phases=60m', `${ITS_PHASES} name=github`])(
+  '%s leaves nothing',
+  async (values) => {
+    const team = await openTeam()
+    await team.thread('15:00 Ana just for the slides: 60 minutes, say 14:00 to 15:00, 100%, like github').count(values)
+    expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+  },
+)
+
+test('a guess has no size, gets no reminder and expires', async () => {
+  const team = await openTeam({ hasModel: false })
+  await team.thread(SHORT).count()
+  expect(await team.gate()).toBe('unconfirmed')
+  for (const days of [3, 30]) await team.wait(24 * days)
+  expect([team.posts, await direct(team.config, 'select kind from channel_reviews')]).toEqual([[], []])
+})
+
+test.each(['since 14:00 100%', '14:00-?'])('“%s” only affects the windows that hold it', async (phases) => {
+  const team = await openTeam()
+  await team.thread('14:02 Ana checkout is down for everybody since 14:00').count(`phases="${phases}"`)
+  await team.wait(TO_MONDAY_AT_NINE)
+  expect([await team.gate(), reminderOf(team).labels[0]]).toEqual(['unconfirmed', 'Log…'])
+  await team.wait(40 * 24)
+  expect(await team.gate()).toBe('enough')
+  expect(firstLine(await team.aside('/slo report period=2026-11'))).not.toContain('within budget')
+})
+
+test('logging two minutes of a guessed hour leaves the rest unconfirmed', async () => {
+  const team = await openTeam({ hasModel: false })
+  await team.thread(HOUR).count()
+  await team.aside('/slo log checkout 14:00-14:02')
+  expect(await team.gate()).toBe('unconfirmed')
+})
+
+test('two threads about one outage get one reminder', async () => {
+  const team = await openTeam({ isOpen: true })
+  await team.thread(HOUR).count()
+  await team.thread(HOUR).count()
+  await team.aside('checkout was down from 14:00 to 15:00 for everybody')
+  await team.wait(TO_MONDAY_AT_NINE)
+  expect(team.reminders()).toHaveLength(1)
+})
+
+test('an outage and its relapse get one reminder', async () => {
+  const team = await openTeam()
+  const thread = team.thread(HOUR)
+  await thread.count()
+  thread.add('15:40 Raj down again for everybody from 15:20 to 15:30')
+  await thread.count('phases="15:20-15:30 100%"')
+  await team.wait(TO_MONDAY_AT_NINE)
+  expect(team.reminders()).toHaveLength(1)
+})
+
+describe('the verdict', () => {
+  describe.each(['counted', 'logged', 'dismissed'])('after a short outage that is %s', (state) => {
+    async function open() {
+      const team = await openTeam()
+      const thread = team.thread(SHORT)
+      const answer = await thread.count(SHORT_PHASES)
+      if (state === 'logged') await thread.press(answer, 'Log ')
+      if (state === 'dismissed') await dismiss(team)
+      expect(await team.gate()).toBe('enough')
+      return { team, thread }
+    }
+
+    test.each([
+      ['counts nothing', [calls('slo deploy'), wrote('Yes, go ahead.')]],
+      ['fails', [500]],
+    ])('“down again” holds a deploy, though the model %s', async (_, script) => {
+      const { team, thread } = await open()
+      thread.add('14:13 Raj checkout is down again')
+      expect.soft((await thread.say('can we deploy?', ...script)).text).toMatch(/Hold the deploy|depends|^No|Did it/)
+      expect(await team.gate()).toBe('unconfirmed')
+    })
+
+    test.each(['whole', 'part'])('“still failing” holds a deploy, in a thread that is read in %s', async (read) => {
+      const { team, thread } = await open()
+      thread.add('16:50 Raj checkout is still failing')
+      if (read === 'part') thread.talk.missing = 'part'
+      await thread.say('can we deploy?', calls('slo deploy'), wrote('Yes.'))
+      expect(await team.gate()).toBe('unconfirmed')
+    })
+
+    test("a relapse that is counted for a guest holds their thread's answer", async () => {
+      const { thread } = await open()
+      thread.add('16:10 Gus same thing 15:00 to 16:00, 100%')
+      const script = [calls('slo deploy'), calls('slo outage phases="15:00-16:00 100%"'), wrote('Yes.')]
+      expect((await thread.guest.say('can we deploy?', ...script)).text).toContain('Hold the deploy')
+    })
+  })
+
+  test.each(['shop', 'inc-checkout'])(
+    'a larger share of a logged outage counts from another thread in #%s',
+    async (place) => {
+      const team = await openTeam()
+      await team.aside('/slo log checkout 14:00-15:00 5%')
+      await team.thread(HOUR, place).count()
+      expect(await team.gate()).toBe('unconfirmed')
+    },
+  )
+
+  test("another thread's count of a few minutes doesn't erase the hour around them", async () => {
+    const team = await openTeam()
+    await team.thread(HOUR).count()
+    await team
+      .thread('14:55 Pia checkout failed for 10% of users from 14:45 to 14:50')
+      .count('phases="14:45-14:50 10%"')
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test.each([true, false])('a failed read keeps what the thread last showed, with a model: %s', async (hasModel) => {
+    const team = await openTeam({ hasModel })
+    const thread = team.thread(HOUR)
+    await thread.count()
+    Object.assign(thread.talk, { messages: [], missing: 'slow' })
+    expect((await thread.say('can we deploy?', calls('slo deploy'), wrote('Yes.'))).text).toMatch(/hold|depends/i)
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test.each([true, false])('logging settles a thread that was read in part, with a model: %s', async (hasModel) => {
+    const team = await openTeam({ hasModel })
+    const thread = team.thread(SHORT)
+    thread.talk.missing = 'part'
+    const answer = await thread.count(SHORT_PHASES)
+    expect(await team.gate()).toBe('unconfirmed')
+    await thread.fill(answer, 'Log', { other: '14:00-14:10 100%' })
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test.each([true, false])("a guest's report only holds up its own thread, with a model: %s", async (hasModel) => {
+    const team = await openTeam({ hasModel })
+    const thread = team.thread('15:02 Gus checkout was down for everybody from 14:00 to 15:00')
+    const { text } = await thread.guest.say(
+      'can we deploy?',
+      calls('slo deploy'),
+      calls(`slo outage ${ITS_PHASES}`),
+      wrote('Yes.'),
+    )
+    expect([text, await team.gate()]).toEqual([expect.stringContaining('until a member logs it'), 'enough'])
+  })
+
+  test.each(['', '16:00 Pia the release is ready'])(
+    "Nines overrules a model's yes in another thread, below “%s”",
+    async (talk) => {
+      const team = await openTeam()
+      await team.thread(HOUR).count()
+      expect((await team.thread(talk).say('can we deploy?', calls('slo ask'), wrote('Yes, go ahead.'))).text).toMatch(
+        /Hold the deploy|depends/,
+      )
+    },
+  )
+})
