@@ -185,3 +185,7 @@ export async function readInTime(
     return { ...latest, missing: isRefusal(error) ? 'refused' : latest.messages[0] ? 'part' : 'slow' }
   })
 }
+
+/** Whether a text or a channel's name has this name as whole words. */
+export const namesWhole = (text: string, name: string): boolean =>
+  ` ${nameParts(text).join(' ')} `.includes(` ${nameParts(name).join(' ')} `)

@@ -5,6 +5,7 @@ import { cut } from '../../format/text.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { stateOfAlert } from '../../values/review/alert.ts'
+import { words } from '../../values/scan/words.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { EDGE, hashOf, mix } from '../models/tokens.ts'
 import { isLive } from '../review/begin.ts'
@@ -108,7 +109,7 @@ export const reportsTrouble = ({ signs }: JudgedItem): boolean => signs.trouble 
 export function reportsRelapse(message: JudgedItem): boolean {
   const { item, text, signs, parts } = message
   if (item.isApp || item.isLog || text.includes('?')) return false
-  const saysAgain = text.toLowerCase().includes(' again')
+  const saysAgain = ['again', 'still'].some((word) => words(text).includes(word))
   return (
     signs.relapse >= REPORTS || (saysAgain && (reportsTrouble(message) || (TROUBLE.test(text) && isLive(parts, text))))
   )

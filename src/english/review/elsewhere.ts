@@ -5,6 +5,7 @@ import { isReview } from '../../declarations/thread.ts'
 import { identifiersIn } from '../../features/documents/identifiers.ts'
 import { openHere, type Suggestion } from '../../features/review/calls.ts'
 import { openActions, threadReview } from '../../features/review/reading.ts'
+import { referenceTo } from '../../features/review/record/channel.ts'
 import { actionText } from '../../replies/action-text.ts'
 import { readLineName } from '../../values/review/line-name.ts'
 import type { Intent } from '../intent.ts'
@@ -25,18 +26,25 @@ export const DONE_ELSEWHERE: Intent = {
     if (part?.kind !== 'done' || other || part.chance < LIKELY || readLineName(part.text).numbers[0]) return undefined
     const own = openActions(await threadReview(context))
     const others = (await openHere(undefined, context)).filter(
-      (action) => action.incident && wordsOfWork(action, part.text) > 0 && !own.some(({ id }) => id === action.id),
+      (action) =>
+        (action.incident || !context.asker.direct) &&
+        wordsOfWork(action, part.text) > 0 &&
+        !own.some(({ id }) => id === action.id),
     )
     const meant = actionsMeant(part, [...own, ...others], context.asker.person)
     const [best, rival] = meant
     if (!best || own.includes(best)) return undefined
     const likely = meant.slice(0, MOST_OFFERED).map((action) => ({
       label: actionLabel(action.incident ? `#${action.incident}` : `${action.number}`, action),
-      call: sloCall('line', { line: `id${action.id}`, to: 'done', incident: action.incident?.toString() }),
+      call: sloCall('line', {
+        line: `id${action.id}`,
+        to: 'done',
+        incident: own.includes(action) ? undefined : `${action.incident ?? referenceTo(action)}`,
+      }),
     }))
     const question = rival
       ? 'Which action is done?'
-      : `Do you mean action ${best.number} of #${best.incident}: ${actionText(best, clock)}?`
+      : `Do you mean action ${best.number} of ${best.incident ? `#${best.incident}` : 'an unconfirmed outage'}: ${actionText(best, clock)}?`
     const offer: Suggestion = { question, steps: [], likely, others: [] }
     return { call: sloCall('suggestion', { offer: printJson(offer) }) }
   },

@@ -1,18 +1,28 @@
 // Decides whether two accounts from different threads tell of one outage.
 
 import type { Clock } from '../../declarations/values.ts'
+import { compare } from '../../math/rational.ts'
 import type { Phase } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
-import { DAY_MS, localOf } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
 import { incidentLength, timeToRecover } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
-import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
+import { phasesBetween, shareAsRatio, splitIntoPhases, withPhases } from './phases.ts'
 
 /** It's only `assumed` if a second outage would have been told in the same way. */
 export type Sameness = 'same' | 'assumed'
 
 /** How far the start that people see at the time may be from the one that they find in the graphs afterwards. */
 export const LEEWAY_MS = 30 * 60_000
+
+/** Within this time of an outage, more downtime is a relapse. */
+export const RELAPSE_MS = 4 * HOUR_MS
+
+/** Whether an incident has a larger share than another at some time. */
+export const isWorseThan = (a: Incident, b: Incident): boolean =>
+  splitIntoPhases(a).some((one) =>
+    splitIntoPhases(b).some((other) => overlap(one, other) && compare(shareAsRatio(one), shareAsRatio(other)) > 0),
+  )
 
 export const isSameDay = (a: number, b: number, { zone }: Clock): boolean =>
   localOf(a, zone).toPlainDate().equals(localOf(b, zone).toPlainDate())

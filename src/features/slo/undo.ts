@@ -186,7 +186,7 @@ export async function doubtAboutSlo(row: SloRow, context: Context): Promise<stri
   return late && `${late} ${name} would be ${next.removed ? 'forgotten' : promiseText(next)}.`
 }
 
-export const STILL_IN_REVIEW = "It's still in this review, but it isn't logged."
+export const STILL_IN_REVIEW = "It's still in this review, and unconfirmed again."
 
 /** Says how the incidents stand after an Undo, with a line for each SLO and `note` under them. */
 export async function undoneReply(all: readonly Undone[], note: string, context: Context): Promise<Reply> {

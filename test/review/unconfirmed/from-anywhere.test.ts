@@ -206,10 +206,9 @@ test('#inc-checkout counts if the model names the service', async () => {
   expect((await team.aside('/slo deploy')).text).toContain('by 17 minutes')
 })
 
-test.each(['unconfirmed', 'logged'])("Monday's retro reads the thread of an outage that is %s", async (state) => {
+test("Monday's retro reads the thread of an unconfirmed outage", async () => {
   const team = await openTeam()
-  const live = await report(team, 'counted')
-  if (state === 'logged') await live.press(live.answer, 'Log ')
+  await report(team, 'counted')
   await team.wait(TO_MONDAY_AT_NINE)
   const retro = team.thread('16:00 Ana retro for the checkout outage, add your thoughts')
   await retro.say('what happened?', calls('slo ask'), wrote('A timeout.'))

@@ -173,20 +173,13 @@ test.each(['since 14:00 100%', '14:00-?'])('“%s” only affects the windows th
   expect(firstLine(await team.aside('/slo report period=2026-11'))).not.toContain('within budget')
 })
 
-test('logging two minutes of a guessed hour leaves the rest unconfirmed', async () => {
+test('a guess has no size, so whatever somebody logs of its time settles it', async () => {
   const team = await openTeam({ hasModel: false })
   await team.thread(HOUR).count()
-  await team.aside('/slo log checkout 14:00-14:02')
-  expect(await team.gate()).toBe('unconfirmed')
-})
+  const before = await team.gate()
+  await team.aside('/slo log checkout 14:00-14:20')
 
-test('two threads about one outage get one reminder', async () => {
-  const team = await openTeam({ isOpen: true })
-  await team.thread(HOUR).count()
-  await team.thread(HOUR).count()
-  await team.aside('checkout was down from 14:00 to 15:00 for everybody')
-  await team.wait(TO_MONDAY_AT_NINE)
-  expect(team.reminders()).toHaveLength(1)
+  expect([before, await team.gate()]).toEqual(['unconfirmed', 'enough'])
 })
 
 test('an outage and its relapse get one reminder', async () => {

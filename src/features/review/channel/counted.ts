@@ -13,7 +13,7 @@ import { type Count, hasReview, isAccountedFor, isOnSlo, type UnloggedOutage } f
 import { withoutRecounted } from '../../slo/pending/load.ts'
 import { remainderOf } from '../../slo/pending/verdict.ts'
 import { sortedPhases, splitIntoPhases, withPhases } from '../../slo/phases.ts'
-import { overlap, uncoveredPart } from '../../slo/same-outage.ts'
+import { overlap, RELAPSE_MS, sameness, uncoveredPart } from '../../slo/same-outage.ts'
 import { byService, type Snapshot } from '../record/review.ts'
 import { findRow, nextWeekdayMorning, originOf, putRow, removeRow } from './rows.ts'
 
@@ -66,6 +66,12 @@ const isOf =
   (row: UnloggedOutage): boolean =>
     slo && row.slo ? isOnSlo(row, slo) : row.thread === asker.conversation?.id
 
+/** Another thread may only have seen a part of the outage, so its count has to have most of that time. */
+const isRecountOf = ({ incident }: UnloggedOutage, count: Incident, clock: Clock): boolean =>
+  !!incident &&
+  count.clocked === 1 &&
+  (incident.endsAt ? !uncoveredPart(incident, [count], clock) : sameness(count, incident, clock) === 'same')
+
 /** Drops the phases of earlier counts that this one replaces, except from the rows that it has just written. */
 export async function dropRecounted(
   count: Count,
@@ -76,8 +82,7 @@ export async function dropRecounted(
   for (const row of (await loadCounted(context)).filter(isOf(count.slo, context))) {
     const isOwn = row.thread === context.asker.conversation?.id
     if (row.isDismissed || written.includes(row.key)) continue
-    // Another thread's rough length doesn't replace times.
-    const rivals = count.incidents.filter(({ clocked }) => clocked || isOwn)
+    const rivals = count.incidents.filter((each) => isOwn || isRecountOf(row, each, clock))
     if (count.replacesAll && isOwn) await removeRow(row.key, context)
     else if (row.incident) await shrink(row, withoutRecounted(row.incident, rivals, clock), clock, context)
   }
@@ -108,9 +113,11 @@ export async function storeCount(
   const written: string[] = []
   for (const incident of incidents) {
     const part = incident.planned ? undefined : uncoveredPart(incident, [...known, ...settled], clock, 1)
-    const earlier = rows.find(
-      (row) => row.kind === 'counted' && !row.isDismissed && row.incident && overlap(row.incident, incident),
-    )
+    const isSame = (row: UnloggedOutage) =>
+      row.thread === context.asker.conversation?.id
+        ? row.incident && overlap(row.incident, incident, count.isApart || incidents[1] ? 0 : RELAPSE_MS)
+        : isRecountOf(row, incident, clock)
+    const earlier = rows.find((row) => row.kind === 'counted' && !row.isDismissed && isSame(row))
     // The phases that this count says nothing of stay with their outage.
     const rest =
       part?.clocked &&

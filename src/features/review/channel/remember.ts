@@ -4,17 +4,18 @@ import { isDeepStrictEqual } from 'node:util'
 import type { SavedTurn } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
+import type { ChannelReviewRow, Ms, Phase } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
 import { hasReview, type Listing, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { sortedPhases } from '../../slo/phases.ts'
+import { barePhase, sortedPhases } from '../../slo/phases.ts'
+import { overlap } from '../../slo/same-outage.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { withoutLogged } from '../record/channel.ts'
+import { loadListed, withoutLogged } from '../record/channel.ts'
 import type { Edit } from '../record/edits.ts'
 import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
@@ -156,8 +157,7 @@ export async function listReview(
     link: countsIn ? await linkOf(old, asker) : undefined,
     namesake,
     isDirect: isOutsideChannels(asker),
-    // While it's dismissed, this stays at the time up to which that holds.
-    seenAt: isDismissed ? (old.seenAt ?? listed?.changedAt ?? now) : undefined,
+    dismissed: isDismissed ? old.dismissed : undefined,
     ...more,
   }
   const { toldBy = 'members' } = columns
@@ -181,21 +181,38 @@ export async function listReview(
     if (found && !listed) await channelReviews.count(key, !isDismissed)
   })
   if (toldBy === 'guests' || listing.isDirect) return
-  if (isDismissed) return countSince(listing.seenAt ?? now, review, context)
+  if (isDismissed) return countRest(listing, review, context)
   const taken = await dropCounted({ ...review, incidents: unloggedIncidents(review) }, context)
   const remindAt = Math.min(nextWeekdayMorning(clock), ...taken.map((each) => each.remindAt ?? 0))
   if (lasts && (listed?.remindAt ?? null) === null)
     await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, remindAt }))
 }
 
-/** "Don't count it" doesn't cover the phases that began after it. */
-async function countSince(dismissedAt: Ms, review: Review, context: Context): Promise<void> {
-  for (const service of (await isMember(context.asker)) ? byService(review) : []) {
-    const { incidents = [], known = [] } = Object.groupBy(sortedPhases(unloggedIncidents(service)), (phase) =>
-      phase.clocked && phase.startsAt > dismissedAt ? 'incidents' : 'known',
-    )
-    if (incidents[0]) await storeCount({ slo: service.slo, incidents }, known, {}, review.clock, context)
+/** Lists the time of a dismissed review that "Don't count it" wasn't pressed for, such as a later relapse. */
+async function countRest({ dismissed }: Listing, review: Review, context: Context): Promise<void> {
+  for (const service of dismissed?.[0] && (await isMember(context.asker)) ? byService(review) : []) {
+    const incidents = unloggedIncidents(service).filter(({ clocked }) => clocked)
+    const [first] = incidents
+    if (!first || !dismissed) continue
+    // A phase that was still running is dismissed up to its end.
+    const endOf = (phase: Phase) =>
+      phase.endsAt ?? sortedPhases(incidents).find((each) => overlap(each, phase))?.endsAt ?? null
+    const known = dismissed.map((phase) => ({ ...first, ...phase, endsAt: endOf(phase), phases: null }))
+    await storeCount({ slo: service.slo, incidents }, known, {}, review.clock, context)
   }
+}
+
+/** @param until the button knew of nothing after this time */
+export async function noteDismissed(row: ChannelReviewRow, until: Ms, context: Context): Promise<void> {
+  const old: Listing = JSON.parse(row.subject)
+  if (old.joined || old.isDirect) return
+  const review = await loadListed({ subject: old.subject, review: row.review }, context)
+  const dismissed = sortedPhases(review.incidents)
+    .filter(({ clocked, startsAt }) => clocked && startsAt < until)
+    .map(barePhase)
+  const listing = { ...old, dismissed }
+  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, subject: JSON.stringify(listing) }))
+  await countRest(listing, review, context)
 }
 
 /** The subject of a listed outage, for a change to it. One that has only been counted first becomes a review like any other. */

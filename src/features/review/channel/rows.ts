@@ -3,13 +3,13 @@
 // Such a row has an SLO, times, shares and a link. Anybody's words wait for a press.
 
 import type { Asker, Context } from '../../../declarations/context.ts'
-import { beginsAsIncident, nameParts } from '../../../declarations/history.ts'
+import { beginsAsIncident, namesWhole } from '../../../declarations/history.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
-import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
+import { isOutsideChannels, loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { Listing } from '../../slo/pending/impact.ts'
 import type { Review } from '../record/review.ts'
 
@@ -49,14 +49,13 @@ export async function findOwner(
   if (slo?.place === place || !asker.channelReader) return { countsIn: null }
   const all = await withStore(context, ({ slos }) => slos.ofWorkspace(asker.workspace))
   const isWithout = all.length > 0 && all.every((each) => each.place !== place)
-  const channel = (slo?.shared === OPEN || isWithout) && (await asker.channelReader.describe())
+  const channel = (slo || isWithout) && (await asker.channelReader.describe())
   if (!channel || channel.isPrivate) return { countsIn: null }
   if (slo?.shared === OPEN) return { countsIn: slo.place }
-  const spaced = (name: string): string => ` ${nameParts(name).join(' ')} `
-  const [named, rival] = all.filter(({ name }) => spaced(channel.name).includes(spaced(name)))
-  return beginsAsIncident(channel.name) && named && !rival
-    ? { countsIn: named.place, namesake: named.name }
-    : { countsIn: null }
+  const [named, rival] =
+    isWithout && beginsAsIncident(channel.name) ? all.filter(({ name }) => namesWhole(channel.name, name)) : []
+  // An SLO that is only shared gets to see the row if it's opened later.
+  return named && !rival ? { countsIn: named.place, namesake: named.name } : { countsIn: slo?.place ?? null }
 }
 
 export const linkOf = async ({ link }: Partial<Listing>, asker: Asker): Promise<string | undefined> =>
@@ -117,3 +116,17 @@ export async function checkMember({ asker }: Context): Promise<void> {
 /** Whether somebody has pressed "Don't count it" for this review, or for the guess at its outage. */
 export const isDismissedHere = async ({ key }: Review, context: Context): Promise<boolean> =>
   (await findRow(key.review, context))?.isCounted === 0
+
+/** Puts the thread's rows that have no SLO on this one. */
+export async function moveRowsTo(slo: SloRow, context: Context): Promise<void> {
+  const { countsIn } = await findOwner(slo, context)
+  for (const { key, thread, subject } of await loadChannelList(context)) {
+    const row = thread === context.asker.conversation?.id && subject.slo === undefined && (await findRow(key, context))
+    if (!row) continue
+    const listing: Listing = JSON.parse(row.subject)
+    const moved: Listing = { ...listing, subject: { ...listing.subject, slo: slo.name }, namesake: undefined }
+    await withStore(context, ({ channelReviews }) =>
+      channelReviews.put({ ...row, subject: JSON.stringify(moved), countsIn }),
+    )
+  }
+}

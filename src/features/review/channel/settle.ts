@@ -20,8 +20,8 @@ import { findListed } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
 import { hasOutage } from '../record/review.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
-import { openListed } from './remember.ts'
-import { putRow } from './rows.ts'
+import { noteDismissed, openListed } from './remember.ts'
+import { checkMember, findRow, putRow } from './rows.ts'
 import { updateDoubtsOf } from './waiting-rows.ts'
 
 const REVIEW = needed(freeText, 'The review')
@@ -34,10 +34,16 @@ export const countListed = subcommand({
     review: REVIEW,
     counts: needed(yesOrNo, 'Whether it counts'),
     guessed: optional(yesOrNo, 'Whether it only sounds like no real outage'),
+    of: optional(freeText, 'The review that a counted outage may have become since'),
+    until: optional(freeText, 'The time up to which the button was shown for it'),
   },
-  async run({ review, counts, guessed }, context): Promise<Reply> {
+  async run({ review: given, of, counts, guessed, until }, context): Promise<Reply> {
+    const row = (await findRow(given, context)) ?? (of ? await findRow(of, context) : undefined)
+    const review = row?.review ?? given
     // The thread's own review may not be listed yet. It gets its row once the turn is saved.
     const isOwn = context.thread.subject?.review === review && !context.thread.subject.incidents[0]
+    const isOfOthers = row ? row.toldBy !== 'guests' : !isOwn
+    if (isOfOthers && !guessed && !context.asker.direct) await checkMember(context)
     const listed = isOwn ? undefined : await findListed(review, context, true)
     const what = listed ? `that (${outageText(listed, await clockOf(context))})` : 'this review'
     const isCounted = counts === 'yes'
@@ -50,6 +56,7 @@ export const countListed = subcommand({
       if ((await channelReviews.find(key))?.isLasting) await reviews.touch(key, context.asker.now.epochMilliseconds)
       await channelReviews.count(key, isCounted)
     })
+    if (row?.kind === 'review' && !isCounted && !guessed) await noteDismissed(row, Number(until) || Infinity, context)
     const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
     const message = isCounted
       ? `OK, I'll count ${what} again.`

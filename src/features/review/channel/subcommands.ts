@@ -1,6 +1,6 @@
 // Lets the subcommands of /slo see and change the channel's unconfirmed outages, whether a person or a model calls them.
 
-import { type Call, withArguments } from '../../../declarations/call.ts'
+import { type Call, type Raw, withArguments } from '../../../declarations/call.ts'
 import type { Command, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { note, ranked, withParts } from '../../../declarations/parts.ts'
@@ -19,7 +19,7 @@ import { withPendingShown } from './budgets.ts'
 import { dropCounted, loadCounted } from './counted.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { openListed, rememberReview } from './remember.ts'
-import { isMember } from './rows.ts'
+import { checkMember, isMember } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
 import { updateDoubtsOf } from './waiting-rows.ts'
 
@@ -37,6 +37,7 @@ export async function whyNotFromHere(call: Call, context: Context): Promise<stri
 
 /** Changes the review of another thread. The asker's thread stays with its own subject. */
 async function editElsewhere(call: Call, listed: UnloggedOutage, context: Context, run: Run): Promise<Reply> {
+  await checkMember(context)
   const subject = await openListed(listed, context)
   const before = { ...context, thread: { subject }, mayReport: false }
   // The usual buttons work on the thread that they're pressed in, so they're left out.
@@ -46,21 +47,18 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
   await rememberReview(turn, { ...before, asker: { ...context.asker, conversation: { id: listed.thread } } })
   await updateDoubtsOf(turn.thread.subject, context)
   const { undo } = thread ?? {}
-  const which = `That's for the unconfirmed outage in another thread (${outageText(listed, await clockOf(context))}).`
+  const which = `That's for the unconfirmed outage in another thread (${outageText({ ...listed, incident: undefined }, await clockOf(context))}).`
   const edited: Reply = { ...reply, thread: { undo, shown: { incident: referenceTo(listed) } }, hasOtherReviews: true }
   return withParts(edited, note(which), ranked('first', undo && context.button('Undo', undo)))
 }
 
 /** A change in a thread whose outage has only been counted is a change to that outage. */
-async function withCountedOutage({ form, raw }: Call, context: Context): Promise<Context> {
-  const isOwn = (EDITS.includes(form) || form === 'start-over') && (raw.incident ?? NEW) === NEW
-  if (!isOwn || !context.thread.countedAt || hasOutage(context.thread.subject)) return context
+async function findOwnCount({ form, raw }: Call, context: Context): Promise<UnloggedOutage | undefined> {
+  const isOwn = [...EDITS, 'start-over', 'delete-review'].includes(form) && (raw.incident ?? NEW) === NEW
+  if (!isOwn || !context.thread.countedAt || hasOutage(context.thread.subject)) return undefined
   const { key } = await threadReview(context)
-  const counted = (await loadCounted(context)).find(
-    ({ review, incident, isDismissed }) => review === key.review && incident && !isDismissed,
-  )
-  if (!counted || !(await isMember(context.asker))) return context
-  return { ...context, thread: { ...context.thread, subject: await openListed(counted, context) } }
+  const counted = (await isMember(context.asker)) ? await loadCounted(context) : []
+  return counted.find(({ review, incident, isDismissed }) => review === key.review && incident && !isDismissed)
 }
 
 /** A change finds a logged incident by itself, for which "last" is the one that was logged last. */
@@ -83,7 +81,8 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
     return withPendingShown(reply, call, each, subcommand.changes === true)
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
-  const context = await withCountedOutage(given, asked)
+  const counted = await findOwnCount(given, asked)
+  const context = counted ? { ...asked, thread: { ...asked.thread, subject: await openListed(counted, asked) } } : asked
   const call = await withMeantReview(given, context)
   const key = referredKey(call.raw.incident)
   if (key === undefined) return run(call, context)
@@ -94,10 +93,32 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
   return (asksAboutReview(call) ? askElsewhere : editElsewhere)(call, listed, context, run)
 }
 
+/** Previews a change on the review that it's for, without storing anything. A call in the result names that review too. */
+async function preview<T extends object>(
+  given: Call,
+  context: Context,
+  describe: (raw: Raw, context: Context) => Promise<T | undefined> | undefined,
+): Promise<T | undefined> {
+  const counted = await findOwnCount(given, context)
+  const { incident } = (counted ? given : await withMeantReview(given, context)).raw
+  const key = referredKey(incident)
+  const listed = counted ?? (key && key !== context.thread.subject?.review && (await findListed(key, context)))
+  const there = listed ? { ...context, thread: { subject: { ...listed.subject, review: listed.review } } } : context
+  const found = await describe(key ? withArguments(given, { incident: '' }).raw : given.raw, there)
+  return key && found && 'call' in found && found.call
+    ? { ...found, call: withArguments(found.call as Call, { incident }) }
+    : found
+}
+
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
-  const wrapped = Object.entries(subcommands).map(([form, subcommand]): [string, Subcommand] => [
-    form,
-    { ...subcommand, call: (raw, context) => runInChannel(subcommand, { command: 'slo', form, raw } as Call, context) },
-  ])
+  const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
+    const callOf = (raw: Raw) => ({ command: 'slo', form, raw }) as Call
+    const subcommand: Subcommand = { ...own, call: (raw, context) => runInChannel(own, callOf(raw), context) }
+    if (own.effect)
+      subcommand.effect = (raw, context) => preview(callOf(raw), context, (...args) => own.effect?.(...args))
+    if (own.overwrites)
+      subcommand.overwrites = (raw, context) => preview(callOf(raw), context, (...args) => own.overwrites?.(...args))
+    return [form, subcommand]
+  })
   return Object.fromEntries(wrapped) as T
 }

@@ -96,7 +96,7 @@ export async function buttonsUnder(reply: Reply, guess: Copy | undefined, contex
 }
 
 /** A model words a verdict, but doesn't reach it. So if the answer isn't a yes, Nines says that itself. */
-async function ownVerdict({ counted }: Reply, context: Context): Promise<Maybe<Part>[]> {
+async function ownVerdict({ counted }: Reply, isListed: boolean, context: Context): Promise<Maybe<Part>[]> {
   const { call, reply } = context.exchange?.results.find((each) => isVerdict(each.call)) ?? {}
   if ((!call && !context.asksDeploy) || call?.raw.imagined || call?.form === 'what-if') return []
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
@@ -105,7 +105,7 @@ async function ownVerdict({ counted }: Reply, context: Context): Promise<Maybe<P
   const statuses = (named[0] ? named : usualSlos(slos, placeOf(context.asker))).map(async (slo) => {
     const status = await loadBudgetStatusForPeriod(slo, context, clock)
     // What couldn't be listed still counts in its own thread.
-    const own = counted && !context.thread.countedAt && byService(counted.review).find((each) => isOnSlo(each, slo))
+    const own = counted && !isListed && byService(counted.review).find((each) => isOnSlo(each, slo))
     return assessed(own && 'met' in status ? statusWithIncidents(status, own.incidents) : status, pending)
   })
   // The outage may only be in the question, or on a target that isn't saved. From the talk, the call's own reply is only a guess.
@@ -127,7 +127,7 @@ async function ownVerdict({ counted }: Reply, context: Context): Promise<Maybe<P
 /** @param guess what the built-in reader makes of the thread, if it has talk */
 export async function afterModel(reply: Reply, guess: Copy | undefined, asked: Context): Promise<Reply> {
   const { counted, answer } = reply
-  const isListed = counted && (await listCounted(counted, asked))
+  const isListed = counted !== undefined && (await listCounted(counted, asked))
   const countedAt = isListed
     ? lastChange(await loadTalk(asked)) || asked.asker.now.epochMilliseconds
     : asked.thread.countedAt
@@ -146,7 +146,10 @@ export async function afterModel(reply: Reply, guess: Copy | undefined, asked: C
     ...(isOfOutage && { wasHeard: true as const, keep: sloCall('offer-lines') }),
     ...(isListed && { countedAt }),
   }
-  const whole = withParts({ ...reply, answer: { ...answer, ...doubts }, thread }, ...(await ownVerdict(reply, context)))
+  const whole = withParts(
+    { ...reply, answer: { ...answer, ...doubts }, thread },
+    ...(await ownVerdict(reply, isListed, context)),
+  )
   const mayHaveOutage = guess ?? counted ?? countedAt ?? context.thread.subject?.review
   if (!mayHaveOutage || context.asker.readOnly || reply.private || reply.awaits) return whole
   const team =

@@ -20,7 +20,7 @@ import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import { OF_TIMES, opened } from '../offers/conditions.ts'
 import { placeSpells } from '../record/facts.ts'
-import { loggedIncidents } from '../record/review.ts'
+import { loggedIncidents, unloggedIncidents } from '../record/review.ts'
 import { type Copy, type HeardSlot, openEnd } from './copy.ts'
 import { keepingCalls } from './keep.ts'
 import { findLoggable } from './log-buttons.ts'
@@ -278,6 +278,8 @@ export async function answerFromCopy(
   const choices = [...(question?.choices ?? []), ...(context.model || question?.choices[0] ? [] : runnerUp(copy, call))]
   if (isHeard && statesFigures(call))
     return withButtons(withReading(reply, call, question, copy, context.thread), choices, copy, context)
+  if (copy.hasNews && !showsLines(call) && unloggedIncidents(copy.record)[0])
+    return withButtons(reply, [], copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const talk = talkText(context.asker)

@@ -39,7 +39,10 @@ function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp =
   const isTimed = toldOutageOf(record).facts.start !== undefined
   // The share of a relapse isn't that of the outage before it.
   const { downAgain, shares } = heard
-  const isOfRelapse = downAgain && (shares[0]?.source?.at ?? 0) >= downAgain.at && record.incidents.at(-1)?.endsAt
+  const isOfRelapse =
+    downAgain &&
+    (shares[0]?.source?.at ?? 0) >= downAgain.at &&
+    downAgain.at > (record.incidents.at(-1)?.endsAt ?? Infinity)
   const decided = {
     ...(!isNew(heard.ends[0]?.source) && { end: undefined }),
     ...((isOfRelapse || !isNew(shares[0]?.source)) && { share: undefined }),

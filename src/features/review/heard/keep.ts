@@ -171,10 +171,11 @@ async function logOffer(
   asked: Context,
 ): Promise<Reply> {
   const context = { ...asked, mayReport: false }
-  const { proposals } = offer
-  const saved = await keepOffer(id, { ...offer, proposals: [] }, review, context)
-  const lines =
-    proposals[0] && sloCall('keep-quotes', { offer: await holdOffer({ proposals }, review, context), first: 'ticked' })
+  const { facts = [], proposals } = await heldOffer(id, review, context)
+  const numbers = proposals.flatMap(({ isTicked }, at) => (isTicked ? facts.length + at + 1 : []))
+  // The offer is held until its lines are saved, so that a second press can finish what a failure has left.
+  const saved = await keepOffer('', { ...offer, proposals: [] }, review, context)
+  const lines = numbers[0] !== undefined && sloCall('keep-quotes', { offer: id, first: numbers.join(';') })
   const logged = await logSaved(saved, { isMeant: (incident) => !isShareOpen(incident), sharing, lines }, context)
   return { ...logged, nextCalls: [...new Set(compact([lines, ...(logged.nextCalls ?? [])]))] }
 }

@@ -2,19 +2,17 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Context } from '../../../declarations/context.ts'
-import { isAtTopLevel, nameParts } from '../../../declarations/history.ts'
+import { isAtTopLevel, namesWhole } from '../../../declarations/history.ts'
 import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
-import { compare } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview, type Listing } from '../../slo/pending/impact.ts'
-import { haveSamePhases, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { overlap } from '../../slo/same-outage.ts'
+import { haveSamePhases } from '../../slo/phases.ts'
+import { isWorseThan } from '../../slo/same-outage.ts'
 import { figuresOf, storeCount } from '../channel/counted.ts'
 import { findRow, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
 import { toldOutageOf } from '../facts/plan.ts'
@@ -43,8 +41,7 @@ async function namedSlo(slo: SloRow | undefined, context: Context): Promise<SloR
     exchange?.message,
     ...(await loadTalk(context)).map(({ text }) => text),
   ]
-  const spaced = (text = ''): string => ` ${nameParts(cut(text, 600)).join(' ')} `
-  return texts.some((text) => spaced(text).includes(spaced(slo.name))) ? slo : undefined
+  return texts.some((text = '') => namesWhole(cut(text, 600), slo.name)) ? slo : undefined
 }
 
 /** For a known outage whose figures people have put in doubt since. It ends when somebody settles that. */
@@ -158,12 +155,8 @@ export async function listCounted({ record, review, counts }: Counted, context: 
   // Added time is an outage of its own by now. A larger share or count of the same time is a correction.
   const parts = record.incidents.flatMap((old): Partial<Listing> | [] => {
     const next = review.incidents.find(({ id }) => id === old.id) ?? old
-    const isWorse = (phase: Incident): boolean =>
-      splitIntoPhases(old).some((each) => overlap(each, phase) && compare(shareAsRatio(phase), shareAsRatio(each)) > 0)
     const subject = { ...NO_SUBJECT, slo: affectedService(record, old).slo?.name }
-    return splitIntoPhases(next).some(isWorse) ||
-      Number(next.failed) > Number(old.failed ?? 0) ||
-      next.planned < old.planned
+    return isWorseThan(next, old) || Number(next.failed) > Number(old.failed ?? 0) || next.planned < old.planned
       ? { subject, open: 'correction', reported: figuresOf(next, clock), replaces: [old.startsAt] }
       : []
   })

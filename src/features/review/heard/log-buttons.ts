@@ -36,6 +36,7 @@ import { UNKNOWN_END } from './outage-edits.ts'
 
 /** The smallest platform's limit for a button. */
 const LONGEST_LABEL = 75
+const SHARES = ' and share with its team'
 
 /** One outage that the ledger lacks or has otherwise. */
 export interface Loggable {
@@ -89,7 +90,10 @@ export function logLabel(all: readonly Loggable[], suffix = ''): string {
   const [lead, room] = [verb === 'Log' ? verb : 'Update to', LONGEST_LABEL - suffix.length]
   const whole = `${lead} ${each.join('; ')}`
   const short = whole.length <= room || !more[0] ? whole : `${lead} ${first} and ${plural(more.length, 'more phase')}`
-  return shortened(short, room) + suffix
+  // The figures matter more than the names.
+  return short.length > room && suffix.includes(' share ')
+    ? `${shortened(short, LONGEST_LABEL - SHARES.length)}${SHARES}`
+    : shortened(short, room) + suffix
 }
 
 /** What the label says of where the outage goes, and whether the press shares the review's lines. */
@@ -99,10 +103,13 @@ export async function destinationOf(review: Review, context: Context): Promise<{
   if (!slo)
     return { suffix: subject.target ? ` (${subject.target}%${subject.window ? ` over ${subject.window}` : ''})` : '' }
   const channel = await channelToShareWith(slo, context.asker)
-  if (channel) return { suffix: ` and share with ${cut(channel, 20)}`, sharing: 'yes' }
+  if (channel) return { suffix: ` on ${cut(slo.name, 14)} and share with ${cut(channel, 16)}`, sharing: 'yes' }
   const own = (await loadSlos(context)).filter(({ place }) => place === placeOf(context.asker))
   return { suffix: own.length === 1 && own[0]?.key === slo.key ? '' : ` on ${cut(slo.name, 30)}` }
 }
+
+export const logCalls = (all: readonly Loggable[], common: Loggable['raw']): Call =>
+  allOf(all.map(({ raw }, at) => sloCall('log-outage', { ...raw, ...common, more: all[at + 1] && 'yes' })))
 
 export async function logButtons(all: readonly Loggable[], review: Review, context: Context): Promise<Maybe<Button>[]> {
   if (!all[0] || context.asker.readOnly) return []
@@ -113,8 +120,8 @@ export async function logButtons(all: readonly Loggable[], review: Review, conte
   const open = all.find(({ isOpen }) => isOpen)
   const form = sloCall('change-outage', { ...(open ?? all[0]).raw, ...common, logs: 'yes' })
   if (open) return [context.button(logLabel([open]), form)]
-  const calls = all.map(({ raw }) => sloCall('log-outage', { ...raw, ...common }))
-  return [context.answerButton(logLabel(all, suffix), allOf(calls)), !all[1] && context.button('Change', form)]
+  const calls = logCalls(all, common)
+  return [context.answerButton(logLabel(all, suffix), calls), !all[1] && context.button('Change', form)]
 }
 
 /** Opens the form with a stored outage's phases. Sending it settles the talk until then. */
@@ -148,7 +155,11 @@ export function withLogButtons(reply: Reply, row: readonly Maybe<Button>[]): Rep
 export async function withOwnLogButton(reply: Reply, { form, raw }: Call, context: Context): Promise<Reply> {
   const { asker, thread, heardReview } = context
   const isAboutIt = ['measure', 'would', 'postmortem', 'recall', 'why'].includes(form) || raw.part === 'summary'
-  const isOpen = reply.awaits || reply.answer.doubts?.[0] || reply.answer.hypothetical || thread.waiting?.[0]
+  const isOpen =
+    reply.awaits ||
+    reply.answer.doubts?.[0] ||
+    reply.answer.hypothetical ||
+    thread.waiting?.some(({ proposal }) => proposal)
   const subject = reply.thread?.subject ?? thread.subject
   if (!isAboutIt || isOpen || raw.incident || heardReview || asker.direct || !subject?.review || !subject.told[0])
     return reply

@@ -129,10 +129,14 @@ export const logCounted = subcommand({
   about: 'Log the outage that an answer has counted, with the lines of its thread',
   hidden: 'plumbing',
   changes: true,
-  options: { ...OPTIONS, was: optional(freeText, 'From the form: the phases that it was opened with') },
+  options: {
+    ...OPTIONS,
+    was: optional(freeText, 'From the form: the phases that it was opened with'),
+    more: optional(yesOrNo, 'Whether the same press logs another'),
+  },
   overwrites: (args, context, raw): Promise<Overwrite | undefined> =>
     overwriteOf(args, sloCall('log-outage', raw), context),
-  async run({ was, ...args }, asked): Promise<Reply> {
+  async run({ was, more, ...args }, asked): Promise<Reply> {
     await checkMember(asked)
     const context = { ...(await withListedReview(args, asked)), mayReport: false }
     const [saved, given] = await saveOutage(args, was !== undefined, context)
@@ -145,7 +149,9 @@ export const logCounted = subcommand({
       (!args.name || nameKey(affectedService(review, incident).name) === nameKey(args.name)) &&
       given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
     const lines = context.overhears && args.until && sloCall('add-lines')
-    return logSaved(saved, { isMeant, sharing: args.sharing, lines }, context)
+    const logged = await logSaved(saved, { isMeant, sharing: args.sharing, lines }, context)
+    // Only the last receipt says what is still unconfirmed.
+    return more ? { ...logged, budgets: [] } : logged
   },
 })
 

@@ -12,7 +12,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { failedCount } from '../../../values/traffic.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
@@ -20,7 +20,7 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
-import { isSameDay, overlap } from '../../slo/same-outage.ts'
+import { isSameDay, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
@@ -42,8 +42,6 @@ export const OUTAGE_OPTIONS = {
 }
 export type OutageArguments = Args<typeof OUTAGE_OPTIONS>
 
-/** Within this time of an outage, more downtime is a relapse. */
-const RELAPSE_MS = 4 * HOUR_MS
 const FULL = '1/1'
 export const UNKNOWN_END = '-?'
 

@@ -99,7 +99,14 @@ function countOf(
     (each) => isGiven(each) && (each.clocked || valuesIn(phases).some(namesDay)),
   )
   const openStart = isEndUnknown ? sortedPhases(all).at(-1)?.startsAt : undefined
-  return { slo: review.slo, isNamed: name !== undefined, incidents, openStart, replacesAll: another === 'no' }
+  return {
+    slo: review.slo,
+    isNamed: name !== undefined,
+    incidents,
+    openStart,
+    isApart: another === 'yes',
+    replacesAll: another === 'no',
+  }
 }
 
 export const outageLookup = subcommand({

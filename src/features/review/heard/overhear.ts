@@ -128,6 +128,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
   const { review, record, heard, isOutage } = copy
   const there = contextOf(review, record, context)
   const otherwise = withoutOutage('none', record, heard.report !== undefined, context)
+  const isOnRecord = wasKept(record, context) || context.thread.subject?.isContinued
+  const isNews = copy.hasNews && (isOutage || isInsisted)
   function takes(call: Call): boolean {
     const { name = record.slo?.name } = call.raw
     if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
@@ -155,6 +157,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (!takes(call)) return isOutage ? run(known, false) : otherwise.answer(call, known, run)
       if (needsKeeping(call, context)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
+      // Before the answer, which may only be a question back.
+      if (isNews) await listGuess(copy, context)
       const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
       const doubt = needsFigures(call) && doubtFrom(later, copy, context)
       const inCopy = {
@@ -164,13 +168,13 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
         isInWords: true,
       }
       const within = isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy
-      const isSettled = later[0] || wasKept(record, context) || context.thread.subject?.isContinued
+      const isSettled = later[0] || isOnRecord
       const answered = await answerFromCopy(call, isSettled ? withoutRelapses(copy) : copy, context, (bare) =>
         run({ ...within, ...doubt }, bare),
       )
       const reply = withNews(answered, later, copy, context)
       if (isPlain && context.thread.subject?.review) return reply
-      if (isOutage || isInsisted || reply.restsOn?.status) await listGuess(copy, context)
+      if (!isOutage && reply.restsOn?.status) await listGuess(copy, context)
       return { ...reply, thread: withoutHeard(reply.thread ?? {}, copy, context.thread) }
     },
   }

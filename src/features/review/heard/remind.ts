@@ -1,7 +1,7 @@
 // Asks a thread once, on the next weekday, about an outage that nobody has logged or dismissed.
 
 import type { Poster } from '../../../declarations/adapter.ts'
-import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { ChannelReviewRow } from '../../../store/schema.ts'
@@ -13,7 +13,7 @@ import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, outageText } from '../../slo/pending/impact.ts'
 import { postInThread, tokenFor } from '../actions/post.ts'
 import { withoutLogged } from '../record/channel.ts'
-import { logLabel, toLoggable } from './log-buttons.ts'
+import { logCalls, logLabel, toLoggable } from './log-buttons.ts'
 
 const OLDEST_MS = 7 * DAY_MS
 /** A stored call is deleted 90 days after its time, so the reminder's are dated far ahead. */
@@ -36,7 +36,9 @@ async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Prom
       )
     },
   )
-  return withoutLogged(open, clock, { store: async () => store })
+  const left = await withoutLogged(open, clock, { store: async () => store })
+  // A review is logged as it is. The ledger counts an overlap once.
+  return row.kind === 'counted' ? left : open.filter(({ startsAt }) => left.some((each) => each.startsAt === startsAt))
 }
 
 async function buildReminder(
@@ -61,8 +63,12 @@ async function buildReminder(
   const open = all.find(({ isOpen }) => isOpen)
   const log = open
     ? await button('Log…', sloCall('change-outage', { ...open.raw, ...common, logs: 'yes' }), 'call')
-    : await button(logLabel(all), allOf(all.map(({ raw }) => sloCall('log-outage', { ...raw, ...common }))))
-  const dismiss = await button("Don't count it", sloCall('count-listed', { review: row.review, counts: 'no' }))
+    : await button(logLabel(all), logCalls(all, common))
+  const until = Math.max(...outages.map(({ incident }) => incident?.endsAt ?? clock.now.epochMilliseconds))
+  const dismiss = await button(
+    "Don't count it",
+    sloCall('count-listed', { review: row.review, counts: 'no', of: row.ofReview ?? undefined, until: `${until}` }),
+  )
   const which = outages.map((each) => outageText(each, clock)).join('; ')
   return {
     look: 'question',

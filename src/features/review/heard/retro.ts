@@ -15,6 +15,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
+import { RELAPSE_MS } from '../../slo/same-outage.ts'
 import { continueCall, type Known, loadKnown } from '../channel/find-same.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import type { Heard } from '../imports/heard.ts'
@@ -32,8 +33,6 @@ const OPENING = 10
 const LONGEST_READ = 600
 /** A retro tells of what led up to the outage too. */
 const LEEWAY_MS = 2 * HOUR_MS
-/** Trouble that begins this soon after the end may be a relapse. */
-const RELAPSE_MS = 4 * HOUR_MS
 
 const saysRetro = ({ text }: Said): boolean => words(text).some((word) => NAMES_OF_A_RETRO.includes(word))
 

@@ -12,7 +12,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { buttonsOrMenu, loadSlos, OPEN, withStore } from '../../slo/command-context.ts'
 import { promiseText, saveSlo } from '../../slo/set.ts'
-import { checkMember } from '../channel/rows.ts'
+import { checkMember, moveRowsTo } from '../channel/rows.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT } from '../record/review.ts'
@@ -42,7 +42,7 @@ async function loadTeamSlos(context: Context, only?: string): Promise<{ slo: Slo
 }
 
 const WHAT_OPEN_MEANS =
-  'Every channel of this workspace can then see its budget and its incidents with their notes, and log on it. Review lines stay where they were written.'
+  'Every channel of this workspace can then see its budget and its incidents with their notes, and log on it. That shares no review’s lines.'
 
 export const teamSlo = subcommand({
   about: "List the SLOs of the asker's other channels",
@@ -82,6 +82,7 @@ export const openSlo = subcommand({
       )
     const isNew = slo.shared !== OPEN
     if (isNew) await saveSlo(name, { shared: OPEN }, { ...context, asker: { ...asker, place, channel: undefined } })
+    await moveRowsTo({ ...slo, shared: OPEN }, context)
     const notice = text(
       `${name} is now open. ${WHAT_OPEN_MEANS.replace(' then', '')} To close it, type `,
       code(context.typed(`/slo set name="${name}" shared=no`)),

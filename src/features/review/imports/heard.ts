@@ -34,7 +34,7 @@ export interface Heard {
   readonly chance: number
   /** The message that sounds most like trouble, if any does. */
   readonly report: Item | undefined
-  /** The last message that reports trouble, and the last that says that it's back. */
+  /** The last message that reports trouble, and the last that says that it's down again or still. */
   readonly lastReport: Item | undefined
   readonly downAgain: Item | undefined
   readonly starts: readonly HeardTime[]

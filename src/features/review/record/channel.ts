@@ -81,7 +81,7 @@ export async function findListed(key: string, context: Context, isAnyRow = false
 }
 
 /** Loads the whole record. `isApart` keeps that from moving its lines to a logged incident, since asking changes nothing. */
-export function loadListed(outage: UnloggedOutage, context: Context): Promise<Review> {
+export function loadListed(outage: Pick<UnloggedOutage, 'subject' | 'review'>, context: Context): Promise<Review> {
   const subject: Subject = { ...outage.subject, review: outage.review, isApart: true }
   return loadReview(subject, { ...context, thread: { subject } })
 }
@@ -118,7 +118,11 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
   // One that has long had no end would be logged as still running.
   const log =
     incident && hasReview(outage) && (incident.endsAt || !doubt) && namingShare({ label: 'Log it', call }, [incident])
-  const count = sloCall('count-listed', { review: key, counts: isDismissed ? 'yes' : 'no' })
+  const count = sloCall('count-listed', {
+    review: key,
+    counts: isDismissed ? 'yes' : 'no',
+    until: outage.kind === 'review' && !isDismissed ? `${context.asker.now.epochMilliseconds}` : undefined,
+  })
   // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.
   const isOther = hasOwnReview(context) && context.thread.subject?.review !== review
   if (isOther)

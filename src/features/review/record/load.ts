@@ -6,6 +6,7 @@
 
 import { createHash } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
+import { beginsAsIncident, namesWhole } from '../../../declarations/history.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -252,10 +253,11 @@ function moveToTwin(key: ReviewKey, twin: IncidentKey, { hasOthers, told }: Subj
 }
 
 /** An incident's channel may be about any service of the workspace, so another channel's SLO has to be named there. */
-function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): SloRow | undefined {
+async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): Promise<SloRow | undefined> {
   const slo = findSubjectSlo(subject, slos, placeOf(asker))
-  const isGuess = asker.incidentChannel && slo?.place !== placeOf(asker) && !(subject.slo ?? subject.service)
-  return isGuess ? undefined : slo
+  if (!slo || slo.place === placeOf(asker) || (subject.slo ?? subject.service)) return slo
+  const { name = '' } = (await asker.channelReader?.describe()) ?? {}
+  return asker.incidentChannel || (beginsAsIncident(name) && !namesWhole(name, slo.name)) ? undefined : slo
 }
 
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
@@ -264,7 +266,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   if (heardReview && heardReview.key.review === given.review) return heardReview
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
-  const slo = sloOf(given, slos, asker)
+  const slo = await sloOf(given, slos, asker)
   const isOfThread = (thread.subject?.review ?? key.review) === key.review
   const source = { key, slo, subject: given, clock, isReport: context.mayReport && isOfThread }
   const rows = await withStore(context, (store) => readRows(store, source, slos))

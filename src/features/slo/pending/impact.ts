@@ -4,7 +4,7 @@ import type { Call, Raw } from '../../../declarations/call.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import type { ChannelReviewRow, Ms, PendingKind, SloRow } from '../../../store/schema.ts'
+import type { ChannelReviewRow, Ms, PendingKind, Phase, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -54,6 +54,8 @@ export interface Listing {
   }
   /** People have told of more than its outage has, such as a relapse, but not the times. */
   readonly isPartial?: true | undefined
+  /** The phases of a review that "Don't count it" was pressed for. Without them, it holds for all. */
+  readonly dismissed?: readonly Phase[] | undefined
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }
@@ -138,6 +140,8 @@ export interface Count {
   readonly slo: SloRow | undefined
   /** The model has named that SLO, so it isn't just the only one in sight. */
   readonly isNamed?: boolean
+  /** It's no relapse of an earlier count. */
+  readonly isApart?: boolean
   readonly incidents: readonly Incident[]
   /** The start of a further phase whose end nobody knows. */
   readonly openStart?: Ms | undefined

@@ -4,13 +4,13 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { compare, mul, ratio, sign } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { atShare, isUpperBound, mentionedShare, waitsInThread, withoutProposals } from '../assumptions.ts'
+import { atShare, isShareOpen, isUpperBound, mentionedShare, waitsInThread, withoutProposals } from '../assumptions.ts'
 import { inOrder } from '../cost.ts'
 import type { BudgetStatus, SloStatus } from '../ledger.ts'
 import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases, withPhases } from '../phases.ts'
-import { LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
+import { isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
 import { hasReview, isAccountedFor, isInPeriod, isListed, isOnSlo, type PendingImpact } from './impact.ts'
 
 /** What a verdict may depend on: a share that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
@@ -115,7 +115,16 @@ function sortImpacts(status: SloStatus, pending: readonly PendingImpact[], { rea
     const rivals = known.filter((each) => (each.clocked && told.clocked) || !(impact.isApart || apart.has(each)))
     const part = uncoveredPart(told, rivals, clock, 1)
     const rest = { ...impact, incident: part && { ...part, proposed: { instead: [], isOfChannel: true } } }
-    if (!rest.incident) {
+    // The ledger settles a share for its own channel. Between any other two accounts, the larger one may be right.
+    const isRival = (each: Incident) => each.proposed?.isOfChannel || (isListed(impact) && impact.isElsewhere)
+    if (
+      told.clocked &&
+      !told.failed &&
+      !isShareOpen(told) &&
+      rivals.some((each) => isRival(each) && each.clocked && isWorseThan(told, each))
+    )
+      sorted.uncounted.push({ ...impact, incident: told, doubt: 'another account of that time has a smaller share' })
+    else if (!rest.incident) {
       // A report that waits for a yes mustn't hide an outage that stands without it.
       const confirmed = known.filter((each) => !waitsInThread(each))
       if (impact.isPartial || (hasReview(impact) && uncoveredPart(told, confirmed, clock)))
