@@ -41,6 +41,7 @@ const WITH_MENTIONS = {
   reviewLines: ['text', 'owner', 'history'],
   incidents: ['note', 'history', ...DETAILS],
   unloggedIncidents: ['outages', 'history'],
+  channelReviews: ['subject'],
   policies: ['text'],
   threads: ['question'],
   messages: ['text', 'reply'],
@@ -53,6 +54,7 @@ const WITH_DETAILS = [
   ['incidents', 'history'],
   ['unloggedIncidents', 'outages'],
   ['unloggedIncidents', 'history'],
+  ['channelReviews', 'subject'],
   ['threads', 'question'],
 ] as const
 

@@ -28,6 +28,12 @@ export const PLACE_TABLES = [
   'homes',
 ] as const
 
+/** Updates the rows of other channels that count in this one, or get their lines from it. */
+async function repoint(db: Db, workspace: string, place: string, to: string | null): Promise<void> {
+  await table(db, 'channelReviews').update({ workspace, countsIn: place }, { countsIn: to })
+  await table(db, 'incidents').update({ workspace, linesFrom: place }, { linesFrom: to })
+}
+
 export function storedPlaces(db: Db, engine: Engine) {
   /**
    * The workspace that a channel of several workspaces is stored under: the one that has its SLOs or its schedule, or else the first
@@ -56,6 +62,7 @@ export function storedPlaces(db: Db, engine: Engine) {
       await table(db, 'reviewLines').remove({ workspace, place, sharedWith: null })
       await table(db, 'reviewLines').remove({ workspace, incidentPlace: place })
       await table(db, 'messages').remove({ workspace, room: place })
+      await repoint(db, workspace, place, null)
       // A thread that hasn't been checked may turn out to have been public.
       if (!(await table(db, 'uncheckedThreads').find({ workspace, thread: place })))
         for (const name of ['reviewLines', 'reviewCards'] as const)
@@ -73,6 +80,7 @@ export function storedPlaces(db: Db, engine: Engine) {
         for (const name of ['reviewLines', 'documents'] as const)
           await table(step, name).update({ workspace, incidentPlace: place }, { incidentPlace: to })
         await table(step, 'reviewLines').update({ workspace, sharedWith: place }, { sharedWith: to })
+        await repoint(step, workspace, place, to)
         await table(step, 'messages').update({ workspace, room: place }, { room: to })
         await table(step, 'cards').update({ workspace, kind: 'place', owner: place }, { owner: to })
       }),

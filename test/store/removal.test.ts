@@ -1,6 +1,7 @@
 // What goes when a person, a place or a workspace does, and what stays. The same on both engines.
 
 import { beforeEach, describe, expect, test } from 'vitest'
+import { mention } from '../../src/format/mentions.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
 import { answerTo, direct, ENGINES, furnishIn, postTo, rowsIn } from '../support/stores.ts'
@@ -56,6 +57,15 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     ).not.toContain('U1')
   })
 
+  test("takes a person off the outage that a channel's list has a copy of", async () => {
+    await furnishIn(store, 'W1')
+    const ledBy = (lead: string | null) => JSON.stringify({ joined: { replaced: [{ seconds: 60, lead }] } })
+    await direct(config, `update channel_reviews set subject = '${ledBy(mention('U1'))}'`)
+    await store.removePerson('W1', 'U1')
+
+    expect(await direct(config, 'select subject from channel_reviews')).toEqual([{ subject: ledBy(null) }])
+  })
+
   test('moves a channel to its new id, and deletes it whole', async () => {
     for (const workspace of ['W1', 'W2']) await furnishIn(store, workspace)
     const before = await rowsIn(config)
@@ -73,6 +83,23 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     await store.places.remove('W1', 'C2')
     expect(await rowsOf('W1')).not.toContain('"C2"')
     expect(await rowsOf('W2')).toBe(other)
+  })
+
+  test("another channel's rows follow a channel to its new id, and outlast it without its id", async () => {
+    for (const workspace of ['W1', 'W2']) await furnishIn(store, workspace, 'C9')
+    await direct(config, "update channel_reviews set counts_in = 'C1'")
+    await direct(config, "update incidents set lines_from = 'C1'")
+    const pointers = () =>
+      direct(
+        config,
+        'select counts_in, lines_from from channel_reviews join incidents using (workspace) order by workspace',
+      )
+    const both = (place: string | null) => ({ counts_in: place, lines_from: place })
+
+    await store.places.move('W1', 'C1', 'C2')
+    expect(await pointers()).toEqual([both('C2'), both('C1')])
+    await store.places.remove('W1', 'C2')
+    expect(await pointers()).toEqual([both(null), both('C1')])
   })
 
   test('deletes a workspace whole, and no other', async () => {
