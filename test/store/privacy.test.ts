@@ -103,7 +103,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
   })
 
   test.each([
-    ['30 days if it is not logged', [], 29, 31],
+    ["as long as it's unconfirmed", [], 400, undefined],
     ['as long as its incident', ['log it'], 400, undefined],
     ['30 days after its incident is removed', ['log it', '/slo remove 1'], 29, 31],
   ])('a review is kept %s', async (_, then, kept, gone) => {
@@ -111,6 +111,19 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
       await say(line)
     for (const word of ['zebra', 'giraffe']) expect(await storedAfter(kept)).toContain(word)
     if (gone) expect(await storedAfter(gone)).not.toMatch(/zebra|giraffe/)
+  })
+
+  test("a review is kept 30 days if it's dismissed", async () => {
+    for (const line of [`08:02 checkout is down, ${LONG}\n08:49 recovered`, 'root cause: a giraffe']) await say(line)
+    const other = { ...WHO, conversation: { id: 'other' } }
+    const { blocks } = (await bot.answer({ say: '/slo deploy' }, other)).reply
+    const dismiss = blocks
+      .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+      .find(({ label }) => label === "Don't count it")
+    await bot.answer({ press: dismiss?.token ?? '', on: 'public' }, other)
+
+    for (const word of ['zebra', 'giraffe']) expect(await storedAfter(29)).toContain(word)
+    expect(await storedAfter(31)).not.toMatch(/zebra|giraffe/)
   })
 
   test('a deleted channel leaves no words behind', async () => {

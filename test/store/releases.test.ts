@@ -5,6 +5,7 @@ import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import type { Asker } from '../../src/declarations/context.ts'
 import { openChat } from '../support/chat.ts'
 import { openBot, remembering } from '../support/world.ts'
 
@@ -60,6 +61,12 @@ async function openRelease(release: string) {
   return openChat({ manager: true }, await openBot(parts))
 }
 
+function inIncidentChannel(name: string): Partial<Asker> {
+  const incidentChannel = { name, isPrivate: false }
+  const read = async () => ({ messages: [] })
+  return { incidentChannel, channelReader: { isTopLevel: true, describe: async () => incidentChannel, read } }
+}
+
 async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
   const { workspace = 'W1', place = 'C1', placeName, thread = turn.now } = turn
   const who = {
@@ -67,7 +74,7 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
     place,
     now: Temporal.Instant.from(turn.now),
     conversation: { id: thread },
-    ...(placeName && { incidentChannel: { name: placeName, isPrivate: false } }),
+    ...(placeName && inIncidentChannel(placeName)),
   }
   const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
   // A released button that deletes or replaces something may ask once more than it did.

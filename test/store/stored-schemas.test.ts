@@ -173,6 +173,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         )
         return (await Promise.all(found)).flat().at(0)
       })
+      await expectAll('channelReviews', ({ workspace, place, review }) =>
+        store.channelReviews.find({ workspace, place, review }),
+      )
       await expectAll('uploads', async ({ at, text: _, ...key }) => ({
         ...key,
         at,
@@ -250,8 +253,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       for (const { workspace, place } of rows('policies'))
         expect(await say('/slo checkout', { workspace, place })).toMatchObject({ target: 0.999, spentSeconds: 27 * 60 })
 
-      // Buttons that were too long to carry their call themselves.
-      for (const { workspace, hash, text } of calls.filter((call) => !call.text.includes('question=made/')))
+      // Buttons that were too long to carry their call themselves. An Undo only works in its own thread.
+      for (const { workspace, hash, text } of calls.filter(
+        (call) => !/question=made\/|undo-lines\?.*name=orders/.test(call.text),
+      ))
         expect([text, (await press(`1:~${hash}`, { workspace })).type]).not.toEqual([
           text,
           expect.stringMatching(/^(?:refusal|bug)$/),
@@ -272,6 +277,21 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         expect(await installations.token(workspace)).toBe(`made-up token of ${owner ?? workspace}`)
       await store.close()
     })
+  })
+
+  test.each([
+    ['slack:T1', 'C60'],
+    ['discord:1001', '3060'],
+  ])("shows %s another channel's outages in schema-20, months later", async (workspace, place) => {
+    const now = Temporal.Instant.from('2027-02-01T12:00:00Z')
+    const config = await fresh()
+    await restore('schema-20', config)
+    const world = await openQuizWorld(config)
+    await (await world.parts.store()).deleteExpired(now.epochMilliseconds)
+    const { reply } = await world.say('/slo report name=orders period="November 2026"', { workspace, place, now })
+
+    expect(plainReply(reply)).toMatch(/over budget.*one unconfirmed outage.*the queue was full/s)
+    await world.parts.close()
   })
 
   test.each([
