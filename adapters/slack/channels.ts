@@ -141,20 +141,20 @@ function threadReaders(delivery: Delivery, sender: Sender, describe: ChannelRead
       isOutsider({ ...delivery, body: { is_ext_shared_channel, event: { user_team } } }, { ...sender, person }),
   }
   const thread = threadOf(sender)
+  // A form counts as direct wherever it was opened, but it has to reach its thread and its channel.
+  const isInChannel = !sender.place.startsWith('D') && sender.place !== sender.person
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
-  const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
+  const hasTalk = thread !== undefined && thread !== event?.ts && (isInChannel || !sender.direct)
   return {
     history: (after) => readThread(reader, sender, after),
-    // A form counts as direct wherever it was opened, but it has to reach its channel's conversation.
-    ...(!sender.place.startsWith('D') &&
-      sender.place !== sender.person && {
-        channelReader: {
-          isTopLevel: !hasTalk,
-          describe,
-          readThread: (id) => readRecent(reader, sender, id),
-          read: (part, ms) => readChannelPart(reader, sender, part, ms),
-        },
-      }),
+    ...(isInChannel && {
+      channelReader: {
+        isTopLevel: !hasTalk,
+        describe,
+        readThread: (id) => readRecent(reader, sender, id),
+        read: (part, ms) => readChannelPart(reader, sender, part, ms),
+      },
+    }),
     ...(hasTalk && {
       recent: () => readRecent(reader, sender, thread),
       parent: () => readParent(reader, sender, thread),
