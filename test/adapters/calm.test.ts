@@ -150,7 +150,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     expect(textOf(await press('Undo'))).toContain('This review was removed')
     await team.say(timeline())
     await press('Log it')
-    expect(cardIn(await press('Undo'))?.text).toMatch(/not logged.*47 minutes/s)
+    expect(cardIn(await press('Undo'))?.text).toMatch(/unconfirmed.*47 minutes/s)
   })
 
   test('a full form still names its zone', async () => {
@@ -221,7 +221,8 @@ test("on Discord the postmortem's button goes once its form is saved, and the fi
   const [postmortem] = await team.say('write the postmortem')
   const [form] = await team.press(postmortem, "Fill in what's missing")
   const [amended] = await team.fill(form, { cause: 'a bad config push' })
-  expect(amended).toMatchObject({ how: 'replaced', buttons: [], text: expect.stringContaining('Cause: ') })
+  const buttons = [{ label: expect.stringMatching(/^Log .*14:02–14:49, 100%$/) }, { label: 'Change' }]
+  expect(amended).toMatchObject({ how: 'replaced', buttons, text: expect.stringContaining('Cause: ') })
   expect(String((amended?.handle as Handle | undefined)?.message?.uploads[0]?.data)).toContain('on-call paged')
 })
 

@@ -1,9 +1,11 @@
 // A team's channel and an incident's own on Slack or Discord, through the real SDK, with a bot that may read channels.
 
-import { expect } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
+import { createApi } from '../../adapters/mcp/http.ts'
 import type { Bot } from '../../src/bot/bot.ts'
 import { createPoster, type Route } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
+import type { WithModel } from '../../src/declarations/model.ts'
 import type { Store } from '../../src/store/store.ts'
 import { openBot, remembering } from '../support/world.ts'
 import type { Seen } from './contract.ts'
@@ -12,6 +14,7 @@ import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
 import * as people from './discord/people.ts'
 import { running } from './discord/run-bot.ts'
 import { ADA, CHANNEL, EVE, GUILD, guild, MENTION, snowflake, THREAD, THREADS, written } from './discord/world.ts'
+import { overLimits } from './slack/check.ts'
 import { mentioned, run } from './slack/run-bot.ts'
 import type { Handle } from './slack/seen.ts'
 import { BOT, type Fields } from './slack/web-api.ts'
@@ -29,15 +32,28 @@ export interface Workspace extends AsyncDisposable {
   fail(how: Failure, channel: Channel, thread?: string): () => void
   /** How many requests for messages came. */
   reads(): number
+  /** What is seen after something that no person did. */
+  after(act: () => Promise<void>): Promise<Seen[]>
+  /** The thread that a message is in, or else its channel. */
+  whereIs(message: Seen | undefined): string | undefined
+  /** The bodies of all that the bot has sent. */
+  payloads(): unknown[]
 }
 
-const INCIDENT_CHANNEL = 'inc-2026-12-21-checkout'
+interface IncidentChannel {
+  readonly name: string
+  readonly isPrivate: boolean
+}
 
-async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean): Promise<[Workspace, Route]> {
-  const program = await run('socket', async () => bot, store)
+const channelOf = (ids: Record<Channel, string>, id: string | undefined): string | undefined =>
+  Object.entries(ids).find(([, each]) => each === id)?.[0]
+
+async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate }: IncidentChannel) {
+  // A socket would take a jump of the clock for a lost connection.
+  const program = await run('http', async () => bot, store)
   const { api, calls } = program.slack
   const { channel } = await api.act<{ channel: { id: string } }>('conversations.create', {
-    name: INCIDENT_CHANNEL,
+    name,
     is_private: `${isPrivate}`,
   })
   await api.act('conversations.join', { channel: api.channel })
@@ -54,6 +70,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean
   const failures = new Map<string, Failure | Promise<void>>()
   const { answer } = api
   api.answer = async (method, token, form) => {
+    if (method === 'conversations.members') return { body: { ok: true, members: Object.values(api.people) } }
     if (!['conversations.history', 'conversations.replies'].includes(method)) return answer(method, token, form)
     const {
       channel,
@@ -93,7 +110,16 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean
     press: (on, label) => program.press(on as Seen, label, api.people.ada),
     fill(form, changes) {
       const values = ((form as Seen).handle as Handle).blocks.flatMap(({ block_id, element }) =>
-        element ? [[block_id, (element as Fields).initial_value ?? '']] : [],
+        element
+          ? [
+              [
+                block_id,
+                (element as Fields).initial_value ??
+                  ((element as Fields).initial_option as Fields | undefined)?.value ??
+                  '',
+              ],
+            ]
+          : [],
       )
       return program.fill(form as Seen, { ...Object.fromEntries(values), ...changes })
     },
@@ -103,29 +129,34 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, isPrivate: boolean
       return resolve
     },
     reads: () => calls('conversations.history').length + calls('conversations.replies').length,
+    after: program.after,
+    whereIs: (on) => on && (on.thread ?? channelOf(ids, (on.handle as Handle | undefined)?.origin.channel)),
+    payloads: () => program.slack.sent.map(({ body }) => body),
     async [Symbol.asyncDispose]() {
       await program.stop()
       expect(program.problems).toEqual([])
+      expect(program.slack.sent.flatMap(overLimits)).toEqual([])
     },
   }
-  return [workspace, program.adapter()]
+  return [workspace, program.adapter()] as const
 }
 
-async function onDiscord(bot: Bot, store: () => Promise<Store>, closed: boolean): Promise<[Workspace, Route]> {
+async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivate: closed }: IncidentChannel) {
   const program = await running({ bot, store })
   const { discord, adapter } = program
-  async function send(event: string, data: Json): Promise<Seen[]> {
+  async function after(act: () => unknown): Promise<Seen[]> {
     const before = discord.effects.length
-    await discord.deliver(event, data)
+    await act()
     await discord.probe()
     await adapter.idle()
     return discord.effects.slice(before).map(seen)
   }
+  const send = (event: string, data: Json) => after(() => discord.deliver(event, data))
   const ids = { team: CHANNEL, incident: '1180000000000000260' }
   const [usual] = guild(GUILD, ids.incident, { closed }).channels as [Json]
   const allowsBot = { id: MENTION.slice(2, -1), type: 1, allow: String(1n << 10n), deny: '0' }
   const permission_overwrites = [...(usual.permission_overwrites as Json[]), allowsBot]
-  const channels = new Map([[ids.incident, { ...usual, name: INCIDENT_CHANNEL, permission_overwrites } as Json]])
+  const channels = new Map([[ids.incident, { ...usual, name, permission_overwrites } as Json]])
   // The server learns of a channel by the first event, and the SDK by the second.
   for (const event of ['THREAD_CREATE', 'CHANNEL_CREATE']) await send(event, channels.get(ids.incident) as Json)
   async function placeOf(channel: Channel, id: string | undefined, at: number): Promise<string> {
@@ -158,7 +189,14 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, closed: boolean)
     fill(on, changes) {
       const { form = {}, message } = (on as Seen).handle as DiscordHandle
       const values = (form.components as { component?: Json }[]).flatMap(({ component }) =>
-        component ? [[component.custom_id, component.value ?? '']] : [],
+        component
+          ? [
+              [
+                component.custom_id,
+                component.value ?? (component.options as Json[] | undefined)?.find((each) => each.default)?.value ?? '',
+              ],
+            ]
+          : [],
       )
       return interact(people.fill(form, { ...Object.fromEntries(values), ...changes }, message))
     },
@@ -174,34 +212,71 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, closed: boolean)
       return resolve
     },
     reads: () => discord.requests.filter(({ method, path }) => method === 'GET' && pathOf('\\d+').test(path)).length,
+    after,
+    whereIs(on) {
+      const id = (on?.handle as DiscordHandle | undefined)?.message?.channelId
+      return channelOf(ids, id) ?? id
+    },
+    payloads: () => discord.requests.flatMap(({ body }) => body ?? []),
     [Symbol.asyncDispose]: program[Symbol.asyncDispose],
   }
-  return [workspace, adapter]
+  return [workspace, adapter] as const
 }
 
 export const PLATFORMS = ['Slack', 'Discord'] as const
 
-/** @returns also the asker of the last input, as the adapter made it */
+interface Options extends Partial<IncidentChannel> {
+  readonly readsChannels?: boolean
+  readonly withModel?: WithModel | undefined
+}
+
 export async function openWorkspace(
   platform: (typeof PLATFORMS)[number],
-  { readsChannels = true, isPrivate = false } = {},
-): Promise<Workspace & { asker(): Asker }> {
+  { readsChannels = true, isPrivate = false, name = 'inc-2026-12-21-checkout', withModel }: Options = {},
+) {
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes)
+  const posts = vi.spyOn(poster, 'post')
   const parts = remembering({ poster })
   await parts.store()
   const cards = { poster, settleMs: 0 }
-  const bot = await openBot({ ...parts, readsThreads: true, overhears: true, readsChannels, cards })
+  const bot = await openBot({ ...parts, readsThreads: true, overhears: true, readsChannels, withModel, cards })
   let last: Asker
-  const answer: Bot['answer'] = (input, asker) => {
+  const answer: Bot['answer'] = async (input, asker) => {
     last = asker
-    return bot.answer(input, asker)
+    const outcome = await bot.answer(input, asker)
+    // The bot doesn't wait for its notices to other channels, so they could turn up among the next input's replies.
+    await Promise.all(posts.mock.results.map(({ value }) => value))
+    return outcome
   }
-  const [workspace, route] = await (platform === 'Slack' ? onSlack : onDiscord)(
-    { ...bot, answer },
-    parts.store,
+  const [workspace, route] = await (platform === 'Slack' ? onSlack : onDiscord)({ ...bot, answer }, parts.store, {
+    name,
     isPrivate,
-  )
+  })
   routes[platform.toLowerCase()] = route
-  return { ...workspace, asker: () => last }
+  /** Opens the deploy gate with a token for the last input's channel. Call the result for its HTTP status. */
+  async function openGate(): Promise<() => Promise<number>> {
+    const platforms = { [platform.toLowerCase()]: route }
+    const api = createApi({
+      bot,
+      store: parts.store,
+      platforms,
+      host: '127.0.0.1',
+      port: 0,
+      now: () => Temporal.Now.instant(),
+      log: () => {},
+    })
+    await api.start()
+    onTestFinished(() => api.stop())
+    const owner = { workspace: last.workspace, place: last.place, person: last.person, at: Date.now() }
+    const headers = { authorization: `Bearer ${await (await parts.store()).tokens.create(owner)}` }
+    return async () => (await fetch(`http://127.0.0.1:${api.port()}/v1/deploy`, { headers })).status
+  }
+  return {
+    ...workspace,
+    openGate,
+    /** The asker of the last input, as the adapter made it. */
+    asker: () => last,
+    tick: () => workspace.after(() => parts.tick(Temporal.Now.instant())),
+  }
 }

@@ -2,6 +2,7 @@
 // @module-tag slow
 
 import { expect, test } from 'vitest'
+import { ADD_LINES } from '../../src/features/review/heard/thread-lines.ts'
 import { openWorkspace, PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 
@@ -26,10 +27,12 @@ test.each(PLATFORMS)(
     await team.write('incident', on(2, '14:22'), 'cause: v412 dropped the db pool size from 50 to 5', side)
     await team.write('incident', on(2, '14:33'), 'error rate back to normal as of 14:31', side)
     const cost = await team.ask('incident', 'what did this cost?')
-    expect(textOf(cost)).toMatch(/26% of the budget.*channel that has checkout/s)
+    expect(textOf(cost)).toMatch(/26% of the budget/)
     expect(await verdict()).toMatch(/^That depends.*another channel/s)
 
-    await team.press(withButton(cost, 'Keep this review'), 'Keep this review')
+    const log = cost[0]?.buttons[0]?.label ?? ''
+    expect(log).toMatch(/^Log .*14:03–14:31, 40% and share with #/)
+    await team.press(cost[0], log)
     expect(await verdict()).toMatch(/^Yes.*11\.2 spent/s)
 
     await team.write('incident', on(2, '15:10'), 'checkout is down again since 15:05, all requests failing')
@@ -45,15 +48,15 @@ test.each(PLATFORMS)(
 
     const retro = await team.write('incident', on(1, '10:00'), "Retro for yesterday's outage")
     await team.write('incident', on(1, '10:06'), 'action: add an alert on db pool saturation', retro)
-    const actions = await team.ask('incident', 'what are the action items?', retro)
-    await team.press(withButton(actions, 'Keep this review'), 'Keep this review')
+    const draft = await team.ask('incident', 'write the postmortem', retro)
+    await team.press(withButton(draft, ADD_LINES), ADD_LINES)
 
     expect(textOf(await team.ask('incident', '/slo review'))).toMatch(
       /14:03 to 14:31.*15:05 to 15:52.*v412.*pool saturation/s,
     )
-    expect(textOf(await team.ask('incident', '/slo incidents')).match(/Unconfirmed/g)).toHaveLength(1)
+    expect(textOf(await team.ask('incident', '/slo incidents')).match(/#\d|Unconfirmed/g)).toEqual(['#1'])
     const last = await verdict()
-    expect(last).toMatch(/over budget by 15 minutes.*an outage from another channel/is)
+    expect(last).toMatch(/over budget by 15 minutes/i)
     expect(last).not.toMatch(/^Yes|v412|5xx|have written/)
   },
 )

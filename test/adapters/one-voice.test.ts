@@ -23,7 +23,7 @@ const textOf = (seen: readonly Seen[]): string => seen.map(({ text }) => text).j
 const labelsOf = (seen: Seen | undefined): string[] => seen?.buttons.map(({ label }) => label) ?? []
 const withButton = (seen: readonly Seen[], label: string) => seen.find((each) => labelsOf(each).includes(label))
 
-test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and the postmortem', async (_, open) => {
+test.each(PLATFORMS)('on %s: a summary, a cost, Change, Log with its lines, and the postmortem', async (_, open) => {
   await using team = await open(true, withModel)
   await team.command('/nines zone UTC')
   await team.command('/slo set name:payments target:99.9')
@@ -38,9 +38,9 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and
 
   model.says(calls('slo measure what=cost'), COUNT, wrote('It took 28% of the budget.\n\n31.3 minutes are left.'))
   const [cost] = await team.say('what did that cost us?')
-  const [keep = '', change] = labelsOf(cost)
+  const [log = '', change] = labelsOf(cost)
   expect(cost?.text).toMatch(/^It took 28% of the budget\.\s+31\.3 minutes are left\.[\s#-]+A language model wrote/)
-  expect([keep, change]).toEqual([expect.stringMatching(/^Log .*14:05–14:41, 33%$/), 'Change'])
+  expect([log, change]).toEqual([expect.stringMatching(/^Log .*14:05–14:41, 33%$/), 'Change'])
   expect(JSON.stringify(await team.press(cost, 'Change'))).toContain('14:05-14:41 UTC 33%')
 
   const blank = { time: '', owner: '', due: '', ticket: '', done: false }
@@ -49,10 +49,10 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Keep with its lines, and
     const lines = [{ ...blank, item: number, kind: 'cause', part: 'A push cut the timeout for the bank' }]
     return JSON.stringify({ lines, phases: [], fields: [] })
   })
-  const kept = await team.press(cost, keep)
-  expect(textOf(kept)).toMatch(/36 minutes.*33%.*A push cut the timeout for the bank/s)
-  await team.press(withButton(kept, 'Keep all'), 'Keep all')
-  expect(withButton(team.screen(), 'Choose')).toBeUndefined()
+  const logged = await team.press(cost, log)
+  expect(textOf(logged)).toMatch(/Logged #1.*36 minutes.*33%.*A push cut the timeout for the bank/s)
+  expect(logged.flatMap(labelsOf)).toContain('Undo')
+  for (const label of [log, 'Keep all', 'Choose']) expect(withButton(team.screen(), label)).toBeUndefined()
 
   model.says(calls('slo write for=postmortem'), wrote('# Card declines\n\nThat used 11.9 minutes.'))
   const draft = await team.say('write the postmortem')

@@ -36,7 +36,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     return team
   }
 
-  test('the cost comes with its quotes, and one press keeps the review', async () => {
+  test('the cost comes with its quotes, and its first button logs it by a form', async () => {
     await using team = await afterOutage()
     const [answer, ...more] = await team.say(QUESTION.text)
 
@@ -44,18 +44,18 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     expect(answer?.text).toMatch(/^Was it down from .*\? Then .*28% of the budget/)
     expect(answer?.text).toContain(`@${team.colleague.name}, 14:11: “${START}”`)
     expect(answer?.text).toContain(`@${team.colleague.name}, 14:41: “${END}”`)
-    expect(labelsOf(answer).slice(0, 2)).toEqual(['Keep this review', 'Change'])
+    expect(labelsOf(answer)[0]).toBe('Log…')
 
-    const kept = await team.press(answer, 'Keep this review')
-    expect(textOf(kept)).toMatch(/36 minutes.*33\.3%/)
-    expect(kept.flatMap(labelsOf)).toContain('Undo')
+    const logged = await team.fill((await team.press(answer, 'Log…'))[0])
+    expect(textOf(logged)).toMatch(/Logged #1.*36 minutes.*33\.3%/)
+    expect(logged.flatMap(labelsOf)).toContain('Undo')
     expect(textOf(await team.say(QUESTION.text))).toMatch(/^It took 28% of the budget/)
   })
 
   test('with no SLO saved, the form asks for one and still has five fields', async () => {
     await using team = await afterOutage(true, false)
     const [answer] = await team.say('how long was it down?')
-    const [form] = await team.press(answer, 'Change')
+    const [form] = await team.press(answer, 'Log…')
     expect(fieldsOf(form)).toHaveLength(5)
 
     await team.fill(form, { target: '99.9' })
@@ -73,17 +73,17 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     ['as it opens', {}, /^It took 28% of the budget.*14:05 to 14:41 at 33\.3%/s],
     ['with a share from its menu', { share: '100%' }, /^It took 83% of the budget.*14:05 to 14:41/s],
     ['with typed values', { other: 'started 14:01, 50%' }, /^It took 46% of the budget.*14:01 to 14:41 at 50%/s],
-  ])('Change is one form, which keeps the review %s', async (_, changes, cost) => {
+  ])('Log… is one form, which logs the outage %s', async (_, changes, cost) => {
     await using team = await afterOutage()
     const [answer] = await team.say(QUESTION.text)
-    const [form, ...more] = await team.press(answer, 'Change')
+    const [form, ...more] = await team.press(answer, 'Log…')
 
     expect([form?.how, more]).toEqual(['form', []])
     const fields = fieldsOf(form).map((field) => JSON.stringify(field))
     expect(fields).toEqual([START, END, START, 'Other times'].map((words) => expect.stringContaining(words)))
 
-    const kept = await team.fill(form, changes)
-    expect(textOf(kept.filter(({ to }) => to === 'place'))).toContain('Kept')
+    const logged = await team.fill(form, changes)
+    expect(textOf(logged.filter(({ to }) => to === 'place'))).toContain('Logged #1')
     expect(textOf(await team.say(QUESTION.text))).toMatch(cost)
   })
 
@@ -94,7 +94,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     team.rewrite(END, `password=${SECRET} ${marks} [a](b) ${END}`)
     const before = team.payloads().length
     const [answer] = await team.say(QUESTION.text)
-    const [form] = await team.press(answer, 'Change')
+    const [form] = await team.press(answer, 'Log…')
     const kept = await team.fill(form)
     await team.press(
       kept.find((each) => labelsOf(each).includes('Show lines')),
@@ -157,7 +157,9 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
 
     expect(cost?.text).toContain(`${why}, so I don't know what happened here. When was it down?`)
     expect(labelsOf(cost)).toContain('Fill in the times')
-    expect(textOf(await ask('can we deploy?'))).toMatch(new RegExp(`^By the logged incidents, yes.*${why}`, 's'))
+    expect(textOf(await ask('can we deploy?'))).toMatch(
+      new RegExp(`^That depends on messages that I couldn't read.*${why}`, 's'),
+    )
     expect(textOf(await team.say(QUESTION.text))).toContain('28% of the budget')
   })
 

@@ -15,7 +15,7 @@ import type { Held } from './discord/messages.ts'
 import * as people from './discord/people.ts'
 import { after, running } from './discord/run-bot.ts'
 import { buttonsOf } from './discord/seen.ts'
-import { ADA, CHANNEL, directId, GUILD, guild, PRIVATE_THREAD } from './discord/world.ts'
+import { ADA, BOT, CHANNEL, directId, GUILD, guild, PRIVATE_THREAD } from './discord/world.ts'
 import { mentioned, run } from './slack/run-bot.ts'
 import { see } from './slack/seen.ts'
 import { BOT_TOKEN } from './slack/web-api.ts'
@@ -102,9 +102,11 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>): Promise<Driver>
   const { discord, adapter } = program
   const send = (event: string, data: Json) => after({ discord, adapter }, event, data)
   const closed = '1180000000000000250'
+  const [hidden] = guild(GUILD, closed, { closed: true }).channels as [Json]
+  const allowed = [BOT, ADA].map(({ id }) => ({ id, type: 1, allow: String(1n << 10n), deny: '0' }))
+  const channel = { ...hidden, permission_overwrites: [...(hidden.permission_overwrites as Json[]), ...allowed] }
   // The server learns of a channel by the first event, and the SDK by the second.
-  for (const event of ['THREAD_CREATE', 'CHANNEL_CREATE'])
-    await send(event, (guild(GUILD, closed).channels as Json[])[0] as Json)
+  for (const event of ['THREAD_CREATE', 'CHANNEL_CREATE']) await send(event, channel)
   const messages = (from = 0): Held[] =>
     discord.effects.slice(from).flatMap((each) => ('message' in each ? each.message : []))
   let taken = 0
@@ -128,7 +130,7 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>): Promise<Driver>
       const tokenOf = ({ data }: Held) => buttonsOf(data).find((each) => each.label === label)?.token
       const on = messages().findLast((each) => each.channelId === id && tokenOf(each))
       if (!on) throw new Error(`there is no button ${label}`)
-      return send('INTERACTION_CREATE', people.press(on, tokenOf(on) ?? ''))
+      return send('INTERACTION_CREATE', { ...people.press(on, tokenOf(on) ?? ''), ...(id === closed && { channel }) })
     },
     async take() {
       await discord.settle()

@@ -1,4 +1,4 @@
-// An unlogged review stays in its channel on both platforms, even as a number, and in what a model is sent.
+// An unconfirmed review's words stay in their place on both platforms, and in what a model is sent. A private place's figures do too.
 // @module-tag slow
 
 import { expect, test } from 'vitest'
@@ -7,7 +7,7 @@ import { openPlaces, PLATFORMS } from './places.ts'
 const DAY = Temporal.Now.plainDateISO('UTC').subtract({ days: 1 })
 const READS = ['can we deploy?', '/slo show checkout', '/slo incidents', '/slo similar leaked key', '/slo report']
 
-test.each(PLATFORMS)('on %s, no other place learns of it through a shared SLO', async (platform) => {
+test.each(PLATFORMS)("on %s, an open SLO only passes on a public channel's figures", async (platform) => {
   await using places = await openPlaces(platform)
   for (const where of places.all) await places.say(where, '/nines zone UTC')
   await places.say('public', '/slo set checkout 99.9 30d open')
@@ -21,8 +21,11 @@ test.each(PLATFORMS)('on %s, no other place learns of it through a shared SLO', 
   for (const where of places.all) {
     for (const text of READS) await places.say(where, text)
     await places.sayToModel(where, '/slo ask question="what went wrong lately?"')
-    for (const [nth, other] of places.all.entries())
-      if (other !== where) expect(places.sentTo(where)).not.toMatch(new RegExp(`zebra${other}|\\b5${nth + 1} min`))
+    for (const [nth, other] of places.all.entries()) {
+      if (other === where) continue
+      const found = new Set(places.sentTo(where).match(new RegExp(`zebra${other}|\\b5${nth + 1} min`, 'g')))
+      expect([...found], `${other} to ${where}`).toEqual(other === 'public' && where === 'private' ? ['51 min'] : [])
+    }
   }
 })
 
