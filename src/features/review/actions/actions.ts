@@ -37,6 +37,7 @@ import { rowsToCsv } from '../../slo/csv.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { askForTracker, loadTracker } from '../../slo/tracker.ts'
+import { referenceTo } from '../record/channel.ts'
 import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
@@ -55,13 +56,14 @@ export const byDueDay = (a: ReviewLine, b: ReviewLine): number => String(a.due).
 const actionTitle = ({ incident, number }: ReviewLine, isInReview: boolean): string =>
   isInReview || !incident ? `Action ${number}` : `#${incident}, action ${number}`
 
-/** Keeps a list's order for "the second one". Another thread's action can't be named until its incident is logged. */
+/** Keeps a list's order for "the second one". */
 export const threadAfterActions = (actions: readonly ReviewLine[], isInReview: boolean): Thread => ({
   listed: actions
     .slice(0, MOST_LISTED)
-    .map(({ incident, number }) =>
-      incident || isInReview ? { line: `action ${number}`, ...(incident && { incident: `${incident}` }) } : {},
-    ),
+    .map(({ incident, number, review }) => ({
+      line: `action ${number}`,
+      ...((incident || !isInReview) && { incident: `${incident ?? referenceTo({ review })}` }),
+    })),
 })
 
 const cappedListBlocks = (items: readonly Text[]): Block[] => [

@@ -53,7 +53,7 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
 
 /** A change in a thread whose outage has only been counted is a change to that outage. */
 async function withCountedOutage({ form, raw }: Call, context: Context): Promise<Context> {
-  const isOwn = EDITS.includes(form) && (raw.incident ?? NEW) === NEW
+  const isOwn = (EDITS.includes(form) || form === 'start-over') && (raw.incident ?? NEW) === NEW
   if (!isOwn || !context.thread.countedAt || hasOutage(context.thread.subject)) return context
   const { key } = await threadReview(context)
   const counted = (await loadCounted(context)).find(
@@ -67,7 +67,7 @@ async function withCountedOutage({ form, raw }: Call, context: Context): Promise
 async function withMeantReview(call: Call, context: Context): Promise<Call> {
   const { form, raw } = call
   if (asksAboutReview(call)) return withMeantIncident(call, context)
-  const mayMeanOther = form === 'edit' || form === 'end' || (raw.incident && (form === 'note' || form === 'line'))
+  const mayMeanOther = ['edit', 'end', 'line'].includes(form) || (raw.incident && form === 'note')
   const meant = mayMeanOther ? await withMeantIncident(call, context) : call
   return referredKey(meant.raw.incident) ? meant : call
 }

@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, type Part, withParts } from '../../../declarations/parts.ts'
-import { type Button, bold, type Maybe, type Reply } from '../../../declarations/reply.ts'
+import { type Button, bold, compact, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { hasNewTalk, lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { mentionsIn, placeOf } from '../../../values/slo-names.ts'
@@ -23,6 +23,7 @@ import { guestCaveat, isVerdict } from '../channel/budgets.ts'
 import { figuresOf, loadCounted } from '../channel/counted.ts'
 import { teamSloChoice } from '../channel/other-channels.ts'
 import { isDismissedHere } from '../channel/rows.ts'
+import { budgetToday } from '../cost/cost.ts'
 import { mayBeOutage } from '../imports/picked.ts'
 import { unlessUnfit } from '../offers/proposals.ts'
 import type { Counted } from '../questions/model-answer.ts'
@@ -96,7 +97,7 @@ export async function buttonsUnder(reply: Reply, guess: Copy | undefined, contex
 
 /** A model words a verdict, but doesn't reach it. So if the answer isn't a yes, Nines says that itself. */
 async function ownVerdict({ counted }: Reply, context: Context): Promise<Maybe<Part>[]> {
-  const { call } = context.exchange?.results.find((each) => isVerdict(each.call)) ?? {}
+  const { call, reply } = context.exchange?.results.find((each) => isVerdict(each.call)) ?? {}
   if ((!call && !context.asksDeploy) || call?.raw.imagined || call?.form === 'what-if') return []
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const named = slos.filter((slo) => mentionsIn(call?.raw.name ?? context.exchange?.message ?? '', [slo])[0])
@@ -107,14 +108,19 @@ async function ownVerdict({ counted }: Reply, context: Context): Promise<Maybe<P
     const own = counted && !context.thread.countedAt && byService(counted.review).find((each) => isOnSlo(each, slo))
     return assessed(own && 'met' in status ? statusWithIncidents(status, own.incidents) : status, pending)
   })
-  const all = await Promise.all(statuses)
+  // The outage may only be in the question, or on a target that isn't saved. From the talk, the call's own reply is only a guess.
+  const ofCall = !counted && !(await loadTalk(context))[0] && reply?.restsOn?.status
+  const ofTarget = counted && !counted.review.slo && (await budgetToday(counted.review, context))
+  const all = compact([...(await Promise.all(statuses)), ofCall, ofTarget])
   const held = worstFirst(all).find((each) => 'problem' in each || decideDeploy(assessmentOf(each)) !== 'enough')
   if (!held) return []
   const trouble = currentTrouble(held)
-  const { name } = held.slo
+  const name = held.slo.name || 'the service'
   if ('problem' in held) return [caveat(bold("I can't clear a deploy"), `, because I have no numbers for ${name}.`)]
   const spent = held.met ? 'has no budget to spare' : `is ${leftText(held).toLowerCase()}`
-  const why = trouble ? `${name} ${trouble.verb} ${trouble.what}` : atRiskText(held) || `${name} ${spent}`
+  const why = trouble
+    ? `${name} ${trouble.verb} ${trouble.what}`
+    : (held.slo.name && atRiskText(held)) || `${name} ${spent}`
   return [caveat(bold('Hold the deploy'), `: ${why}.`), await guestCaveat([assessmentOf(held)], context)]
 }
 

@@ -1,10 +1,10 @@
-// Lets a language model answer or draft from a team's thread by itself.
+// Lets a language model answer or draft from a thread by itself.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Hearing } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { hasNewTalk, isTeamThread, loadTalk } from '../../../declarations/team-thread.ts'
+import { hasNewTalk, loadTalk } from '../../../declarations/team-thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
@@ -22,7 +22,7 @@ async function guessFrom(context: Context): Promise<Copy | undefined> {
 }
 
 /**
- * Undefined unless the call is for the model's own words in a team's thread, and the model is there.
+ * Undefined unless the call is for the model's own words, and the model is there.
  * @param hearAlone how the thread is read if the model fails
  */
 export async function hearForModel(
@@ -32,7 +32,7 @@ export async function hearForModel(
 ): Promise<Hearing | undefined> {
   const writer = writerOf(context)
   const isOwn = form === 'ask' || (form === 'write' && (raw.incident ?? NEW) === NEW)
-  if (command !== 'slo' || !isOwn || !writer || writer.failure() || !(await isTeamThread(context))) return undefined
+  if (command !== 'slo' || !isOwn || !writer || writer.failure()) return undefined
   const guess = await guessFrom(context)
   return {
     context,
