@@ -188,4 +188,4 @@ export async function readInTime(
 
 /** Whether a text or a channel's name has this name as whole words. */
 export const namesWhole = (text: string, name: string): boolean =>
-  ` ${nameParts(text).join(' ')} `.includes(` ${nameParts(name).join(' ')} `)
+  nameParts(name).length > 0 && ` ${nameParts(text).join(' ')} `.includes(` ${nameParts(name).join(' ')} `)

@@ -101,7 +101,9 @@ function seenOutside(reply: Reply, asker: Asker): string | undefined {
   const isGuest = reply.notices?.some(({ place }) => place !== placeOf(asker))
   if (!changesLedger(reply) || reply.saysWhoSees || !(isGuest || asker.isPrivateThread)) return undefined
   const who = asker.isPrivateThread ? 'People outside this thread' : 'Other channels'
-  return `${who} can see the incident's times, share, severity, lead and note. The review's lines stay in here.`
+  const isShared = reply.receipts?.some(({ before }) => before.incidents.some((it) => it.linesFrom === placeOf(asker)))
+  const lines = isShared && !asker.isPrivateThread ? '' : " The review's lines stay in here."
+  return `${who} can see the incident's times, share, severity, lead and note.${lines}`
 }
 
 /** Whether the reply's call has logged, changed or imported an incident. */

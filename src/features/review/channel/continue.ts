@@ -20,6 +20,7 @@ import { loadTalk } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { cut } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
+import { cardNames } from '../../../store/review-cards.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
@@ -42,7 +43,7 @@ import { findReview } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
-import { loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
+import { incidentKeys, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { takeFromOtherChannel } from './other-channels.ts'
 import { writeInOwnThread } from './other-threads.ts'
@@ -230,7 +231,11 @@ export const continueIncident = subcommand({
     const subject = { ...review.subject, isContinued: true } as const
     const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(review.key))
     const { origin }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
-    const looksBackOn = origin?.room ? { review: review.key.review, room: origin.room } : undefined
+    // A logged outage has no row, but its card is in its thread.
+    const names = cardNames({ review: review.key.review, incidents: incidentKeys(review) })
+    const cards = await withStore(context, ({ reviewCards }) => reviewCards.named(review.key.workspace, names))
+    const { room } = origin ?? cards.find((it) => it.place === review.key.place && it.room && !it.privateTo) ?? {}
+    const looksBackOn = room ? { review: review.key.review, room } : undefined
     const thread = { ...threadAboutReview({ ...review, subject }), undo: apart, waiting: undefined, looksBackOn }
     return withParts(
       {

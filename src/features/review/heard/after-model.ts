@@ -55,7 +55,9 @@ async function withEarlierCounts(
     context,
   )) {
     const { clock } = review
-    const known = review.incidents.filter((each) => !slo || affectedService(review, each).slo?.key === slo.key)
+    const known = review.incidents.filter(
+      (each) => !slo || !review.slo || affectedService(review, each).slo?.key === slo.key,
+    )
     const part = incident && uncoveredPart(incident, known, clock, 1)
     if (!incident) open.push(toLoggable(startsAt, slo?.name, clock))
     if (!part) continue

@@ -115,7 +115,7 @@ export async function listUnread(
   const isTrouble = report !== undefined || isOfIncident || asker.incidentChannel !== undefined
   // If a read fails, what the thread last showed still counts.
   const isKnown = loggedIncidents(record)[0] || (!copy && (thread.wasHeard || record.incidents[0]))
-  if (isKnown || (!isTrouble && (missing !== 'slow' || isAtTopLevel(asker)))) return
+  if (isKnown || (!isTrouble && (missing === 'refused' || isAtTopLevel(asker)))) return
   const { seenAt: before }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
   const about = report?.at ?? before ?? copy?.items.at(-1)?.at ?? asker.now.epochMilliseconds
   if (isTrouble ? about <= Math.max(before ?? 0, thread.settledAt ?? 0) : before) return

@@ -1,6 +1,7 @@
 // Reads the phases that a language model or its Log button gives for the thread's outage, and plans the edits that put them into the review.
 
 import type { Context } from '../../../declarations/context.ts'
+import { namesWhole } from '../../../declarations/history.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -14,7 +15,7 @@ import { findName, placeOf } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { failedCount } from '../../../values/traffic.ts'
-import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
@@ -219,8 +220,12 @@ export interface OutagePlan {
 
 /** Changes nothing. Throws a Refusal if the outage doesn't fit the review. */
 export async function planOutage(given: Given, args: OutageArguments, context: Context): Promise<OutagePlan> {
-  const slo = namedSlo(args, await loadSlos(context), context)
-  const stored = await threadReview(context)
+  const [slos, stored] = [await loadSlos(context), await threadReview(context)]
+  // An incident's channel assumes no SLO, unless it's named after one.
+  const { name: channel = '' } = context.asker.incidentChannel ?? {}
+  const [namesake, rival] = slos.filter((each) => mayLog(each, context.asker) && namesWhole(channel, each.name))
+  const isFree = !(args.name ?? args.target ?? stored.slo ?? stored.service ?? stored.target ?? rival)
+  const slo = isFree ? namesake : namedSlo(args, slos, context)
   const record = await reviewOn(stored, slo, args, given, context)
   if (args.failed && !(slo ?? record.slo)?.traffic && !given.incidents.every(hasShare))
     throw new Refusal(

@@ -129,7 +129,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
   const there = contextOf(review, record, context)
   const otherwise = withoutOutage('none', record, heard.report !== undefined, context)
   const isOnRecord = wasKept(record, context) || context.thread.subject?.isContinued
-  const isNews = copy.hasNews && (isOutage || isInsisted)
+  const isNews = (call: Call): boolean =>
+    copy.hasNews && (isOutage || isInsisted || (heard.report !== undefined && needsFigures(call)))
   function takes(call: Call): boolean {
     const { name = record.slo?.name } = call.raw
     if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
@@ -158,7 +159,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (needsKeeping(call, context)) return askToKeepFirst(call, copy, context)
       const isPlain = !copy.hasNews
       // Before the answer, which may only be a question back.
-      if (isNews) await listGuess(copy, context)
+      if (isNews(call)) await listGuess(copy, context)
       const later = needsFigures(call) ? await findLaterTalk(copy, context) : []
       const doubt = needsFigures(call) && doubtFrom(later, copy, context)
       const inCopy = {

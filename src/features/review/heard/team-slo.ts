@@ -6,6 +6,7 @@ import { needed } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { code, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -99,6 +100,12 @@ export const openSlo = subcommand({
       context,
     )
     const row = await buttonsUnder(reply, undefined, { ...context, thread: { ...thread, subject } })
-    return withLogButtons({ ...reply, notices: isNew ? [{ place, blocks: [notice] }] : [], saysWhoSees: true }, row)
+    // Without a count, the thread has to be read again, and that answer has the button.
+    const nextCalls =
+      !row[0] && !context.model && (await loadTalk(context))[0] ? [sloCall('measure', { what: 'cost' })] : []
+    return withLogButtons(
+      { ...reply, nextCalls, notices: isNew ? [{ place, blocks: [notice] }] : [], saysWhoSees: true },
+      row,
+    )
   },
 })

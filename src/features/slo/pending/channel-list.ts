@@ -56,7 +56,7 @@ function parseRow(
   if (parts) return parts.flatMap((part) => parseRow(row, slos, place, now, { ...listing, ...part }))
   const { subject, zone, about = listedAt, joined, reported, namesake, stranger: other, isWithdrawn, ...rest } = listing
   // Nothing says that there was any trouble in that thread, so it only holds things up for a day.
-  if (kind === 'unread' && !rest.seenAt && now - listedAt > DAY_MS) return []
+  if (kind === 'unread' && !rest.seenAt && now - changedAt > DAY_MS) return []
   const isFirst = isOfSubject(row, subject)
   const stranger = isFirst ? other : undefined
   const isByName = row.place !== place && namesake !== undefined
