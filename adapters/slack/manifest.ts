@@ -1,8 +1,9 @@
 // Writes the app's manifest from the list of commands, for Socket Mode or HTTP.
 
 import { MESSAGE_MENU } from '../../src/bot/platform/message-menu.ts'
-import { type Commands, shownSubcommands } from '../../src/declarations/command.ts'
+import type { Commands } from '../../src/declarations/command.ts'
 import { menuName } from '../../src/typed/command-line.ts'
+import { typedNames } from '../../src/typed/subcommand-names.ts'
 
 export const EVENTS_PATH = '/slack/events'
 export const INSTALL_PATH = '/slack/install'
@@ -95,13 +96,14 @@ export function manifest(
   }
 }
 
-/** The first example, and a few of the other subcommands. Slack shows only one short line. */
+/** The first example, a few of the other subcommands, and the way to the rest. Slack shows only one short line. */
 function usageHint(command: Commands[number]): string {
-  const example = command.examples.map((line) => line.replace(/^\S+\s*/, '')).find(Boolean) ?? ''
-  const others = shownSubcommands(command)
-    .map(([name]) => name)
-    .filter((name) => name !== command.usual && !example.startsWith(name))
-  return [example, ...others.slice(0, 3), ...(others.length > 3 ? ['…'] : [])].join(' | ')
+  const examples = command.examples.map((line) => line.replace(/^\S+\s*/, ''))
+  const example = examples.find((line) => line !== '' && line !== 'help') ?? ''
+  const common = (command.usage ?? []).map((line) => line.split(' ')[1] ?? '')
+  const names = typedNames(command).filter((name) => name !== command.usual && !example.startsWith(name))
+  const others = new Set([...common.filter((word) => names.includes(word)), ...names])
+  return [example, ...[...others].slice(0, 3), 'help'].join(' | ')
 }
 
 export const manifestText = (...given: Parameters<typeof manifest>): string =>

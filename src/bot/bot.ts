@@ -22,6 +22,7 @@ import { layOut, layOutInReview } from '../replies/layout.ts'
 import { createStoreBreaker } from '../store/lazy-store.ts'
 import { createTermCache } from '../store/terms.ts'
 import { readingRowsOnce } from '../store/turn-reads.ts'
+import { resolveAlias, splitCommand } from '../typed/aliases.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { targetsIn } from '../values/values.ts'
 import { withPlacing } from './deliver/calm.ts'
@@ -350,6 +351,8 @@ export function createBot(options: BotOptions): Bot {
       try {
         checkLength(input)
         const line = 'say' in input ? input.say : 'command' in input ? input.command : ''
+        const split = splitCommand(line, commands, prefix)
+        if (split && resolveAlias(split, { names: [] })) return false
         const typed = readTyped(clean(line), ANY_TIME, { commands, prefix })
         // Reading a sentence costs as much as answering it.
         if (line && !typed) return library().isName(line) || targetsIn(line).length > 0

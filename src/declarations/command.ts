@@ -2,6 +2,7 @@
 // help, the manifest, the reference pages and the index of sentences.
 
 import type { z } from 'zod'
+import type { Alias } from './alias.ts'
 import type { Answer } from './answer.ts'
 import type { Call, Choice, ForeignCall, Raw } from './call.ts'
 import type { Context } from './context.ts'
@@ -110,6 +111,8 @@ export interface Candidate {
   readonly ask?: Refusal
   /** Works out the call and its question again, because earlier calls of the same message may have changed what they're about. */
   readonly askAgain?: (context: Context) => Promise<Candidate | undefined>
+  /** A line that shows the usage. It's named if the call is refused, because its first word may have been meant as a subcommand. */
+  readonly usage?: string
   /** The message's numbers that the call doesn't use. */
   readonly unread?: readonly string[]
   /** The unused numbers that the asker wants checked. */
@@ -258,6 +261,12 @@ export interface Command {
   readonly asked: Readonly<Record<string, readonly string[]>>
   /** Lines that work when they are typed as they stand. */
   readonly examples: readonly string[]
+  /** The lines that its help shows before the examples, the commonest first. They may need something that is stored. */
+  readonly usage?: readonly string[]
+  /** Other ways to type its lines. They're resolved before any option is parsed, and the first that matches wins. */
+  readonly aliases?: readonly Alias[]
+  /** Describes the words that only begin aliases, such as "incident". In a message, each is a command too. */
+  readonly groups?: Readonly<Record<string, string>>
   /** Parses a typed line without the command's name, for a command whose values can't be told apart without knowing `names`. */
   reads?(line: string, names: readonly string[], clock: Clock): Call
   /** The names of what it has stored for the asker's channel. */
@@ -343,6 +352,12 @@ export function findSubcommand(commands: Commands, call: Omit<ForeignCall, 'raw'
 
 export const isCalculation = (commands: Commands, call: ForeignCall): boolean =>
   findCommand(commands, call.command)?.calculates === true
+
+/** Whether a call changes what others see, or the asker's own data. */
+export function isWrite(commands: Commands, call: ForeignCall): boolean {
+  const subcommand = findSubcommand(commands, call)
+  return subcommand?.changes ?? Object.keys(call.raw).some((name) => subcommand?.options[name]?.needsPress)
+}
 
 /** Whether people may ask for it, in their own words or as a call. */
 export const isAskable = ({ hidden = 'askable' }: Subcommand): boolean => hidden === 'askable'

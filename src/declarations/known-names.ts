@@ -27,7 +27,7 @@ type OtherSubcommandName = Words<
   | 'redundancy remark reminders remove remove-document repair replace-outages report reports restore resume'
   | 'retry review runway search search-results set settle several share-lines show show-lines similar since-last'
   | 'skip sources start-over start-review suggestion table tell term-ask term-edit term-follow-up term-list term-offer'
-  | 'term-remove term-save terms times topic-entries topics traffic unable undo undo-all undo-lines undo-upload'
+  | 'term-random term-remove term-save terms times topic-entries topics traffic unable undo undo-all undo-lines undo-upload'
   | 'change-outage keep-outage offer-lines outage settle-talk'
   | 'unimport unsure usage weekly what-if why working would write zone zoned'
   | 'gate read-whole revoke-token tracker'

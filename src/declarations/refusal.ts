@@ -80,6 +80,7 @@ const WITHOUT_EXAMPLE = new Set([
   'edited',
   'changed-since',
   'confirm',
+  'guess',
   'later',
   'no-data',
   'no-history',

@@ -65,6 +65,8 @@ export function storedPosts(db: Db) {
     /** Whether the place has a post with this key, in any state. */
     exists: (workspace: string, place: string, key: string): Promise<boolean> =>
       posts.find({ workspace, place, key }).then(Boolean),
+    removeSkipped: (workspace: string, id: string): Promise<boolean> =>
+      posts.remove({ workspace, id, state: 'skipped' }),
     /** The posts of a place, newest first by when they were due. */
     ofPlace(workspace: string, place: string, { state, since, limit }: PostFilter = {}): Promise<Post[]> {
       let query = posts.select({ workspace, place, ...(state && { state }) }).orderBy('dueAt', 'desc')

@@ -8,6 +8,7 @@ import {
   type Command,
   type Commands,
   findSubcommand,
+  isWrite,
   type Subcommand,
   shownSubcommands,
   VALUES,
@@ -19,6 +20,7 @@ import { distance } from '../format/distance.ts'
 import { compile, matchesOf } from '../values/scan/patterns.ts'
 import { missingOf, takeSpots } from '../values/take-values.ts'
 import { ANY_TIME } from '../values/time.ts'
+import { isGuess, resolveAlias, splitCommand } from './aliases.ts'
 import { doubtsOf } from './doubtful-order.ts'
 import { isScheduleInWords, refuseChangingWords } from './schedule-words.ts'
 import {
@@ -135,9 +137,15 @@ function readCall(text: string, commands: Commands, prefix: string): ParsedLine 
   }
 }
 
+const EXAMPLE_NAMES = ['checkout']
+
 /** The call of a line that we wrote ourselves, read without anything that a channel has stored. May throw a Refusal. */
 export function readExample(line: string, commands: Commands): Call | undefined {
-  const call = readLine(line, commands, '')?.call
+  const split = splitCommand(line, commands, '')
+  const found = split && resolveAlias(split, { names: EXAMPLE_NAMES })
+  const meant = (found && isGuess(found) ? found.confirm : found) ?? line
+  if (typeof meant !== 'string') return meant
+  const call = readLine(meant, commands, '')?.call
   if (call?.form !== UNREAD) return call
   return find(commands, call.command, '')?.reads?.(call.raw.text ?? '', [], ANY_TIME)
 }
@@ -232,8 +240,10 @@ export function writeLine(call: Call, commands: Commands): string {
     .join(' ')
   const apart = values.map(([, text]) => text).join(', ')
   const ways = [plain, apart, `${call.form} ${plain}`, `${call.form} ${apart}`, `${call.form} ${named}`]
-  // Of many subcommands the name is part of what is said. Values in an unlikely order need their names.
-  const first = doubtsOf(call, subcommand?.options ?? {}, plain).length > 0 ? -1 : command?.picks === undefined ? 0 : 2
+  // Of many subcommands the name is part of what is said, and a write without it is a guess.
+  const needsName = command?.picks !== undefined || isWrite(commands, call)
+  // Values in an unlikely order need their names.
+  const first = doubtsOf(call, subcommand?.options ?? {}, plain).length > 0 ? -1 : needsName ? 2 : 0
   const lines = ways.slice(first).map((rest) => `/${call.command} ${rest}`.trim())
   const same = (line: string): boolean => {
     try {

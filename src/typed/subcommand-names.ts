@@ -1,9 +1,16 @@
 // Picks the subcommand of a typed command, by its name or else by the values in the line.
 
-import { type Command, type Commands, type Subcommand, shownSubcommands } from '../declarations/command.ts'
+import {
+  type Command,
+  type Commands,
+  overflowSubcommands,
+  type Subcommand,
+  shownSubcommands,
+} from '../declarations/command.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { distance } from '../format/distance.ts'
 import { compile } from '../values/scan/patterns.ts'
+import { isStop, words } from '../values/scan/words.ts'
 import { replaceRange } from '../values/spots.ts'
 import { rankSubcommands } from './rank-subcommands.ts'
 import { type Label, labelsIn } from './tokenize.ts'
@@ -148,12 +155,30 @@ const withoutNames = (text: string): string =>
 export const isSlip = (word: string, name: string): boolean =>
   word.toLowerCase() !== name && word.length > 3 && distance(word.toLowerCase(), name, 1) <= 1
 
+/** Whether the words after a command are a sentence, and not a guess at a subcommand and its values. */
+export const isWholeSentence = (rest: string): boolean => words(rest).length > 2 && words(rest).some(isStop)
+
+/** The subcommand that a word is a typo of. */
+export const nearestSubcommand = (command: Command, word: string): string | undefined =>
+  typedNames(command).includes(word) ? undefined : typedNames(command).find((name) => isSlip(word, name))
+
 /** What is said of words that belong to no subcommand and name none: "/quiz frobnicate". */
 export function unknownSubcommand(command: Command, rest: string): Refusal {
   const [word = ''] = /^\S+/.exec(rest.trim()) ?? []
-  const names = shownSubcommands(command).map(([name]) => name)
-  const near = names.find((name) => isSlip(word, name))
-  const example = command.subcommands[near ?? command.usual]?.example ?? command.examples[0] ?? `/${command.name}`
-  if (near) return new Refusal('unknown-form', `I don't know ${quoted(word)}. Did you mean ${near}?`, example)
-  return new GuessedName('unknown-form', `I don't know ${quoted(word)}. You can use ${names.join(', ')}.`, example)
+  const near = nearestSubcommand(command, word)
+  const unknown = `I don't know ${quoted(typedNames(command).includes(word) ? rest : word)}.`
+  if (!near)
+    return new GuessedName(
+      'unknown-form',
+      `${unknown} You can use ${typedNames(command).join(', ')}.`,
+      `/${command.name} help`,
+    )
+  const example = command.subcommands[near]?.example ?? `/${command.name} ${near} help`
+  return new Refusal('unknown-form', `${unknown} Did you mean ${near}?`, example)
 }
+
+/** The words that may follow a command's name. */
+export const typedNames = (command: Command): string[] =>
+  [...shownSubcommands(command), ...overflowSubcommands(command), ...Object.entries(command.groups ?? {})].map(
+    ([name]) => name,
+  )

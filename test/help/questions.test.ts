@@ -22,7 +22,7 @@ describe('a question about Nines', () => {
     ['how do I limit you to #ops?', 'channels'],
     ['post a summary here every friday at 9', 'weekly'],
     ['/nines help jira', 'tickets'],
-    ['/help quiz', 'quiz'],
+    ['/help daily quiz', 'quiz'],
     ['help with reminders', 'reminders'],
   ])('gets its entry: %s', async (message, entry) => {
     expect((await openChat().say(message)).answer).toEqual({ type: 'help', entry })
@@ -207,7 +207,7 @@ describe('a guessed command', () => {
     ['/errorbudget 99.9 47m', /^Over budget by 4 minutes/],
     ['/quiz leaderboard', /^A board needs/],
     ['/slo create api 99.9', /^Saved: api/],
-    [`${SAVED} || /incident start checkout is down`, /Should I log this on checkout/],
+    [`${SAVED} || /incident start checkout is down`, /Logged #1 on checkout: down since/],
     ['/postmortem', /^I don't know of an incident here/],
     ['/remind Mia about the certificate', /I remind the owner/],
     ['/commands', /gives an overview/],

@@ -20,7 +20,7 @@ describe('a schedule', () => {
 
     const { reply, text, to } = await daily(world)
 
-    expect(to).toBe('asker')
+    expect(to).toBe('place')
     expect(text).toContain('One question at 09:00 in Europe/Berlin, weekdays, from all topics.')
     expect(reply.answer).toMatchObject({
       act: 'set',
@@ -42,7 +42,6 @@ describe('a schedule', () => {
     ['/quiz daily 07:45 Europe/London topics="durability and pacelc"', { topics: ['durability', 'pacelc'] }],
     ['/quiz daily 08:15 Europe/London security cap theorem', { topics: ['security', 'cap-theorem'] }],
     ['/quiz daily 08:15 Etc/GMT-2', { zone: 'Etc/GMT-2' }],
-    ['/quiz dayly 08:15 UTC', { time: '08:15', zone: 'UTC', topics: [] }],
     ['/nines quiz daily 10.30 Europe/Paris Tue/Thu', undefined],
     ['quiz daily 10:30 Europe/Paris Tue,Thu', { time: '10:30', zone: 'Europe/Paris', days: 'tue,thu' }],
   ])('is read from %j', async (line, schedule) => {
@@ -161,9 +160,9 @@ describe('a schedule', () => {
   test('is shared as it is shown, so that sharing changes nothing', async () => {
     const world = await openQuizWorld()
     await daily(world)
-    const skipped = await daily(world, '/quiz skip')
+    const unchanged = await daily(world)
 
-    expect(tokenOf(skipped.reply, 'Share')).toBe('1+quiz.show')
+    expect(tokenOf(unchanged.reply, 'Share')).toBe('1+quiz.show')
   })
 
   test('says what keeps the bot from posting, and what to do about it', async () => {

@@ -62,6 +62,7 @@ const REVIEW_PARTS = [
   'channel',
   'heard',
   'typed.ts',
+  'aliases',
   ...REVIEW_DOORS,
 ]
 

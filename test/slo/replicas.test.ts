@@ -158,7 +158,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       'which alerts should we have?',
       'which alerts should we have?',
     ]
-    for (const line of ['/slo set vault 99.87 30d shared', '/slo log 7m hush', '/slo policy hush', ...asked])
+    for (const line of ['/slo set vault 99.87 30d shared', '/slo log 7m hush', '/slo policy text=hush', ...asked])
       replies.push(await ours(line))
     const before = await ours('/slo export')
     await theirs('/slo set other 99')

@@ -117,7 +117,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
     const lines = [
       '/slo log 5m zebra',
       'root cause: a zebra',
-      '/slo policy zebra',
+      '/slo policy text=zebra',
       '/slo import day,minutes,note\n2026-11-20,5,zebra',
     ]
     for (const line of lines) await say(line)

@@ -1,7 +1,7 @@
 // Writes an example command in the platform's notation: "/budget 99.9 30d 47m" or "/budget left target:99.9 window:30d outages:47m".
 
 import { LRUCache } from 'lru-cache'
-import { type Call, HOME } from '../../declarations/call.ts'
+import { type Call, HOME, homeCall } from '../../declarations/call.ts'
 import {
   type Commands,
   findCommand,
@@ -11,7 +11,8 @@ import {
   VALUES,
 } from '../../declarations/command.ts'
 import type { Notation } from '../../declarations/context.ts'
-import { menuName, readExample } from '../../typed/command-line.ts'
+import { helpCall, splitCommand } from '../../typed/aliases.ts'
+import { menuName, readExample, readLine } from '../../typed/command-line.ts'
 
 /** How many lines are cached. The same examples come up again and again, mostly in help. */
 const REMEMBERED = 300
@@ -25,7 +26,12 @@ export function createNotation(commands: Commands, prefix: string): (line: strin
     )
   function named(line: string): string {
     try {
-      const call = line.startsWith('/') && readExample(line, commands)
+      const split = splitCommand(line, commands, '')
+      // A menu only has the home command's help.
+      const words = split && helpCall(split)?.raw.call
+      // The verbs of a command without subcommands go into its first option.
+      const read = split && hasSubcommands(split.command) ? readExample : () => readLine(line, commands, '')?.call
+      const call = line.startsWith('/') && (words ? homeCall('help', { words }) : read(line, commands))
       return (call && namedLine(call, line, commands, prefix)) || plain(line)
     } catch {
       return plain(line)

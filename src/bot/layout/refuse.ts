@@ -3,17 +3,17 @@
 import { createHash } from 'node:crypto'
 import type { Event } from '../../declarations/adapter.ts'
 import { type Call, type Choice, partsOf } from '../../declarations/call.ts'
-import { type Commands, findCommand, findSubcommand, isCalculation } from '../../declarations/command.ts'
+import { type Commands, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { question, withParts } from '../../declarations/parts.ts'
+import { note, question, withParts } from '../../declarations/parts.ts'
 import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import { type Button, buttons as buttonRow, code, type Reply, text } from '../../declarations/reply.ts'
+import { type Button, buttons as buttonRow, code, type Maybe, type Reply, text } from '../../declarations/reply.ts'
 import { pinSome } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { readTyped } from '../../english/typed-line.ts'
 import { periodName } from '../../format/period-name.ts'
 import { buttonsOf } from '../../replies/layout.ts'
-import { UNREAD, writeLine } from '../../typed/command-line.ts'
+import { readExample, UNREAD, writeLine } from '../../typed/command-line.ts'
 import { findName, otherReaders, placeOf, readableBy } from '../../values/slo-names.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { toQuestionBack } from '../thread/ask-back.ts'
@@ -52,8 +52,7 @@ function wholeLine(call: Call, commands: Commands): string | undefined {
 const exampleCall = (line: string, commands: Commands): Call | undefined =>
   unlessRefused(() => {
     const call = readTyped(line, ANY_TIME, { commands, prefix: '' })?.call
-    if (call?.form !== UNREAD) return call
-    return findCommand(commands, call.command)?.reads?.(call.raw.text ?? '', [], ANY_TIME)
+    return call?.form === UNREAD ? readExample(line, commands) : call
   })
 
 /** Whether the refusal's example leaves out the option at fault, and so doesn't show how to fix that option. */
@@ -140,6 +139,9 @@ async function withNoteWarning(reply: Reply, choices: readonly Choice[], turn: T
   return withParts(reply, question(readers && `${readers} will be able to read the note.`))
 }
 
+const withUsage = (reply: Reply, usage: Maybe<string>, { typed }: Context): Reply =>
+  usage ? withParts(reply, note('For what else you can type, see ', code(typed(usage)))) : reply
+
 /** Turns an error into a reply. The thread keeps what was understood, so that the person's answer can build on it. */
 export async function refuse(
   error: unknown,
@@ -165,7 +167,8 @@ export async function refuse(
   const fill = call && fillButton(error, cleanCall(call), commands, buttons.button)
   const whole = await refusalReply(error, call && cleanCall(call), context, toButton, fill)
   const asksBack = isInChat && buttonsOf(whole).length > 0
-  const reply = await withNoteWarning(asksBack ? questionBack(whole, asker.direct, fill) : whole, error.choices, turn)
+  const shown = withUsage(asksBack ? questionBack(whole, asker.direct, fill) : whole, hasCall && request.usage, context)
+  const reply = await withNoteWarning(shown, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
   const { question, calculation } = changes
   return {

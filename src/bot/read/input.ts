@@ -7,16 +7,12 @@ import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { isAboutDays } from '../../english/left-over.ts'
-import { orQuestionBack } from '../../english/readers/ask-back.ts'
 import { withTeamTerms } from '../../english/team-terms.ts'
-import { readTyped, usesClock } from '../../english/typed-line.ts'
 import { countText } from '../../format/numbers.ts'
 import { clean, LONGEST_PASTE, LONGEST_TEXT } from '../../format/text.ts'
-import { UNREAD } from '../../typed/command-line.ts'
+import { splitCommand } from '../../typed/aliases.ts'
 import { GuessedName } from '../../typed/subcommand-names.ts'
-import { readWholeValues } from '../../typed/whole-values.ts'
 import { missingOf } from '../../values/take-values.ts'
-import { ANY_TIME } from '../../values/time.ts'
 import { filledIn } from '../turn/form-fields.ts'
 import { type Input, type Request, readableFiles } from '../turn/input.ts'
 import type { Lookups } from '../turn/lookups.ts'
@@ -24,7 +20,7 @@ import { findStoredCall } from '../turn/stored-calls.ts'
 import type { CallRequest } from '../turn/turn.ts'
 import { ownWords, quotesStranger } from './alerts.ts'
 import { callForMessageAbove, orAboutAlert } from './message-above.ts'
-import { clockFor } from './reader-context.ts'
+import { confirmingWrite, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
 
 /** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
 export function checkLength(input: Input): void {
@@ -87,6 +83,8 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     if (press.act === 'take-back') return press
     if ('fill' in input)
       return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
+    const aliased = 'call' in input && (await readMenuAlias(press.call, context))
+    if (aliased) return { act: 'call', ...aliased }
     return press.act === 'call' ? { ...press, ...(await completeCommand(press, context, lookups)) } : press
   }
   const line = clean('say' in input ? input.say : input.command).trim()
@@ -111,23 +109,23 @@ async function readLine(
   prefix: string,
 ): Promise<CallRequest> {
   const { commands, thread } = context
-  const typed = await orQuestionBack(async () => {
-    const grammar = { commands, prefix }
-    const clock = () => clockFor(line.replace(/^\/\S+/, ''), context)
-    const now = usesClock(line, grammar) ? await clock() : ANY_TIME
-    const read = await readWholeValues(line, (text) => readTyped(text, now, grammar), context)
-    const command = read?.call.form === UNREAD ? commands.find(({ name }) => name === read.call.command) : undefined
-    return command?.reads
-      ? { call: command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], await clock()) }
-      : read
-  })
+  const split = splitCommand(line, commands, prefix)
+  const aliased = split && (await readAlias(split, context))
+  if (aliased) return completeCommand(aliased, context, lookups)
+  const typed = await parseLine(line, context, prefix)
   if (typed?.ask instanceof GuessedName) {
     const { readGuess } = await loadReader()
-    const guessed = await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), context, lookups)
+    const guessed = await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), split, context, lookups)
     if (guessed) return { act: 'call', ...guessed }
+  } else if (split?.hasSlash && split.command.calculates && (typed?.ask || typed?.unread?.[0])) {
+    const named = await (await loadReader()).readWithSavedSlo(split, context, lookups)
+    if (named) return { act: 'call', ...named }
   }
   const isCommand = typed && !isAboutDays(line) && (typed.ask || !isSentence(line, typed, thread))
-  if (isCommand) return completeCommand(typed, context, lookups)
+  if (isCommand) {
+    const isSpelledOut = !split || namesSubcommand(split, typed.call)
+    return completeCommand(isSpelledOut ? typed : await confirmingWrite(typed, context), context, lookups)
+  }
   const { readSentence } = await loadReader()
   const origin = { hasGaps: 'hasGaps' in input, isCommand: 'command' in input, isPasted: 'isPasted' in input }
   return { act: 'call', ...(await readSentence(line, origin, context, lookups)) }

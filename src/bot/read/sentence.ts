@@ -1,5 +1,6 @@
 // Reads a message in plain words, and has the answer chosen among the sources.
 
+import { type Call, HOME, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -8,11 +9,16 @@ import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
 import { helpOnCommand } from '../../english/sources/help.ts'
 import { check, type Decision } from '../../english/understand.ts'
+import type { CommandLine } from '../../typed/aliases.ts'
+import { isWholeSentence } from '../../typed/subcommand-names.ts'
+import { findName, mentionsIn } from '../../values/slo-names.ts'
+import { replaceRange } from '../../values/spots.ts'
 import { type Chosen, withChosenSource } from '../choose/answerer.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import { loadReaderContext, wholeReaderContext } from './reader-context.ts'
 import { readAsReply } from './replied-to.ts'
 import { understand } from './translation.ts'
+import { confirmingWrite, parseLine } from './typed-command.ts'
 
 type Understood = Chosen & { readonly message?: Message; readonly readerContext?: ReaderContext }
 
@@ -29,8 +35,50 @@ export async function fillIn(typed: Candidate, context: Context, lookups: Lookup
   return check({ ...typed, steps: [] }, 'typed', analyse('', readerContext), readerContext)
 }
 
-/** Reads a guessed command as plain words, without the model, which gets no commands. Undefined if that leads nowhere. */
-export async function readGuess(text: string, context: Context, lookups: Lookups): Promise<Understood | undefined> {
+/** Reads a calculation that names a saved SLO in place of its target. Undefined if it doesn't. */
+export async function readWithSavedSlo(
+  { command, rest }: CommandLine,
+  context: Context,
+  lookups: Lookups,
+): Promise<Candidate | undefined> {
+  const all = await loadReaderContext('', context, lookups)
+  const [mention, other] = mentionsIn(rest, all.slos)
+  const slo = mention && !other && findName(rest.slice(mention.from, mention.to), all.slos)
+  if (!slo) return undefined
+  const target = `${slo.target}%`
+  const typed = await parseLine(`/${command.name} ${replaceRange(rest, mention, `target=${target}`)}`, context)
+  if (!typed || typed.ask || typed.call.raw.target !== target) return undefined
+  // "/availability checkout this month" asks how it went, and not what its target allows.
+  if (typed.call.form === 'table')
+    return { ...typed, call: sloCall('show', { name: slo.name, period: typed.call.raw.window }) }
+  if (typed.call.command !== 'budget') return typed
+  // The rules add the SLO's window, and what's left of its budget.
+  const only = { ...all, slos: [slo] }
+  const bare = withArguments(typed.call, { target: undefined })
+  const filled = await check({ ...typed, call: bare, steps: [] }, 'typed', analyse('', only), only)
+  if (filled.call.command === 'slo') return { ...filled, call: withArguments(filled.call, { name: slo.name }) }
+  return filled.call.raw.target ? filled : undefined
+}
+
+/** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */
+function isFarFetched({ command, rest }: CommandLine, call: Call): boolean {
+  if (isWholeSentence(rest)) return false
+  // The reader takes any word beside an SLO's name for a question about its budget.
+  if (command.reads && call.form === 'show') return true
+  return call.command !== command.name && !(command.calculates && call.command !== HOME)
+}
+
+/**
+ * Reads a guessed command as plain words, without the model, which gets no commands. Undefined if that leads nowhere.
+ * @param line is missing if the command doesn't exist either
+ */
+export async function readGuess(
+  typed: string,
+  line: CommandLine | undefined,
+  context: Context,
+  lookups: Lookups,
+): Promise<Understood | undefined> {
+  const text = line?.command.reads ? line.rest : typed
   const readerContext = await loadReaderContext(text, context, lookups)
   const message = analyse(text, readerContext, { isCommand: true })
   const read = await withChosenSource(await readMessage(message, readerContext, false), message, readerContext)
@@ -38,10 +86,10 @@ export async function readGuess(text: string, context: Context, lookups: Lookups
   const leadsNowhere = isUnanswered(read) || isSearch || ['help', 'search'].includes(read.call.form)
   // Whoever types "/postmortem" wants one, and not its definition.
   const [name = ''] = text.split(' ')
-  const isOurs = context.commands.some((command) => command.name === name.toLowerCase())
-  const help = !isOurs && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
+  const help = !line && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
   if (help) return { call: help }
-  return leadsNowhere ? undefined : { ...read, message, readerContext }
+  if (leadsNowhere || (line && isFarFetched(line, read.call))) return undefined
+  return { ...(line ? await confirmingWrite(read, context) : read), message, readerContext }
 }
 
 export async function readSentence(

@@ -3,7 +3,7 @@
 import { type Call, conceptCall, homeCall, quizCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { UNSAID } from '../../declarations/subcommand.ts'
-import { nextCall, ownPractice, type Practice, sittingIn } from '../../features/quiz/command-practice.ts'
+import { answerCall, nextCall, ownPractice, type Practice } from '../../features/quiz/command-practice.ts'
 import { whyCall } from '../../features/quiz/command-why.ts'
 import { type Level, levelNamed } from '../../features/quiz/levels.ts'
 import { recentPosts } from '../../features/quiz/recent-posts.ts'
@@ -11,6 +11,7 @@ import { subjectNamed } from '../../features/quiz/topics.ts'
 import { showCall } from '../../replies/calls.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Post } from '../../store/schema.ts'
+import { words } from '../../values/scan/words.ts'
 import { isElsewhere } from '../quiz.ts'
 import { countIn } from '../templates/slots.ts'
 import type { SlotValues } from '../templates/template.ts'
@@ -26,12 +27,15 @@ const practiceInHand = (readerContext: ReaderContext): Practice | undefined =>
   followsQuiz(readerContext) ? ownPractice(readerContext.context) : undefined
 
 /** The post whose thread this is. Elsewhere it's the channel's open one, unless the thread is about something else. */
-async function postInHand({ thread, context }: ReaderContext): Promise<Post | undefined> {
+async function postInHand(
+  { thread, context }: ReaderContext,
+  mayBeOutside = !isElsewhere(thread),
+): Promise<Post | undefined> {
   // Where nothing is private, everybody has seen the practice question, and may mean that.
   if (context.store.isEmpty?.() || (thread.practice && context.asker.canWhisper === false)) return undefined
   const { latest, isInItsThread } =
     (await ifAnswered(context.store().then((store) => recentPosts(store, context)))) ?? {}
-  return isInItsThread || (latest?.state === 'posted' && !isElsewhere(thread)) ? latest : undefined
+  return isInItsThread || (latest?.state === 'posted' && mayBeOutside) ? latest : undefined
 }
 
 /** "That" is the thread's term or topic. If there's none, the call asks for one. */
@@ -45,8 +49,7 @@ const practiceCall = (filled: SlotValues, readerContext: ReaderContext): Call =>
     count: countIn(filled.count ?? '')?.toString(),
   })
 
-const answerCall = (practice: Practice, choice: string): Call =>
-  quizCall('answer', { ...sittingIn(practice), question: practice.question, seed: practice.seed, choice })
+const ORDINALS: Readonly<Record<string, string>> = { first: 'A', second: 'B', third: 'C', fourth: 'D', last: 'D' }
 
 export const LEARNING_FORMS: readonly PlainForm[] = [
   {
@@ -109,9 +112,11 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ['next', 'a harder one'],
     after: ANSWERED,
-    read({ level }, _, readerContext) {
-      const practice = practiceInHand(readerContext)
-      return practice && (level ? atLevel(practice, levelNamed(level)) : nextCall(practice))
+    async read({ level: said = '' }, _, readerContext) {
+      const [practice, level] = [practiceInHand(readerContext), levelNamed(said)]
+      if (practice) return level ? atLevel(practice, level) : nextCall(practice)
+      // A posted question stays for the others, so the next one is private.
+      return (await postInHand(readerContext)) && nextCall({ level })
     },
   },
   {
@@ -159,22 +164,31 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     does: 'Answers your practice question, or the posted one',
     templates: [
       "[(hmm|hm|um|uh|not sure|no idea) [,] [but]] [I (think|guess|believe|reckon|say|pick|choose)|(I'd|I'll|id|ill|I would|I will|let's) (say|guess|take|pick|go (with|for))|[I'm|im] (guessing|going with|pretty sure)] " +
-        "[it's|its|it is|is it|[it] (must|has to|should) be|[the|my|final] (answer|guess) [is|:]] [maybe|probably|definitely] [option] {letter} " +
+        "[it's|its|it is|is it|[it] (must|has to|should) be|[the|my|final] (answer|guess) [is|:]] [maybe|probably|definitely] ([option] {letter}|[the] (first|second|third|fourth|last) (one|option|answer)) " +
         '[[,] (I (think|guess)|maybe|right|because {text})] [?]',
     ],
-    examples: ["I think it's B"],
+    examples: ["I think it's B", 'the first one'],
     after: ASKED,
-    async read({ letter: choice = '' }, _, readerContext) {
+    async read({ letter }, { text }, readerContext) {
+      // After a list of anything else, "the first one" is on that list.
+      if (!letter && isElsewhere(readerContext.thread)) return undefined
+      const choice =
+        letter ??
+        words(text)
+          .map((word) => ORDINALS[word])
+          .find(Boolean) ??
+        ''
       const practice = ownPractice(readerContext.context)
       if (practice) return practice.isAnswered ? undefined : answerCall(practice, choice)
-      const post = await postInHand(readerContext)
+      const post = await postInHand(readerContext, letter ? undefined : followsQuiz(readerContext))
       return post && quizCall('answer', { post: post.id, choice })
     },
   },
   {
     does: 'Shows the answer to your practice question. Under a posted one, it offers something to read',
     templates: [
-      "([I] [really] (don't|dont|do not) know|dunno|idk|[I have] no (idea|clue)|[I'm|im] not sure|I give up|pass|(show|tell) me [the answer]) [this one] [?]",
+      "([I] [really] (don't|dont|do not) know|dunno|idk|[I have] no (idea|clue)|[I'm|im] not sure|I give up|pass|(show|tell) me) [this one] [[,] [just] (show|tell) me [the answer]] [?]",
+      '[just] (show|tell|give|reveal) [me] the (answer|solution) [?]',
     ],
     examples: ["I don't know"],
     after: ASKED,
@@ -186,9 +200,20 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Rules out one option of your practice question',
+    templates: ['[(can|could) I (get|have)|give me|I need] [a|any] (hint|hints|clue) [?]'],
+    examples: ['hint'],
+    after: ASKED,
+    async read(_, __, readerContext) {
+      if (practiceInHand(readerContext)?.isAnswered === false) return quizCall('stuck')
+      const post = await postInHand(readerContext)
+      return post && quizCall('stuck', { post: post.id })
+    },
+  },
+  {
     does: 'Changes the level of your practice. Under a posted question, it offers that',
     templates: [
-      "[(that|this|it) [one|question] (was|is)|that's|it's|(these|they) are] [way|far|much|a bit] too {level} [for me]",
+      "[(that|this|it) [one|question] (was|is)|that's|it's|(these|they) are] [way|far|much|a bit] too {level} [for me] [[,] [(give|ask) me] [a|an|something] (easier|simpler|harder) [one|question]]",
     ],
     examples: ['too easy'],
     after: ANSWERED,

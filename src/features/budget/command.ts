@@ -1,6 +1,7 @@
 // /budget: what is left of an error budget, how fast it burns, what to alert on, and whether that would have paged.
 
 import { z } from 'zod'
+import { alias, TEXT, WORD } from '../../declarations/alias.ts'
 import { command } from '../../declarations/command.ts'
 import { checkable } from '../../replies/claims.ts'
 import { alerts } from './alerts.ts'
@@ -107,6 +108,10 @@ export const budget = command({
       'will on-call be woken up by that outage',
     ],
   },
+  aliases: [
+    alias([['set', 'create'], WORD, TEXT], (name, values) => ({ confirm: `/slo set ${name} ${values}` })),
+    alias(['log', TEXT], (values) => ({ confirm: `/slo log ${values}` })),
+  ],
   examples: [
     '/budget 99.9 30d 47m',
     '/budget 99.9 this month 12m;20m;3m',

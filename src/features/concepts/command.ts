@@ -2,6 +2,7 @@
 //
 // One visible subcommand, since on some platforms a command with named subcommands has no bare one: what is shown of an entry is an option.
 
+import { randomInt } from 'node:crypto'
 import { entryLine } from '../../content/entry.ts'
 import { command } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -14,6 +15,7 @@ import { LONGEST_PASTE } from '../../format/text.ts'
 import { type EntryPart, opens, pairCall, showCall } from '../../replies/calls.ts'
 import { choice } from '../../values/choice.ts'
 import { count, plainText } from '../../values/literals.ts'
+import { ALIASES, USAGE } from './aliases.ts'
 import { findAnswer, toldIn } from './answer.ts'
 import { answerReply, noAnswer } from './answer-reply.ts'
 import { answer, type ConceptReply } from './answer-types.ts'
@@ -152,6 +154,16 @@ export const concept = command({
         })
       },
     }),
+    'term-random': subcommand({
+      about: 'Shows a random entry',
+      hidden: 'plumbing',
+      options: {},
+      run(_, context): Promise<ConceptReply> {
+        const { concepts } = context.library
+        const id = concepts[randomInt(concepts.length)]?.id ?? ''
+        return show(id, context.library.look(id), 'card', context)
+      },
+    }),
     'ask-model': askModel,
     ...termSubcommands,
   },
@@ -169,6 +181,8 @@ export const concept = command({
       'table of contents',
     ],
   },
+  aliases: ALIASES,
+  usage: USAGE,
   examples: [
     '/concept cap',
     '/concept circuit braker',

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { entryLine } from '../../content/entry.ts'
+import { alias, REST, SHOW, wordOf } from '../../declarations/alias.ts'
 import { homeCall } from '../../declarations/call.ts'
 import { command, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -13,6 +14,8 @@ import { plural } from '../../format/numbers.ts'
 import { opens } from '../../replies/calls.ts'
 import { helpButtons } from '../../replies/help-buttons.ts'
 import { modelWords, modelWordsAnswer } from '../../replies/model-words.ts'
+import { splitCommand } from '../../typed/aliases.ts'
+import { typedNames } from '../../typed/subcommand-names.ts'
 import { zone } from '../../values/asker-zone.ts'
 import { passage } from '../../values/literals.ts'
 import { entrySubcommands, helpAnswer, searchHelp } from './answers.ts'
@@ -20,6 +23,7 @@ import { quietAnswer, quietSubcommands } from './quiet.ts'
 import { report, reportAnswer, reports, reportsAnswer } from './report.ts'
 import { retry } from './retry.ts'
 import { inReview, several, undoAll } from './several.ts'
+import { usageOf } from './usage.ts'
 
 const answer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('cannot') }),
@@ -36,17 +40,6 @@ type HelpReply = Reply<z.infer<typeof answer>>
 /** Terms of a message that are explained at once; the others are named. */
 const TERMS_SHOWN = 8
 
-/** No reply makes these calls any more, but buttons in old messages do. */
-const FOR_OLD_BUTTONS = {
-  /** @deprecated Use `help`. */
-  usage: subcommand({
-    about: 'Help on one command, for the buttons of earlier releases',
-    options: { call: needed(passage, 'A command and one of its forms') },
-    hidden: 'plumbing',
-    run: ({ call }, context): Promise<Reply> => searchHelp(call, context),
-  }),
-}
-
 export const nines = command({
   name: 'nines',
   isAside: true,
@@ -56,7 +49,7 @@ export const nines = command({
     help: subcommand({
       about: "What you can ask, or help on one thing that I can or can't do",
       options: { words: optional(passage, 'A question about Nines itself') },
-      run: ({ words }, context): Reply | Promise<Reply> => (words ? searchHelp(words, context) : help(context)),
+      run: ({ words }, context): Reply | Promise<Reply> => (words ? helpOn(words, context) : help(context)),
     }),
     commands: subcommand({
       about: 'All commands, each with an example',
@@ -93,7 +86,9 @@ export const nines = command({
         if (!undoing)
           throw new Refusal(
             'changed-since',
-            "My last reply here changed nothing, so there's nothing to undo.",
+            context.asker.conversation
+              ? 'I can only take back my last reply here, and that has nothing to undo.'
+              : "Outside a thread I can't tell which change you mean. Press Undo under it.",
             '/nines help',
           )
         return undoing.call(undo.raw, context)
@@ -114,7 +109,12 @@ export const nines = command({
     }),
     ...entrySubcommands,
     ...quietSubcommands,
-    ...FOR_OLD_BUTTONS,
+    usage: subcommand({
+      about: 'How to type a command or one of its subcommands',
+      options: { call: needed(passage, 'A command, and maybe one of its subcommands') },
+      hidden: 'plumbing',
+      run: ({ call }, context): Reply | Promise<Reply> => usageOf(call, context) ?? searchHelp(call, context),
+    }),
   },
   asked: {
     help: [
@@ -139,6 +139,11 @@ export const nines = command({
     ],
     explain: ['explain the terms in this message', 'which terms does this message mention'],
   },
+  aliases: [
+    alias(['token', SHOW], '/nines token list'),
+    alias([['set', ''], ['timezone', 'tz'], REST], (name) => `/nines zone ${name}`),
+    alias([wordOf(['privacy', 'zone', 'reports', 'documents']), SHOW], (name) => `/nines ${name}`),
+  ],
   examples: [
     '/nines help',
     '/nines zone Europe/Berlin',
@@ -160,6 +165,13 @@ const overview = ({ typed }: Context): Block =>
     spans(bold('A daily quiz: '), code(typed('/quiz daily 09:00'))),
   ])
 
+/** "slo" and "slo log" get their usage, and other words are a question. */
+function helpOn(words: string, context: Context): Reply | Promise<Reply> {
+  const line = splitCommand(words, context.commands, '')
+  const isName = line && (line.rest === '' || typedNames(line.command).includes(line.rest))
+  return (isName && usageOf(`${line.command.name} ${line.rest}`, context)) || searchHelp(words, context)
+}
+
 /** Fits one screen of a phone. */
 function help(context: Context): HelpReply {
   return {
@@ -173,6 +185,8 @@ function help(context: Context): HelpReply {
         code('remember checkout is 99.9 over 30 days'),
         '\nAsk about me too: ',
         code('who can see our incidents?'),
+        `\nCommands: ${context.commands.map(({ name }) => context.typed(`/${name}`).split(' ')[0]).join(', ')}. Try `,
+        code(context.typed('/slo help')),
         context.model
           ? `\nMessages to me go to a language model (${context.model.name})${context.model.keepsMessages ? ', and I keep them for 30 days' : ''}. Commands don't, unless they ask it to read or write something.`
           : '',

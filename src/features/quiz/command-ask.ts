@@ -3,10 +3,10 @@
 // Answers are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
-import { quizCall } from '../../declarations/call.ts'
+import { quizCall, type Raw } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { needed, optional } from '../../declarations/option.ts'
-import { Refusal } from '../../declarations/refusal.ts'
+import { confirmation, quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
@@ -14,12 +14,22 @@ import { reportCall, showCall } from '../../replies/calls.ts'
 import { ifAnswered, TimeoutError, within } from '../../runtime/timeout.ts'
 import { plainText } from '../../values/literals.ts'
 import type { AnswerResult, CheckedAnswer } from './answer.ts'
+import { questionOf } from './bank.ts'
 import { postingProblem, withQuiz } from './command-context.ts'
-import { nextCall, practiceThread, SITTING, type Sitting, sittingIn } from './command-practice.ts'
-import type { WhyReply } from './command-why.ts'
+import {
+  answerCall,
+  nextCall,
+  ownPractice,
+  practiceThread,
+  SITTING,
+  type Sitting,
+  sittingIn,
+} from './command-practice.ts'
+import { type WhyReply, why } from './command-why.ts'
 import { type Focus, focus, requestOf, shortfallOf } from './focus.ts'
 import { questionLevel } from './levels.ts'
 import { optionWithReason, sourceBlock, workingBlocks } from './messages.ts'
+import { findOpenQuestion } from './open-question.ts'
 
 export const postedAnswer = z.strictObject({
   type: z.literal('quiz-posted'),
@@ -76,8 +86,8 @@ export const now = subcommand({
     if (posted.outcome === 'refused') {
       if (posted.reason === 'no-question')
         throw new Refusal('no-question', "I don't have any questions on that topic yet.", '/quiz now')
-      const why = `I can't post here (${posted.reason}). Check that I'm in this channel and allowed to send messages.`
-      throw new Refusal('barred', (await postingProblem(context)) ?? why, EXAMPLE)
+      const reason = `I can't post here (${posted.reason}). Check that I'm in this channel and allowed to send messages.`
+      throw new Refusal('barred', (await postingProblem(context)) ?? reason, EXAMPLE)
     }
     const { outcome } = posted
     const hasWishes = outcome === 'posted' && (wanted.level || wanted.subjects?.some(({ term }) => term))
@@ -107,6 +117,21 @@ const retiredQuestionRefusal = (): Refusal =>
     EXAMPLE,
   ).offering([{ label: 'Try another question', call: quizCall('practice') }])
 
+/** The arguments that a letter's button would have. Only the first answer counts, so it throws a Refusal that asks if in doubt. */
+async function onOpenQuestion(choice: string, context: Context): Promise<Raw> {
+  const practice = choice === 'none' && ownPractice(context)
+  const open = practice ? { practice } : await findOpenQuestion(context)
+  if ('practice' in open) return answerCall(open.practice, choice).raw
+  const call = quizCall('answer', { post: open.post.id, choice })
+  if (open.isSure) return call.raw
+  const question = questionOf(open.post, (await context.quiz()).bank)
+  if (!question) throw retiredQuestionRefusal()
+  throw confirmation(
+    `Is ${choice.toUpperCase()} your answer to ${quoted(question.ask, 120)}? For a practice question, press a letter under it.`,
+    call,
+  )
+}
+
 export const answer = subcommand({
   about: 'Answers a question',
   hidden: 'plumbing',
@@ -118,11 +143,15 @@ export const answer = subcommand({
     ...SITTING,
   },
   example: EXAMPLE,
-  async run({ choice, post, question, seed = '' }, context, raw): Promise<Reply> {
+  async run({ choice }, context, given): Promise<Reply> {
     const { asker } = context
     const optionIndex = ['A', 'B', 'C', 'D'].indexOf(choice.trim().toUpperCase())
-    const isPass = choice === 'none' && post === undefined
-    if (optionIndex < 0 && !isPass) throw new Refusal('not-a-choice', 'Pick A, B, C or D.', EXAMPLE)
+    const isPass = choice === 'none' && given.post === undefined
+    if (optionIndex < 0 && !isPass) throw new Refusal('not-a-choice', 'Pick A, B, C or D.', '/quiz answer B')
+    const isTyped = !given.post && !given.question
+    if (isTyped && isPass && ownPractice(context)?.isAnswered !== false) return why.call({}, context)
+    const raw = isTyped ? await onOpenQuestion(choice, context) : given
+    const { post, question, seed = '' } = raw
     const result = await withQuiz(context, async (quiz) => {
       const { answerPost, answerPractice } = await import('./answer.ts')
       if (post !== undefined) return answerPost(quiz, asker, post, optionIndex, asker.now)

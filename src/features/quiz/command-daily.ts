@@ -6,7 +6,7 @@ import type { Context } from '../../declarations/context.ts'
 import { type Args, needed, type Options, optional } from '../../declarations/option.ts'
 import { namesOf } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, person, text } from '../../declarations/reply.ts'
+import { bold, person, type Reply, text } from '../../declarations/reply.ts'
 import { goAhead, subcommand } from '../../declarations/subcommand.ts'
 import { dateText, nextDatesText } from '../../schedule/recurrence.ts'
 import { bareAnswer } from '../../values/answer.ts'
@@ -36,6 +36,7 @@ import {
   scheduleReply,
   summary,
 } from './schedule-reply.ts'
+import { announced, announcedChange } from './schedule-undo.ts'
 import { topics } from './topics.ts'
 
 const EXAMPLE = '/quiz daily 09:00 Europe/Berlin weekdays'
@@ -69,6 +70,7 @@ function scheduleSubcommand<const O extends Options>(
     // There's room for one pause, so another must not end it without a word.
     const isReplaced = old?.pause && wanted?.pause !== old.pause && (old.pause.from ?? wanted?.pause?.from)
     return {
+      old,
       wanted,
       replaced: [...replacedSettings(old, wanted), ...(isReplaced ? [old.pause] : [])],
       said: wanted && `${summary(wanted, context)}${isReplaced ? ' That cancels the pause that was set before.' : ''}`,
@@ -88,16 +90,17 @@ function scheduleSubcommand<const O extends Options>(
     overwrites: async (args, context, raw): Promise<Overwrite> => ({
       values: (await planned(args, context, raw)).replaced,
     }),
-    async run(args, context, raw) {
+    async run(args, context, raw): Promise<Reply> {
       const { asker } = context
-      const { wanted, said } = await planned(args, context, raw)
+      const { old, wanted, said } = await planned(args, context, raw)
       if (!wanted) return noScheduleReply(act, context)
       const schedule = await withQuiz(context, ({ store }) => saveSchedule(store, asker, wanted, asker.now))
       const problem = act === 'set' ? await postingProblem(context) : undefined
-      return scheduleReply(act, schedule, context, [
+      const reply = scheduleReply(act, schedule, context, [
         text(bold(act === 'resume' ? 'The quiz is on.' : act === 'set' ? 'Set.' : 'Done.'), ` ${said}`),
         ...(problem === undefined ? [] : [text(bold("I can't post here yet."), ` ${problem}`)]),
       ])
+      return announcedChange(reply, old, schedule, context)
     },
   })
 }
@@ -163,7 +166,7 @@ function changeNamed(
   // A pause with a reason is the bot's own, after failed posts, and a new schedule ends it.
   return withValues(args, old?.pause?.reason ? { ...old, pause: undefined } : old, context)
 }
-const CHANGE = { about: 'Changes the daily question here, and keeps what you leave out', example: EXAMPLE }
+const CHANGE = { about: 'Changes the daily question here, and keeps what you leave out', example: '/quiz time 10:00' }
 export const change = scheduleSubcommand({ ...CHANGE, hidden: 'askable', options: CHANGES }, 'set', changeNamed)
 /** "Change the quiz time" names no value, so the time is asked for. */
 export const move = scheduleSubcommand(
@@ -322,7 +325,7 @@ const skipping = {
       const next = (await nextDates(store, asker, old, asker.now, 4)).filter((each) => each.date !== post.date)
       return goAhead(`That skips only ${dateText(post.date)}.${nextDatesText(next.slice(0, 3))}`)
     }),
-  run: ({ day }: { readonly day?: Temporal.PlainDate | undefined }, context: Context) =>
+  run: ({ day }: { readonly day?: Temporal.PlainDate | undefined }, context: Context): Promise<Reply> =>
     withOwnSchedule(context, async (old, store) => {
       const { asker } = context
       if (!old) return noScheduleReply('skip', context)
@@ -332,7 +335,11 @@ const skipping = {
       // The reply to a sentence has its list of dates behind a button.
       const next = day && context.isInWords ? `.${nextDatesText(schedule.next)}` : ''
       const lead = text(bold('Skipped:'), ' ', ...occurrenceSpans(post, old.zone), next)
-      return scheduleReply('skip', schedule, context, [lead], post)
+      return announced(
+        scheduleReply('skip', schedule, context, [lead], post),
+        context,
+        quizCall('undo', { day: post.date }),
+      )
     }),
 } as const
 
@@ -354,15 +361,22 @@ export const off = subcommand({
   changes: true,
   options: {},
   example: '/quiz off',
+  effect: (_, context) =>
+    withOwnSchedule(context, (old) => {
+      if (!old) throw new Refusal('no-schedule', NO_SCHEDULE, EXAMPLE)
+      return { question: 'Should I stop the daily question here? Your scores stay.' }
+    }),
   overwrites: async (_, context): Promise<Overwrite> => ({
     values: await withOwnSchedule(context, (old) => replacedSettings(old)),
-    question: 'Should I stop the daily question here?',
   }),
-  async run(_, context) {
+  async run(_, context): Promise<Reply> {
     const { workspace, place } = context.asker
-    const was = await withOwnSchedule(context, (old, store) => old && store.schedules.remove(workspace, place))
-    return was
-      ? noScheduleReply('off', context, "I've stopped the daily question here and kept your scores.")
-      : noScheduleReply('off', context)
+    const was = await withOwnSchedule(
+      context,
+      async (old, store) => old && (await store.schedules.remove(workspace, place)) && old,
+    )
+    if (!was) return noScheduleReply('off', context)
+    const reply = noScheduleReply('off', context, "I've stopped the daily question here and kept your scores.")
+    return announcedChange(reply, was, undefined, context)
   },
 })

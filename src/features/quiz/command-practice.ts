@@ -3,12 +3,12 @@
 // The choice of a question is imported when it's used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
-import { type Call, quizCall } from '../../declarations/call.ts'
+import { type Call, defined, quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { type Args, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
-import { subcommand } from '../../declarations/subcommand.ts'
+import { readArgs, subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { reportCall } from '../../replies/calls.ts'
 import { choice } from '../../values/choice.ts'
@@ -51,6 +51,9 @@ export const sittingIn = ({ topics, level, count, only, answered, right }: Sitti
 /** Mistakes have a call without arguments, because only then is the reply kept out of a channel that has no private messages. */
 export const nextCall = (sitting: Sitting): Call =>
   sitting.only ? quizCall('mistakes') : quizCall('next', sittingIn(sitting))
+
+export const answerCall = (practice: Practice, choice: string): Call =>
+  quizCall('answer', { ...sittingIn(practice), question: practice.question, seed: practice.seed, choice })
 
 export interface ShownQuestion {
   readonly question: string
@@ -143,8 +146,12 @@ export const next = subcommand({
   about: 'Asks the next practice question',
   hidden: 'plumbing',
   options: SITTING,
-  example: EXAMPLE,
-  run: askNext,
+  example: '/quiz next',
+  run(args, context, raw): Promise<Reply> {
+    // A typed line doesn't carry the round and its topics, as a button does.
+    const going = Object.keys(raw).length === 0 && defined(sittingIn(ownPractice(context) ?? {}))
+    return going ? askNext(readArgs(SITTING, going, context), context, going) : askNext(args, context, raw)
+  },
 })
 
 export const mistakes = subcommand({

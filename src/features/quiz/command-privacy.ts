@@ -40,10 +40,17 @@ const act: typeof acts = {
   },
 }
 
+const QUESTIONS = {
+  off: 'Should I hide you from the boards?',
+  on: 'Should I show you on the boards again?',
+  delete: "Should I delete all that I store about you? That can't be undone.",
+}
+
 export const privacy = subcommand({
   about: 'Hides you from the boards (off), shows you again (on), or deletes what I store about you',
   options: { choice: { ...optional(act, 'off, on or delete'), needsPress: true } },
   example: '/quiz privacy off',
+  effect: ({ choice }) => choice && { question: QUESTIONS[choice.name] },
   async run({ choice }, context): Promise<Reply<z.infer<typeof privacyAnswer>>> {
     const { asker } = context
     const deleted = choice?.name === 'delete' ? await deleteData(context) : undefined

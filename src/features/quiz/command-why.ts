@@ -13,10 +13,11 @@ import { choice } from '../../values/choice.ts'
 import { plainText } from '../../values/literals.ts'
 import { questionOf } from './bank.ts'
 import { withQuiz } from './command-context.ts'
-import { lastAnswered, nextCall, ownPractice, type Practice } from './command-practice.ts'
+import { answerCall, lastAnswered, nextCall, ownPractice, type Practice } from './command-practice.ts'
 import { isDaily } from './due.ts'
 import { questionLevel } from './levels.ts'
 import { codeBlocks, optionWithReason, sourceBlock, workingBlocks } from './messages.ts'
+import { findOpenQuestion } from './open-question.ts'
 import { letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
 import type { Quiz } from './quiz.ts'
 import { MOST_POSTS, type RecentPosts, recentPosts } from './recent-posts.ts'
@@ -96,24 +97,40 @@ export const complain = subcommand({
 })
 
 export const stuck = subcommand({
-  about: "Helps somebody who doesn't know the answer to a posted question",
+  about: "Helps somebody who doesn't know the answer to a question",
   hidden: 'plumbing',
-  options: { post: needed(plainText('post', 60, EXAMPLE), 'Id of the post') },
+  options: { post: optional(plainText('post', 60, EXAMPLE), 'Id of the post (the open question by default)') },
   example: EXAMPLE,
   run: ({ post: id }, context): Promise<WhyReply> =>
     withQuiz(context, async ({ store, bank }): Promise<WhyReply> => {
-      const post = await store.posts.find(context.asker.workspace, id)
-      const question = post && questionOf(post, bank)
+      const meant = id ? { post: await store.posts.find(context.asker.workspace, id) } : await findOpenQuestion(context)
+      if ('practice' in meant) return practiceHint(meant.practice, bank, context)
+      const question = meant.post && questionOf(meant.post, bank)
       const { open } = await recentPosts(store, context)
       if (!question || !open.has(question.id)) return explain(question, [], context)
       const entry = context.library.entry(question.concept)
       // The entry's title could be the answer, so the button doesn't have it.
       return noExplanationReply(
-        text("Have a guess: any letter keeps your streak going, and I'll explain the answer in private."),
+        text(
+          "I won't give it away while it's open. Have a guess: any letter keeps your streak going, and I'll explain the answer in private.",
+        ),
         ...buttons([entry && context.button('Read up first', showCall(entry, 'card'))]),
       )
     }),
 })
+
+/** Rules out one wrong option. It's the same one each time, and its place says nothing about the right one. */
+function practiceHint(practice: Practice, bank: Quiz['bank'], context: Context): WhyReply {
+  const question = bank.byId(practice.question)
+  const options = question ? letteredOptions(shuffleOptions(question, practice.seed)) : []
+  const [wrong] = options.filter(({ right }) => !right).sort((a, b) => a.why.length - b.why.length)
+  if (!wrong) return explain(undefined, [], context)
+  const giveUp = context.button('Show the answer', answerCall(practice, 'none'))
+  return {
+    ...noExplanationReply(text(`Here's a hint: it isn't ${wrong.letter}.`), ...buttons([giveUp])),
+    private: true,
+  }
+}
 
 export const offerLevel = subcommand({
   about: 'Offers questions of another level, in private or for the channel',

@@ -5,6 +5,7 @@ import { quizCall, type SubcommandName } from '../../declarations/call.ts'
 import { command } from '../../declarations/command.ts'
 import { buttons, code, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import { ALIASES, USAGE } from './aliases.ts'
 import { answer, markAnswer, now, postedAnswer } from './command-ask.ts'
 import { change, daily, leaveOut, level, move, off, omit, pause, resume, show, skip } from './command-daily.ts'
 import { board, boardAnswer, me, reachedAnswer, topics, topicsAnswer } from './command-people.ts'
@@ -13,6 +14,7 @@ import { privacy, privacyAnswer } from './command-privacy.ts'
 import { complain, offerLevel, stuck, why, whyAnswer } from './command-why.ts'
 import { questionShown } from './messages.ts'
 import { scheduleAnswer } from './schedule-reply.ts'
+import { undo } from './schedule-undo.ts'
 
 const help = subcommand({
   about: 'Says what can be done with the quiz',
@@ -66,6 +68,7 @@ export const quiz = command({
     stuck,
     'offer-level': offerLevel,
     help,
+    undo,
   },
   asked: {
     show: [
@@ -129,6 +132,8 @@ export const quiz = command({
       'delete my quiz answers',
     ],
   },
+  aliases: ALIASES,
+  usage: USAGE,
   examples: [
     '/quiz daily 09:00 Europe/Berlin weekdays',
     '/quiz now availability',

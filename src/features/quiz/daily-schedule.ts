@@ -120,6 +120,18 @@ export async function skipPost(
   return { ...schedule, next }
 }
 
+/** Frees a date that somebody has skipped, unless its time has passed. Save the schedule afterwards, so that it's due then. */
+export async function unskipPost(
+  { posts }: Store,
+  { workspace, place }: InPlace,
+  date: string,
+  now: Temporal.Instant,
+): Promise<boolean> {
+  const ahead = await posts.ofPlace(workspace, place, { state: 'skipped', since: now.epochMilliseconds })
+  const post = ahead.find(({ key, reason }) => key === date && reason === ASKED)
+  return post !== undefined && posts.removeSkipped(workspace, post.id)
+}
+
 /** The topics of a stored schedule; empty means all. */
 export const topicsOf = ({ topics }: Pick<ScheduleRow, 'topics'>): readonly string[] =>
   topics.split(/[\s,;]+/).filter((topic) => topic !== '')

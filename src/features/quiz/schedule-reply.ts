@@ -3,7 +3,17 @@
 import { z } from 'zod'
 import { type Call, quizCall, type SubcommandName } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { type Block, buttons, code, list, type Reply, type Span, spans, text } from '../../declarations/reply.ts'
+import {
+  type Block,
+  buttons,
+  code,
+  compact,
+  list,
+  type Reply,
+  type Span,
+  spans,
+  text,
+} from '../../declarations/reply.ts'
 import { capitalized } from '../../format/text.ts'
 import type { Occurrence } from '../../schedule/recurrence.ts'
 import { DAYS } from '../../values/day.ts'
@@ -43,21 +53,47 @@ function topicsText(ids: readonly string[], library: Context['library']): string
   return ids.map((id) => library.topic(id)?.title ?? id).join(', ')
 }
 
-/** "One question at 09:00 in Europe/Berlin, weekdays, from all topics.", with a pause that's on or ahead. */
-export function summary(schedule: ScheduleInput, { library }: Context): string {
-  const { time, zone, days: on, topics: about, level, pause } = schedule
-  const names = topicsText(about, library)
-  const when = writeDays(on)
+const daysText = ({ days }: ScheduleInput): string =>
+  writeDays(days)
     .replace(/\b[a-z]{3}\b/g, capitalized)
     .replace('-', ' to ')
     .replaceAll(',', ', ')
-  const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} in ${zone}, ${when}, from ${names}.`
+
+const long = (day: Temporal.PlainDate): string => day.toLocaleString('en-GB', { dateStyle: 'long' })
+const through = (until: Temporal.PlainDate): string => `through ${long(until.subtract({ days: 1 }))}`
+
+const pauseDays = ({ pause, zone }: ScheduleInput): (Temporal.PlainDate | undefined)[] =>
+  [pause?.from, pause?.until].map((at) => at?.toZonedDateTimeISO(zone).toPlainDate())
+
+/** "One question at 09:00 in Europe/Berlin, weekdays, from all topics.", with a pause that's on or ahead. */
+export function summary(schedule: ScheduleInput, { library }: Context): string {
+  const { time, zone, topics: about, level, pause } = schedule
+  const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} in ${zone}, ${daysText(schedule)}, from ${topicsText(about, library)}.`
   if (!pause) return usual
-  const [from, until] = [pause.from, pause.until].map((at) => at?.toZonedDateTimeISO(zone).toPlainDate())
-  const long = (day: Temporal.PlainDate): string => day.toLocaleString('en-GB', { dateStyle: 'long' })
-  const end = until ? `through ${long(until.subtract({ days: 1 }))}` : 'until you resume it'
+  const [from, until] = pauseDays(schedule)
+  const end = until ? through(until) : 'until you resume it'
   if (from) return `${usual} Paused from ${long(from)} ${end}.`
   return `Paused${pause.reason ? `: ${pause.reason}` : ` ${until ? `until ${long(until)}` : end}`}. After that, ${usual.replace('One', 'one')}`
+}
+
+/** The old settings that a new schedule doesn't have, as in "09:00 in Europe/Berlin, weekdays". */
+export function replacedText(old: ScheduleInput, saved: ScheduleInput | undefined, { library }: Context): string {
+  function settings(schedule: ScheduleInput): string[] {
+    const { time, zone, topics, level, pause } = schedule
+    const [from, until] = pauseDays(schedule)
+    const paused = compact([pause ? 'paused' : 'no pause', from && `from ${long(from)}`, until && through(until)])
+    return [
+      `${time} in ${zone}`,
+      daysText(schedule),
+      topicsText(topics, library),
+      `${level} questions`,
+      paused.join(' '),
+    ]
+  }
+  const kept = saved ? settings(saved) : []
+  return settings(old)
+    .filter((each) => !kept.includes(each))
+    .join(', ')
 }
 
 /** When a post is due, in the zone of the schedule and in the reader's. */
@@ -87,13 +123,15 @@ export function scheduleReply(
       ...lead,
       ...(next.length > 0 ? [text('Coming up:'), list(next.map((each) => occurrenceSpans(each, zone)))] : []),
       ...buttons([
-        pause ? button(pause.from ? 'Cancel the pause' : 'Resume', 'resume') : button('Pause', 'pause'),
-        act === 'set' && on.length === DAYS.length
-          ? context.button(
-              'Weekdays only',
-              quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }),
-            )
-          : undefined,
+        // With Undo, that makes three.
+        pause
+          ? button(pause.from ? 'Cancel the pause' : 'Resume', 'resume')
+          : act === 'set' && on.length === DAYS.length
+            ? context.button(
+                'Weekdays only',
+                quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }),
+              )
+            : button('Pause', 'pause'),
         button('Ask one now', 'now'),
       ]),
     ],

@@ -10,6 +10,7 @@ import { imported } from '../slo/import/subcommands.ts'
 import { actionsAnswer, actionsSubcommand, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
+import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'
 import { continueIncident, separate } from './channel/continue.ts'
 import { afterReport } from './channel/find-same.ts'
 import { rememberReview } from './channel/remember.ts'
@@ -195,7 +196,10 @@ export const sloWithReviews = command({
     await updateTraces(turn, context)
   },
   drawReceipts,
-  reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),
+  aliases: ALIASES,
+  groups: GROUPS,
+  usage: USAGE,
+  reads: (line, names, clock): Call => readSloLine(line, sloWithReviews, names, clock),
   answer: z.union([
     ...(slo.answer as z.ZodUnion<Command['answer'][]>).options,
     reviewAnswer,

@@ -1,12 +1,14 @@
 // Reads what follows /slo on a typed line: picks the subcommand, and says how each subcommand of a review reads the values that have no name.
 
-import { asCall, type Call, homeCall, type SubcommandName, sloCall } from '../../declarations/call.ts'
+import { asCall, type Call, type SubcommandName, sloCall } from '../../declarations/call.ts'
 import { type Command, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { hasMention } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
+import { firstWord } from '../../typed/aliases.ts'
 import { noPlaceFor, readNamedOptions } from '../../typed/named-options.ts'
+import { isWholeSentence, nearestSubcommand, unknownSubcommand } from '../../typed/subcommand-names.ts'
 import { type Label, labelsIn } from '../../typed/tokenize.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
@@ -14,6 +16,7 @@ import { findName, nameKey, type SloName } from '../../values/slo-names.ts'
 import {
   COMMAND_WORDS,
   ENDED_WORDS,
+  isPeriodLike,
   LEDGER_READERS,
   leadingName,
   loggingOnce,
@@ -82,20 +85,14 @@ const READERS: Readers = {
 /** For these subcommands, the words that belong to no named option are free text, which may be pasted from anywhere. */
 const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 
-/** What a verb or a label stands for. Unlike `COMMAND_WORDS`, these may be the name of an SLO too. */
-function guessSubcommand(word: string, rest: string): readonly [string, string] | undefined {
-  if (['create', 'new', 'define', 'setup'].includes(word)) return ['set', rest]
-  const isOfAction = rest.toLowerCase().startsWith('action ')
-  if (ENDED_WORDS.includes(word) && /^#?\d+$/.test(rest)) return ['edit', `${rest} ${word}`]
-  if (ENDED_WORDS.includes(word)) return isOfAction ? ['line', `${rest} done`] : ['end', rest]
-  if (word === 'reopen') return isOfAction ? ['line', `${rest} open`] : ['edit', `${rest} reopen`.trim()]
+/** Reads a label such as "cause" as a note. Unlike `COMMAND_WORDS`, it may be the name of an SLO too. */
+function labelledNote(word: string, rest: string): readonly [string, string] | undefined {
   const label = word.replace(/:$/, '')
   const kind = kindOfLabel(label)
   if (!kind) return undefined
   const { incident, rest: text } = incidentFirst(rest)
   const which = incident ? `#${incident} ` : ''
-  if (kind === 'action' && ['', 'list', 'items'].includes(text)) return ['actions', which.trim()]
-  if (kind === 'action' && /^\d+(?![\w.])/.test(text)) return ['line', `${which}action ${text}`]
+  if (kind === 'action' && text === '') return ['actions', which.trim()]
   // Without its colon, a label such as "impact" or "timeline" may ask for something.
   if (text === '' || (label === word && !['action', 'todo', 'cause', 'fix', 'lesson'].includes(word))) return undefined
   return ['note', `${which}${label}: ${text}`]
@@ -113,7 +110,7 @@ function pickSubcommand(
   if (Object.hasOwn(COMMAND_WORDS, word)) return [COMMAND_WORDS[word] as string, rest]
   const subcommand = Object.hasOwn(subcommands, word) ? subcommands[word] : undefined
   const isSlo = slos.some(({ key }) => `${nameKey(line)} `.startsWith(`${key} `))
-  if (!subcommand || !isAskable(subcommand)) return (!isSlo && guessSubcommand(word, rest)) || ['show', line]
+  if (!subcommand || !isAskable(subcommand)) return (!isSlo && labelledNote(word, rest)) || ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
   // A subcommand that has no reader in `READERS` can only be typed with named options.
   return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
@@ -156,18 +153,24 @@ function isOption(
 const isNoAction = (text: string): boolean =>
   linesToKeep(text).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
 
+/** Whether a line without a subcommand is anything else than a name and a period. */
+function isUnknownVerb(line: string, command: Command, slos: readonly SloName[]): boolean {
+  const saved = leadingName(line, slos)?.text
+  if (labelsIn(line).length > 0 || line.startsWith('"') || isPeriodLike(line)) return false
+  const [word, rest] = saved === undefined ? firstWord(line) : ['', line.slice(saved.length).trim()]
+  // "shop" is more likely a service than a typo of "show".
+  if ((nearestSubcommand(command, word) ?? command.usual) !== command.usual) return true
+  return rest !== '' && !isPeriodLike(rest) && (saved === undefined || isWholeSentence(line))
+}
+
 /** Throws a Refusal if the line can't be read, or can be read in two ways. */
-export function readSloLine(
-  typed: string,
-  subcommands: Command['subcommands'],
-  names: readonly string[],
-  clock: Clock,
-): Call {
+export function readSloLine(typed: string, command: Command, names: readonly string[], clock: Clock): Call {
+  const { subcommands } = command
   const line = clean(typed).trim()
-  if (line.toLowerCase() === 'help') return homeCall('help')
   const slos = names.map((name) => ({ name, key: nameKey(name) }))
   if (line.toLowerCase() === 'list') return sloCall('list')
   const [name, values] = pickSubcommand(line, subcommands, slos)
+  if (values === line && isUnknownVerb(line, command, slos)) throw unknownSubcommand(command, line)
   const subcommand = subcommands[name] as Subcommand
   const reader = READERS[name as SubcommandName<'slo'>]
   try {

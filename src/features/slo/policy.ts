@@ -36,7 +36,14 @@ export const policy = subcommand({
   options: { text: optional(note, 'Your policy; "default" brings back the example') },
   example: '/slo policy No deploys on Fridays while a budget is gone.',
   effect: ({ text: given }) =>
-    given === undefined ? undefined : { question: `Should I save ${quoted(given, LONGEST)} as your policy?` },
+    given === undefined
+      ? undefined
+      : {
+          question:
+            given === DEFAULT
+              ? "Should I remove this channel's policy?"
+              : `Should I save ${quoted(given, LONGEST)} as your policy?`,
+        },
   async overwrites({ text: given }, context): Promise<Overwrite | undefined> {
     const stored = await loadPolicy(context)
     if (given === undefined || [DEFAULT, given].includes(stored)) return undefined
@@ -76,6 +83,8 @@ async function save(given: string, context: Context): Promise<Reply> {
   const custom = given.toLowerCase() === DEFAULT ? null : given
   await withStore(context, ({ slos }) => slos.setPolicy({ ...placeKey(asker), text: custom, setBy: asker.person }))
   const rule = await policyText(context)
-  const undo = context.button('Undo', sloCall('restore', { text: before, since: custom ?? DEFAULT }))
-  return { ...policyReply(rule), public: true, blocks: [text('Saved. ', rule), ...buttons([undo])] }
+  const undo = sloCall('restore', { text: before, since: custom ?? DEFAULT })
+  const lead = custom === null ? 'You have no policy of your own now. ' : 'Saved. '
+  const blocks = [text(lead, rule), ...buttons([context.button('Undo', undo)])]
+  return { ...policyReply(rule), public: true, blocks, thread: { undo } }
 }

@@ -52,13 +52,14 @@ export const tracker = subcommand({
       : given
         ? text('Actions get no links to a tracker any more.')
         : askForTracker(context)
+    const undo = current === before ? undefined : sloCall('tracker', { address: before ?? OFF })
     const row = [
       current && context.button('Create tickets', sloCall('actions', { as: 'tickets' })),
-      current !== before && context.button('Undo', sloCall('tracker', { address: before ?? OFF })),
+      undo && context.button('Undo', undo),
     ]
     return {
       // The channel's actions go to that address, so everybody should see who set it.
-      ...(given && { public: true }),
+      ...(given && { public: true, thread: { undo } }),
       blocks: [said, ...buttons(row)],
       answer: { type: 'tracker', address: current ?? null },
     }

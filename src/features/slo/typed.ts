@@ -308,6 +308,9 @@ function editCall(
 
 const PERIOD = /^(?:in|over|for|during|the|last|past|since|all|may|march|month|quarter)(?:\s|$)/i
 
+/** Whether a text begins as a period does. Its option says what's wrong with the rest. */
+export const isPeriodLike = (text: string): boolean => PERIOD.test(text) || isAllTime(text) || startsWithValue(text)
+
 function startsWithValue(text: string): boolean {
   const lead = text.slice(0, valuesIn(text)[0]?.from)
   return (

@@ -32,7 +32,7 @@ import { describeEffect, describeOverwrite, editReply } from './save-and-reply.t
 import { asGivenByModel, checkTimesAreClear, lineToDrafts, refuseFutureLines, timedLine } from './timed-line.ts'
 import { clockForOptions } from './zones.ts'
 
-const EXAMPLE = '/slo line action 1 done'
+const EXAMPLE = '/slo action done 1'
 
 /** Finds the lines that a name such as "action 2" can mean. `all` is set if it means all of them rather than one of them. */
 export function findLines(

@@ -1,0 +1,58 @@
+// The verbs of /concept: list, search, random, add and remove. The first alias that matches wins.
+
+import { ADD, type Alias, alias, EDIT, REMOVE, slot, TEXT, WORD } from '../../declarations/alias.ts'
+import { conceptCall } from '../../declarations/call.ts'
+import { firstWord, usageCall } from '../../typed/aliases.ts'
+import { isTermName } from './team-entries.ts'
+
+export const USAGE = [
+  '/concept cap',
+  '/concept cap vs pacelc',
+  '/concept two nodes both think they are the primary',
+  '/concept list',
+  '/concept search cache',
+  '/concept random',
+  '/concept add PDP = product detail page',
+  '/concept remove PDP',
+]
+
+const VERBS = ['list', 'ls', 'all', 'search', 'find', 'lookup', 'share', 'random', 'define', ...ADD, ...EDIT, ...REMOVE]
+const ENTRY = slot((text, { library }) => Boolean(library?.isName(text) || library?.teamTerm(text)))
+const TEAM_TERM = slot((text, { library }) => library?.teamTerm(text) !== undefined)
+
+/** Splits "PDP = product detail page", also at a colon, a dash or the end of a name in quotes. */
+function splitDefinition(text: string): { readonly name: string; readonly meaning: string } | undefined {
+  const [, name, meaning] = /^"?([^"=:]{1,60}?)(?:"? ?=|"?: |"? [-–] |" ) ?"?(.+?)"?$/.exec(text) ?? []
+  return name && meaning && isTermName(name) ? { name, meaning } : undefined
+}
+
+const DEFINITION = slot((text) => splitDefinition(text) !== undefined)
+const NEW_DEFINITION = slot(
+  (text, known) => DEFINITION.fits(text, known) && !ENTRY.fits(splitDefinition(text)?.name ?? '', known),
+)
+
+export const ALIASES: readonly Alias[] = [
+  alias([slot((text, known) => VERBS.includes(firstWord(text)[0]) && ENTRY.fits(text, known))], (term) =>
+    conceptCall('show', { term }),
+  ),
+  alias(
+    [
+      ['list', 'ls', 'all'],
+      ['all', 'topics', 'terms', ''],
+    ],
+    '/concept',
+  ),
+  alias([['list', 'share'], ENTRY], (term) => conceptCall('show', { term })),
+  alias([['search', 'find', 'lookup'], ['for', ''], TEXT], (term) => `/concept ${term}`),
+  alias(['random'], () => conceptCall('term-random')),
+  alias([['add', 'define'], NEW_DEFINITION], (text) => conceptCall('term-save', splitDefinition(text))),
+  alias([['define', ...ADD, ...EDIT], DEFINITION], (text) => conceptCall('term-offer', splitDefinition(text))),
+  alias([ADD, slot((text) => /^[\p{Lu}\d]{2,}$/u.test(text)), ['means', 'is', ''], TEXT], (name, meaning) =>
+    conceptCall('term-offer', { name, meaning }),
+  ),
+  alias([EDIT, TEAM_TERM], (name) => conceptCall('term-edit', { name })),
+  alias([[...REMOVE, 'forget'], TEAM_TERM], (name) => conceptCall('term-remove', { name })),
+  alias([['search', 'add', 'edit', 'remove', 'delete']], () => usageCall('concept')),
+  alias(['add', WORD], (name) => conceptCall('term-edit', { name })),
+  alias([['remove', 'delete'], WORD], (name) => conceptCall('term-remove', { name })),
+]

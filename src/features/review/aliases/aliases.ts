@@ -1,0 +1,149 @@
+// All aliases of /slo in the order in which they're tried, with those for SLOs and settings, and the lines that its help shows.
+
+import {
+  ADD,
+  type Alias,
+  alias,
+  EDIT,
+  HELP,
+  maybe,
+  REMOVE,
+  REST,
+  SHOW,
+  slot,
+  TEXT,
+  TURN_ON,
+  WORD,
+  wordOf,
+} from '../../../declarations/alias.ts'
+import { sloCall } from '../../../declarations/call.ts'
+import { firstWord, usageCall } from '../../../typed/aliases.ts'
+import { kindOfLabel } from '../../../values/review/kinds.ts'
+import { ACTIONS } from './action-verbs.ts'
+import { INCIDENTS } from './incident-verbs.ts'
+import { CLEAR, OWN_TEXT, QUOTED, SET, SETS, SLO, START, unlessSlo, VERB } from './words.ts'
+
+export const GROUPS = {
+  action: "Add, assign and close the actions of an incident's review",
+  incident: 'Start, end, correct and list incidents',
+}
+
+export const USAGE = [
+  '/slo',
+  '/slo set checkout 99.9 30d',
+  '/slo log checkout 14:02-14:49 30% database failover',
+  '/slo incident start checkout',
+  '/slo incident end checkout',
+  '/slo incident list',
+  '/slo action add Test the failover',
+  '/slo postmortem checkout',
+  '/slo set checkout 99.9 calendar month',
+  '/slo log checkout 20m yesterday',
+  '/slo log checkout since 14:02',
+  '/slo incident note rolled back',
+  '/slo incident edit last 57m',
+  '/slo incident remove last',
+  '/slo action list',
+  '/slo action done 1',
+  '/slo action assign 1 Mia',
+  '/slo action due 1 Friday',
+  '/slo action link 1 OPS-412',
+  '/slo action reopen 1',
+  '/slo action remove 1',
+  ...['policy', 'weekly', 'tracker'].flatMap((name) => [`/slo ${name} show`, `/slo ${name} remove`]),
+]
+
+/** Show, set and remove, before or after the name of something that a channel has one of. */
+const setting = (name: string, off: string): Alias[] => [
+  alias([name, VERB, HELP], () => usageCall('slo', name)),
+  alias([name, [...SHOW, ''], ['for', ''], maybe(SLO)], `/slo ${name}`),
+  alias([name, CLEAR], `/slo ${name} ${off}`),
+  alias([CLEAR, unlessSlo(wordOf([name]))], `/slo ${name} ${off}`),
+  alias([name, SLO, SHOW], `/slo ${name}`),
+  alias([name, maybe(SLO), CLEAR, ['all', 'it', ''], maybe(SLO)], () => ({ confirm: `/slo ${name} ${off}` })),
+  alias([name, VERB, maybe(SLO)], () => usageCall('slo', name)),
+  alias([name, SETS, OWN_TEXT], (_, value) => `/slo ${name} ${value}`),
+  alias([name, slot((text) => EDIT.includes(text)), TEXT], (_, value) => ({ confirm: `/slo ${name} ${value}` })),
+  alias(['set', unlessSlo(wordOf([name])), slot((text) => !/^\d/.test(text))], (_, value) => ({
+    confirm: `/slo ${name} ${value}`,
+  })),
+]
+
+const SETTINGS: readonly Alias[] = [
+  alias(['policy', [...SET, ''], QUOTED], (text) => sloCall('policy', { text: text.slice(1, -1) })),
+  alias(['policy', 'default'], '/slo policy default'),
+  alias(['weekly', 'end'], '/slo weekly off'),
+  alias(['weekly', TURN_ON], '/slo weekly resume'),
+  alias(['reminders', TURN_ON], '/slo reminders on'),
+  ...setting('policy', 'default'),
+  ...setting('weekly', 'off'),
+  ...setting('tracker', 'off'),
+  ...setting('reminders', 'off'),
+  // One word, a question or a request to see it is hardly a policy.
+  alias(
+    [
+      'policy',
+      slot((text, known) => WORD.fits(text, known) || text.endsWith('?') || SHOW.includes(firstWord(text)[0])),
+    ],
+    (text) => ({
+      confirm: `/slo policy ${text}`,
+      choices: { 'Show the policy': '/slo policy' },
+    }),
+  ),
+]
+
+/** A whole percentage such as "95%" is more likely the share that an incident hit. */
+const TARGET = slot((text) => /^9\d(?:[.,]\d+%?)?$/.test(text))
+const WINDOW = slot((text) => /^\d+[dw]$/.test(text))
+const VIEW = unlessSlo(wordOf(['actions', 'incidents', 'policy', 'weekly', 'tracker', 'report', 'postmortem']))
+
+const SLOS: readonly Alias[] = [
+  alias([[...EDIT, ''], SLO, ['target', 'to', ''], TARGET, maybe(WINDOW)], (name, target, window) => ({
+    confirm: sloCall('set', { name, target, window }),
+    ...(target.endsWith('%') &&
+      !window && { choices: { "It's the last incident's share": sloCall('edit', { name, share: target }) } }),
+  })),
+  alias([['set', ...EDIT], SLO, 'window', TEXT], (name, window) => ({ confirm: sloCall('set', { name, window }) })),
+  alias(
+    [SET, ['slo', 'target', ''], slot((text) => /^[\w-]+$/.test(text)), ['target', 'to', 'at', ''], TARGET, REST],
+    (...words) => `/slo set ${words.join(' ')}`,
+  ),
+  alias([['create', 'new', 'define', 'setup'], REST], (rest) => `/slo set ${rest}`),
+  alias([SHOW, VIEW], (name) => `/slo ${name}`),
+  alias([VIEW, unlessSlo(wordOf([...SHOW, ...ADD])), maybe(SLO)], (view, _, name) => `/slo ${view} ${name}`),
+  alias(
+    [SLO, wordOf(['actions', 'incidents', 'report', 'postmortem', 'deploy']), REST],
+    (name, view, rest) => `/slo ${view} ${name} ${rest}`,
+  ),
+  alias([SLO, wordOf(['log', 'end']), REST], (name, verb, rest) => ({ confirm: `/slo ${verb} ${name} ${rest}` })),
+  alias([SLO, 'help'], () => usageCall('slo')),
+  alias([SHOW, ['all', 'slos']], '/slo'),
+  alias([['ls', 'all']], '/slo list'),
+  alias([['view', 'get', 'info', 'check', 'budget'], maybe(SLO)], (name) => sloCall('show', { name })),
+  alias([SLO, [...SHOW, 'budget']], (name) => sloCall('show', { name })),
+  alias([SLO, 'history'], (name) => sloCall('incidents', { name })),
+  alias(['undo', ['last', '']], '/nines undo'),
+  alias(['search', TEXT], (text) => sloCall('similar', { text })),
+]
+
+/** What follows these would be stored, or taken for a name. */
+const TAKES_NAME_OR_TEXT = slot(
+  (text) =>
+    !text.endsWith(':') &&
+    (kindOfLabel(text) !== undefined ||
+      [...SET, ...START, 'define', 'setup', 'log', 'note', 'line', 'import', 'connect', 'forget'].includes(
+        text.toLowerCase(),
+      )),
+)
+
+export const ALIASES: readonly Alias[] = [
+  ...ACTIONS,
+  ...SETTINGS,
+  alias(['log', unlessSlo(wordOf(SHOW)), maybe(SLO)], (_, name) => `/slo incidents ${name}`),
+  alias([unlessSlo(TAKES_NAME_OR_TEXT), VERB, maybe(slot((text) => /^#?\d$/.test(text)))], (name) =>
+    usageCall('slo', name),
+  ),
+  alias(['note', [...SHOW, ...REMOVE], maybe(SLO), ['last', 'all', '']], () => usageCall('slo', 'note')),
+  ...INCIDENTS,
+  ...SLOS,
+]

@@ -1,0 +1,95 @@
+// Finds what a typed line means before its options are parsed: a request for its usage, or one of its command's aliases.
+
+import { type Guess, HELP, type Known, type Meaning, type Slot, type Step } from '../declarations/alias.ts'
+import { type Call, HOME, homeCall } from '../declarations/call.ts'
+import { type Command, type Commands, findCommand } from '../declarations/command.ts'
+import { nameKey } from '../values/slo-names.ts'
+import { subcommandNamed } from './subcommand-names.ts'
+
+export interface CommandLine {
+  readonly command: Command
+  /** All that follows the command's name. */
+  readonly rest: string
+  readonly hasSlash: boolean
+}
+
+/** Only an alias's last slot takes more words, so a paste is matched in linear time. */
+const LONGEST_SLOT = 6
+
+export function firstWord(text: string): readonly [word: string, rest: string] {
+  const [word = ''] = text.split(/\s/, 1)
+  return [word.toLowerCase(), text.slice(word.length).trimStart()]
+}
+
+const isGroup = ({ groups = {} }: Command, word: string): boolean => Object.hasOwn(groups, word)
+
+/** Splits "/slo log", "slo log", "/nines slo log" or "/incident list" after its command. Undefined if it names none. */
+export function splitCommand(line: string, commands: Commands, prefix: string): CommandLine | undefined {
+  const hasSlash = line.startsWith('/')
+  const [word, rest] = firstWord(line.slice(Number(hasSlash)))
+  const command = commands.find(({ name }) => [name, prefix + name].includes(word))
+  const owner = commands.find((each) => hasSlash && isGroup(each, word))
+  if (owner) return { command: owner, rest: line.slice(1), hasSlash }
+  if (command?.name !== HOME) return command && { command, rest, hasSlash }
+  const [second, after] = firstWord(rest.replace(/^\//, ''))
+  const other = second === HOME ? undefined : findCommand(commands, second)
+  return other ? { command: other, rest: after, hasSlash } : { command, rest, hasSlash }
+}
+
+const isSlot = (step: Step): step is Slot => typeof step === 'object' && 'fits' in step
+
+/** Whether a word names a subcommand or a group. */
+export const isDeclared = (command: Command, word: string): boolean =>
+  subcommandNamed(command, word) !== undefined || isGroup(command, word)
+
+/** Optional words may come before it. */
+const mayBeginWith = ([step = [], ...later]: readonly Step[], word: string): boolean =>
+  !isSlot(step) && ([step].flat().includes(word) || ([step].flat().includes('') && mayBeginWith(later, word)))
+
+export const usageCall = (command: string, word = ''): Call =>
+  homeCall('usage', { call: `${command} ${word.toLowerCase()}`.trim() })
+
+/** The call for a line that asks for help: "/slo help", "/slo log help" or "/slo help log". */
+export function helpCall({ command, rest }: CommandLine): Call | undefined {
+  const [first = '', second = '', third] = rest.toLowerCase().split(/\s+/, 3)
+  const isHome = command.name === HOME
+  if (HELP.includes(first) && [...HELP, ''].includes(second) && !third)
+    return isHome ? homeCall('help') : usageCall(command.name)
+  const isKnown = (word: string): boolean =>
+    isDeclared(command, word) || (command.aliases ?? []).some(({ steps }) => mayBeginWith(steps, word))
+  if (first === 'help') return !isHome && !third && isKnown(second) ? usageCall(command.name, second) : undefined
+  // After a few values it's still a flag, but a longer text may be about one.
+  if (/^(?:\S+ ){2,3}--help$/.test(rest) && isKnown(first)) return usageCall(command.name, first)
+  return !third && HELP.includes(second) && isKnown(first) ? usageCall(command.name, first) : undefined
+}
+
+/** The texts of the slots, if the steps match the whole text. */
+function match([step, ...later]: readonly Step[], text: string, known: Known): string[] | undefined {
+  if (step === undefined) return text === '' ? [] : undefined
+  if (!isSlot(step)) {
+    const [words, [word, rest]] = [[step].flat(), firstWord(text)]
+    const found = words.includes(word) ? match(later, rest, known) : undefined
+    return found ?? (words.includes('') ? match(later, text, known) : undefined)
+  }
+  const ends = [...text.matchAll(/\S+/g).take(LONGEST_SLOT)].map(({ index, 0: word }) => index + word.length)
+  for (const end of later.length === 0 ? [text.length] : [...ends.toReversed(), 0]) {
+    const value = text.slice(0, end)
+    const fits = value === '' ? step.isOptional : step.fits(value, known)
+    const others = fits && match(later, text.slice(end).trimStart(), known)
+    if (others) return [value, ...others]
+  }
+  return undefined
+}
+
+/** What the first alias that matches makes of a line. A stored name wins over a verb that is spelled the same. */
+export function resolveAlias({ command, rest }: CommandLine, known: Known): Meaning | Guess | undefined {
+  const key = `${nameKey(rest)} `
+  const beginsWithName = known.names.some((name) => key.startsWith(`${nameKey(name)} `))
+  for (const { steps, means } of command.aliases ?? []) {
+    const values = beginsWithName && mayBeginWith(steps, firstWord(rest)[0]) ? undefined : match(steps, rest, known)
+    if (values) return means(...values)
+  }
+  return undefined
+}
+
+export const isGuess = (meant: Meaning | Guess): meant is Guess => typeof meant === 'object' && !('form' in meant)
