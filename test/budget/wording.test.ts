@@ -106,6 +106,7 @@ test('what the help suggests works, one line after another', async () => {
     'error-budget',
     'slo',
     'help',
+    'help',
     'review-form',
     'help',
     'quiz-question',

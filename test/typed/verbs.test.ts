@@ -126,6 +126,8 @@ describe('a verb', () => {
     ['/slo set api 99 7d || /budget alerts api', /99% over 7 days/],
     ['/slo set api 99 7d || /budget api 10m', /90 minutes left/],
     ['/availability checkout with 5 dependencies', /99.98% for 99.9%/],
+    ['/budget checkout 500 of 2M', /1,500.*leaves out the incidents/s],
+    ['/incident declare sev1 checkout || /slo incidents sev1', /#2/],
     ['/concept status page', /^Status page/],
     ['/concept search cache', /^Cach/],
     ['/concept add PDP = product detail page || /concept pdp', /PDP: product detail page/],

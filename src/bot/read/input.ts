@@ -71,6 +71,12 @@ async function completeCommand(typed: Candidate, context: Context, lookups: Look
   return { act: 'call', ...(await fillIn(typed, context, lookups)) }
 }
 
+/** A calculation that is whole doesn't wait for the store. */
+function mayNameSlo({ call, ask, unread = [] }: Candidate, { commands }: Context): boolean {
+  const subcommand = findSubcommand(commands, call)
+  return Boolean(ask || unread[0] || (subcommand && missingOf(subcommand, call.raw).includes('target')))
+}
+
 /** Works out which call an input asks for. Throws a Refusal if the input can't be read. */
 export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
   const { asker } = context
@@ -117,7 +123,7 @@ async function readLine(
     const { readGuess } = await loadReader()
     const guessed = await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), split, context, lookups)
     if (guessed) return { act: 'call', ...guessed }
-  } else if (split?.hasSlash && split.command.calculates && (typed?.ask || typed?.unread?.[0])) {
+  } else if (split?.hasSlash && split.command.calculates && typed && mayNameSlo(typed, context)) {
     const named = await (await loadReader()).readWithSavedSlo(split, context, lookups)
     if (named) return { act: 'call', ...named }
   }

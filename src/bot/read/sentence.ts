@@ -7,6 +7,7 @@ import type { Message } from '../../declarations/message.ts'
 import { analyse } from '../../english/analyse.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
+import { withObjective } from '../../english/slo/saved-target.ts'
 import { helpOnCommand } from '../../english/sources/help.ts'
 import { check, type Decision } from '../../english/understand.ts'
 import type { CommandLine } from '../../typed/aliases.ts'
@@ -57,7 +58,8 @@ export async function readWithSavedSlo(
   const bare = withArguments(typed.call, { target: undefined })
   const filled = await check({ ...typed, call: bare, steps: [] }, 'typed', analyse('', only), only)
   if (filled.call.command === 'slo') return { ...filled, call: withArguments(filled.call, { name: slo.name }) }
-  return filled.call.raw.target ? filled : undefined
+  const readings = [`That leaves out the incidents that are logged on ${slo.name}.`]
+  return filled.call.raw.target ? filled : { ...typed, call: withObjective(typed.call, slo), readings }
 }
 
 /** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */

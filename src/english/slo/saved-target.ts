@@ -47,6 +47,12 @@ function onLedger(call: Call, clock: Clock): Call | undefined {
   }
 }
 
+/** Gives a calculation an SLO's target, and its window unless one was typed. */
+export const withObjective = (call: Call, slo: SloRow): Call => ({
+  ...call,
+  raw: { window: windowAsTyped(slo), ...call.raw, target: slo.target },
+})
+
 const TYPED: Rule = {
   name: 'a command takes the saved SLO',
   after: ['typed'],
@@ -57,7 +63,7 @@ const TYPED: Rule = {
     if (!slo || call.command !== 'budget' || target !== undefined || !/^(?:left|burn|paged|alerts)$/.test(call.form))
       return undefined
     if (call.form !== 'left') {
-      const whole = { ...call, raw: { window: windowAsTyped(slo), ...call.raw, target: slo.target } }
+      const whole = withObjective(call, slo)
       return second ? undefined : { call: await withWhatIsLeft(whole, slo, context), unread }
     }
     if (Object.keys(others).length > 0) return undefined

@@ -103,6 +103,9 @@ const SLOS: readonly Alias[] = [
     ...(target.endsWith('%') &&
       !window && { choices: { "It's the last incident's share": sloCall('edit', { name, share: target }) } }),
   })),
+  alias(['set', unlessSlo(wordOf(['target', 'default'])), TARGET, REST], (...words) => ({
+    confirm: `/slo set ${words.join(' ')}`,
+  })),
   alias([['set', ...EDIT], SLO, 'window', TEXT], (name, window) => ({ confirm: sloCall('set', { name, window }) })),
   alias(
     [SET, ['slo', 'target', ''], slot((text) => /^[\w-]+$/.test(text)), ['target', 'to', 'at', ''], TARGET, REST],

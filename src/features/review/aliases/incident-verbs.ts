@@ -18,7 +18,7 @@ import {
 import { sloCall } from '../../../declarations/call.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { usageCall } from '../../../typed/aliases.ts'
-import { bareSeverity } from '../../../values/review/severity.ts'
+import { prioritiesIn, severitiesIn } from '../../../values/review/severity.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { ENDED_WORDS } from '../../slo/typed.ts'
 import { DONE, NUMBER, SLO, START, unlessSlo, VERB } from './words.ts'
@@ -26,7 +26,9 @@ import { DONE, NUMBER, SLO, START, unlessSlo, VERB } from './words.ts'
 /** Without a time, it begins now. */
 function startLine(name: string, rest: string): string {
   const [first] = valuesIn(rest).filter(({ kind }) => kind === 'time' || kind === 'range')
-  if (!first) return `/slo log ${name} since now ${rest.replace(/^"([^"]*)"$/, ': $1')}`
+  // Right after "now", a severity would pass for a part of a phrase.
+  const now = [...severitiesIn(rest), ...prioritiesIn(rest)].some(({ from }) => from === 0) ? 'now,' : 'now'
+  if (!first) return `/slo log ${name} since ${now} ${rest.replace(/^"([^"]*)"$/, ': $1')}`
   return `/slo log ${name} ${first.kind === 'time' && first.from === 0 ? 'since ' : ''}${rest}`
 }
 
@@ -42,8 +44,9 @@ const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
 const starts = (...verb: Alias['steps']): Alias[] => [
   alias([...verb, maybe(SLO), ['is', ''], ['down', ''], ['now', '']], (name) => startLine(name, '')),
   alias([...verb, ['on', 'for', ''], SLO, ['at', ''], TEXT], startLine),
-  alias([...verb, slot((text) => bareSeverity(text) !== undefined), SLO, REST], (severity, name, rest) =>
-    startLine(name, `${severity} ${rest}`),
+  alias(
+    [...verb, slot((text) => severitiesIn(text)[0]?.to === text.length && !text.includes(' ')), SLO, REST],
+    (severity, name, rest) => startLine(name, `${severity} ${rest}`),
   ),
   alias([...verb, TEXT], (rest) => mayStart('', rest)),
 ]
