@@ -23,17 +23,17 @@ import { checkPrometheus } from './prometheus-doctor.ts'
 /** Prints the findings as they come. Resolves to the exit code. */
 export async function doctor(): Promise<number> {
   let problems = 0
-  let readsThreads = true
-  for await (const { about, ok, says, fix } of check()) {
+  let allFine = 'Everything looks good.'
+  for await (const { about, ok, says, fix, isWarning } of check()) {
+    const passed = isWarning ? 'check' : 'ok   '
     process.stdout.write(
-      `${ok ? 'ok   ' : 'WRONG'}  ${about}: ${says}\n${fix === undefined ? '' : `       -> ${fix}\n`}`,
+      `${ok ? passed : 'WRONG'}  ${about}: ${says}\n${fix === undefined ? '' : `       -> ${fix}\n`}`,
     )
     if (!ok) problems++
-    if (about === 'Threads' && fix) readsThreads = false
+    if (isWarning) allFine = 'Nothing is broken, but look at the lines marked "check".'
+    if (about === 'Threads' && fix)
+      allFine = "Nothing is broken, but I can't answer from what people write to each other."
   }
-  const allFine = readsThreads
-    ? 'Everything looks good.'
-    : "Nothing is broken, but I can't answer from what people write to each other."
   process.stdout.write(`\n${problems === 0 ? allFine : `${plural(problems, 'problem')} to fix.`}\n`)
   return problems === 0 ? 0 : 1
 }
@@ -42,7 +42,8 @@ export async function doctor(): Promise<number> {
 async function* check(): AsyncGenerator<Finding> {
   // main.ts has already refused an older one.
   yield fine('Node', `${process.versions.node} (needs ${OLDEST_NODE} or later)`)
-  for (const says of readEnvFile().warnings) yield wrong('Configuration', says, 'Correct the file')
+  // Nines runs with such a file, and the value may be meant, so a script that checks the exit code goes on.
+  for (const says of readEnvFile().warnings) yield { ...fine('Configuration', says), isWarning: true }
   for (const says of misspeltVariables()) yield wrong('Configuration', says, 'Rename it or unset it')
   let config: Config
   try {

@@ -8,6 +8,8 @@ export interface Finding {
   readonly says: string
   /** What to do, if something is wrong or could be better. */
   readonly fix?: string
+  /** It works, but may not be what was meant. */
+  readonly isWarning?: boolean
 }
 
 export const fine = (about: string, says: string): Finding => ({ about, ok: true, says })

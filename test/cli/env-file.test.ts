@@ -56,7 +56,8 @@ test('what only a shell would understand gets a warning with its line, and stays
   const { cwd, stderr } = runWith(lines.join('\n'), ['ask', '/slo set checkout 99.9'])
   const { stdout, status } = runWith(lines.join('\n'), ['doctor'])
 
-  expect([named(stderr), named(stdout), status]).toEqual([['1', '2', '5'], ['1', '2', '5'], 1])
+  expect([named(stderr), named(stdout), status]).toEqual([['1', '2', '5'], ['1', '2', '5'], 0])
+  expect(stdout).not.toContain('Everything looks good')
   expect(stderr).not.toContain('big disk')
   expect(existsSync(join(cwd, 'store # big disk/nines.db'))).toBe(true)
 })
