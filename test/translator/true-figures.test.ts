@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { checked } from './checked.ts'
 
 const facts =
-  '900 requests a day, 1.8 TB at 150 MB/s, 70ms apart, p95 of 2s. 99.94% and 99.99397% available, budget 43.2 minutes'
+  '900 requests a day, 1.8 TB at 150 MB/s, 70ms apart, p95 of 2s. 99.94% and 99.99397% available, budget 43.2 minutes, 1,296 minutes a year'
 const uncheckedIn = (text: string) => checked(text, { facts, isAnswer: true }).unchecked
 
 test.each([
@@ -25,6 +25,17 @@ test.each([
   "I'd promise 99.5%, which allows {= 30d * 0.5% as minutes}.",
   'You could lower your SLO to 99.5% or 99%.',
   '99.9%, because that leaves room.',
+  'Three nines is fine, 99.99% is not.',
+  'That meets 99.9% but not 99.95%.',
+  "That's below 99.95%.",
+  '99.99% needs a second region.',
+  'At 99.5%, you get {= 30d * 0.5% as minutes}.',
+  "I'd set your SLO at 99.5%.",
+  '{= 99.9% as target} geht, {= 99.9999 as target} nicht. 99,9 % erlaubt {= 365d * 0.1% as hours}.',
+  'Höchstens 99,94 % und 1.296 Minuten.',
+  'Soit 1 296 minutes.',
+  'A month has {= 30 * 24 * 60} minutes.',
+  'Use a 28-day window.',
 ])('“%s” is backed', (text) => {
   expect(checked(text, { facts, isAnswer: true })).toMatchObject({ unchecked: [], faults: [] })
 })
@@ -43,6 +54,23 @@ test.each([
   ['That leaves {= 43.2 - 30 as minutes}.', '13.2 minutes'],
   ['That took {= 30 / 43.2 as percent}.', '69%'],
   ['It cost {= 900 * 47 as money}.', '42,300'],
+  ['It cost {= 9 * 730} euros.', '6,570'],
+  ['It was down for {= 30} minutes.', '30'],
+  ['Es bleiben {= 43.2 - 30} Minuten.', '13.2'],
+  ['It was down for {= 3 * 60 as minutes}.', '180 minutes'],
+  ['It was down for {= 43.2 + 5 * 9 as minutes}.', '88.2 minutes'],
+  ['The outage lasted 7 days.', '7 days'],
+  ['You have 43.2 minutes. Your backups are kept for 90 days.', '90 days'],
+  ['You promise 99.5% to customers.', '99.5%'],
+  ['Your monthly checkout availability SLO of 99.5% allows more.', '99.5%'],
+  ['The 99.5% SLO you have allows that.', '99.5%'],
+  ['That misses the 99.5% target.', '99.5%'],
+  ["I'd say 99% of users failed.", '99%'],
+  ['You could see 99 errors. 1% of users failed.', '1%'],
+  ['Your SLO is {= 99.5% as target}.', '99.5%'],
+  ['Nehmt {= 99.7% as target}.', '99.7%'],
+  ['Euer SLO ist 99,5 %.', '99,5 %'],
+  ['可用性は97.3%です。', '97.3%'],
 ])('“%s” is named', (text, figure) => {
   expect(uncheckedIn(text)).toEqual([figure])
 })

@@ -8,7 +8,7 @@ import { cut, listText } from '../../format/text.ts'
 import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
-import { isCommonFactor, recommendedTargets } from './common-figures.ts'
+import { isCommonFactor, makesWindow, weighedTargets } from './common-figures.ts'
 import { type KnownFigures, knownFigures } from './figures.ts'
 import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins } from './origins.ts'
 import type { Round } from './prompt.ts'
@@ -92,11 +92,20 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
 function checkSums(sums: readonly Sum[], known: KnownFigures) {
   const sound: string[] = []
   const invented: string[] = []
-  for (const { operands, factors = operands, isCost, result, unrounded } of sums) {
+  for (const { operands, factors = operands, costs = [], result, unrounded } of sums) {
     const unbacked = operands.filter((operand) => !known.hasOperand(operand, sound))
     // Constants alone make no cost.
-    const hasBasis = !isCost || unbacked.length < operands.length
-    const unknown = unbacked.filter((each) => !(hasBasis && factors.includes(each) && isCommonFactor(each)))
+    const baseless = costs
+      .filter(
+        (term) =>
+          term.some((each) => unbacked.includes(each)) &&
+          !makesWindow(term) &&
+          !term.some((each) => known.isGiven(each, sound)),
+      )
+      .flat()
+    const unknown = unbacked.filter(
+      (each) => baseless.includes(each) || !factors.includes(each) || !isCommonFactor(each),
+    )
     invented.push(...unknown)
     if (unknown.length === 0) sound.push(...compact([result, unrounded]))
   }
@@ -145,7 +154,8 @@ export function checkRound(
   const lostCommand = words.includes(LEFT_OUT)
   const madeUp = [...addresses].flatMap(([address, origin]) => (origin === 'new' ? address : []))
   const { isAdapted, warnings } = checkCommands(blocks, origins, evidence.documents !== undefined)
-  const known = knownFigures([facts, ...(isAnswer ? recommendedTargets(words) : [])].join('\n'))
+  const marked = sums.flatMap(({ isTarget, result }) => (isTarget && result) || [])
+  const known = knownFigures([facts, ...(isAnswer ? weighedTargets(words, marked) : [])].join('\n'))
   const results = sums.flatMap(({ result }) => result ?? [])
   const { sound, invented } = checkSums(sums, known)
   const missing = known.missingFrom(words, [...results, ...sound], isAnswer)

@@ -1,4 +1,4 @@
-// The figures that a language model may use without a source: the calendar's, small counts, and a usual target that it recommends.
+// The figures that a language model may use without a source: the calendar's, small counts, and a usual target that it weighs.
 
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -24,8 +24,13 @@ export function isCommonFactor(operand: string): boolean {
   )
 }
 
-/** Nobody takes one of these for the length of an outage. */
 export const isWindowLength = (seconds: number): boolean => WINDOW_DAYS.includes(seconds / 86_400)
+
+/** Whether these multiply to a window in seconds, minutes or hours, as 30 * 24 * 60 does. */
+export function makesWindow(operands: readonly string[]): boolean {
+  const product = operands.reduce((all, each) => all * Number(each.replaceAll(',', '')), 1)
+  return [1, 60, 3600].some((unit) => isWindowLength(product * unit))
+}
 
 const USUAL_TARGETS = ['99', '99.5', '99.9', '99.95', '99.99', '99.995', '99.999', '99.9999']
 
@@ -34,39 +39,57 @@ export const isUsualTarget = (percent: string): boolean => USUAL_TARGETS.include
 const ADVISING =
   wordSet(`would d should could recommend suggest propose promise offer commit aim try pick choose consider start go
   instead safer better realistic sensible allows`)
+/** Right before a target, these compare something with it. */
+const COMPARING = wordSet('meet meets miss misses clears below above under than not for')
+/** Right after a target, these make it the subject. */
+const JUDGING = wordSet('is isn needs means takes gives leaves requires')
 const OWNING = wordSet('your our their its s current today')
 const STATING = wordSet('is are re was were has have had ve been')
 /** "Your SLO of 99.5%" has its owner this many words before the figure. */
 const LEAD_WORDS = 3
+/** "You promise 99.5%" and "your monthly checkout SLO of 99.5%". */
+const OWNED_BEFORE = /(?:^(?:\w+ )?(?<!if )(?:you|we) (?:promise|offer)|\b(?:y?our|the)\b.* (?:sl[oa]|target) of)$/
+/** "99.5% is your SLO", "the 99.5% SLO you have" and "99% of users". */
+const OWNED_AFTER =
+  /^(?:is (?:y?our|what|the (?:sl[oa]|target|current))|(?:sl[oa]|target) (?:that )?(?:you|we) have|of (?:the )?(?:users|customers|budget))\b/
 
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? []
 
-/** Whether the words before a target say that somebody has it. "Lower your SLO to" and "a better one is" don't. */
-function isStated(before: string): boolean {
-  const all = wordsIn(before.split('%').at(-1) ?? '')
-  const lead = all.slice(-LEAD_WORDS)
-  if (OWNING.has(lead.at(-1) ?? '')) return true
-  if (['to', 'be'].includes(lead.at(-1) ?? '') || lead.some((word) => ADVISING.has(word))) return false
-  return lead.some((word) => OWNING.has(word) || STATING.has(word))
+/** Whether the words around a target say that somebody has it. "Lower your SLO to" and "a better one is" don't. */
+function isStated(before: readonly string[], after: readonly string[]): boolean {
+  const lead = before.slice(-LEAD_WORDS)
+  const last = lead.at(-1) ?? ''
+  if (OWNING.has(last) || OWNED_BEFORE.test(before.join(' ')) || OWNED_AFTER.test(after.join(' '))) return true
+  if (['to', 'be'].includes(last) || COMPARING.has(last) || before.includes('set')) return false
+  return !lead.some((word) => ADVISING.has(word)) && lead.some((word) => OWNING.has(word) || STATING.has(word))
 }
 
-/** The usual targets that a text recommends, and nowhere states as a fact. It only knows English, so any other stays unchecked. */
-export function recommendedTargets(text: string): string[] {
+const isWeighed = (before: readonly string[], [next = '']: readonly string[]): boolean =>
+  COMPARING.has(before.at(-1) ?? '') || JUDGING.has(next) || before.join(' ') === 'at'
+
+/**
+ * The usual targets that a text recommends or compares with, and nowhere states as a fact.
+ * @param marked those that the model wrote "as target", which is the only way to tell outside English
+ */
+export function weighedTargets(text: string, marked: readonly string[]): string[] {
   const mentions = text.split(/[.,:!?;](?:\s|$)|\n/).flatMap((clause) =>
     scan(clause)
-      .filter(({ kind }) => ['percent', 'nines', 'number'].includes(kind))
-      .map(({ kind, value, from }) => ({
-        target: (kind === 'number' ? value : value * 100).toFixed(6),
-        isFact: isStated(clause.slice(0, from)),
-        // "99.9%, because…" answers "which one would you pick?".
-        isAdvice:
-          (text.startsWith(`${clause}, because`) && !clause.includes(' ')) ||
-          wordsIn(clause).some((word) => ADVISING.has(word)),
-      })),
+      .filter(({ kind, value }) => ['percent', 'nines'].includes(kind) || (kind === 'number' && value > 99))
+      .map(({ kind, value, from, to }) => {
+        const [before, after] = [wordsIn(clause.slice(0, from).split('%').at(-1) ?? ''), wordsIn(clause.slice(to))]
+        return {
+          target: Number((kind === 'number' ? value : value * 100).toFixed(6)),
+          isFact: isStated(before, after),
+          // "99.9%, because…" answers "which one would you pick?".
+          isAdvice:
+            (text.startsWith(`${clause}, because`) && !clause.includes(' ')) ||
+            isWeighed(before, after) ||
+            wordsIn(clause).some((word) => ADVISING.has(word)),
+        }
+      }),
   )
-  return [...Map.groupBy(mentions, ({ target }) => target)].flatMap(([target, all]) =>
-    isUsualTarget(target) && all.some(({ isAdvice }) => isAdvice) && !all.some(({ isFact }) => isFact)
-      ? `${target}%`
-      : [],
-  )
+  return [...Map.groupBy(mentions, ({ target }) => target)].flatMap(([target, all]) => {
+    const isMeant = marked.includes(`${target}%`) || all.some(({ isAdvice }) => isAdvice)
+    return isUsualTarget(String(target)) && isMeant && !all.some(({ isFact }) => isFact) ? `${target}%` : []
+  })
 }

@@ -44,6 +44,14 @@ const COSTS = ['length', 'percent', 'part', 'nines', 'money']
 
 const isWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && isWindowLength(value)
 
+/** "27,000 requests in 30 days" and "a 28-day window" name a period to count in, but "it lasted 7 days" is a claim. */
+function isPeriod(amount: ScannedValue, words: string): boolean {
+  if (!isWindow(amount)) return false
+  const end = /[.!?]\s|\n/
+  const rest = `${words.slice(0, amount.from).split(end).at(-1)} ${words.slice(amount.to).split(end)[0]}`
+  return /\d|window|rolling|budget|\bSLO/i.test(rest)
+}
+
 /** Reads a time of day. People leave out the "pm", so "2:05" may be 14:05, but "02:05" can't. */
 const timeFigure = (text: string): Figure => ({
   ...figure('time', Math.floor(minutesOf(text))),
@@ -110,8 +118,14 @@ function backs(known: Figure, { unit, value, rounding, mayBeAfternoon }: Figure)
 /** In "in 2025 $702", the scanner would give the sign to the number before it. */
 const BEFORE_MONEY = /(?<=\d) (?=[$€£¥]\d)/g
 
+/** These scripts put no space before a figure, which would then pass for a part of a name. */
+const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Thai}]/gu
+/** 1,296 as German or French writes it. */
+const GROUPED = /(?<![\d.,])[1-9]\d{0,2}(?:[.\p{Zs}]\d{3})+(?!\d)/gu
+
 const withoutNames = (text: string): string =>
   text
+    .replace(UNSPACED, ';')
     .replace(WITH_SLASHES, (day) => '_'.repeat(day.length))
     .replace(NAME, (name) => '_'.repeat(name.length))
     .replace(BEFORE_MONEY, ';')
@@ -171,6 +185,8 @@ export interface KnownFigures {
   missingFrom(text: string, results?: readonly string[], isAnswer?: boolean): string[]
   /** Whether a sum may use this number, length or time. */
   hasOperand(operand: string, results: readonly string[]): boolean
+  /** The same, but not for a mere constant. */
+  isGiven(operand: string, results: readonly string[]): boolean
 }
 
 /**
@@ -227,15 +243,19 @@ export function knownFigures(material: string): KnownFigures {
       (amount.kind === 'number' && isRoundedResult(amount)) ||
       isCopied(amount) ||
       isDistance(amount, words, all)
-    const words = withoutNames(text)
+    const words = withoutNames(text).replace(GROUPED, (number) =>
+      isWritten(Number(number.replace(/\D/g, '')), 0) && !isWritten(Number(number), 0)
+        ? number.replace(/\D/g, ',')
+        : number,
+    )
     return scan(words).flatMap((amount) => (isChecked(amount, words) && !isBacked(amount) ? amount.text : []))
   }
 
-  function hasOperand(operand: string, results: readonly string[]): boolean {
+  function isGiven(operand: string, results: readonly string[]): boolean {
     const isBackedWith = (more: readonly string[]): boolean =>
       missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), more, (amount) => !isWindow(amount)).length === 0
     // Most operands are backed without the results, and scanning the results again for each operand would be slow.
-    return CONSTANTS.includes(operand) || isBackedWith([]) || isBackedWith([...new Set(results)])
+    return isBackedWith([]) || isBackedWith([...new Set(results)])
   }
 
   return {
@@ -243,8 +263,10 @@ export function knownFigures(material: string): KnownFigures {
       missingFrom(
         text,
         results,
-        (amount, words) => (!isAnswer || (COSTS.includes(amount.kind) && !isWindow(amount))) && isFigure(amount, words),
+        (amount, words) =>
+          (!isAnswer || (COSTS.includes(amount.kind) && !isPeriod(amount, words))) && isFigure(amount, words),
       ),
-    hasOperand,
+    hasOperand: (operand, results) => CONSTANTS.includes(operand) || isGiven(operand, results),
+    isGiven,
   }
 }

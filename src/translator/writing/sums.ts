@@ -6,6 +6,7 @@ import { aboutShare, plural } from '../../format/numbers.ts'
 import * as exact from '../../math/rational.ts'
 import { type Ratio, ratio } from '../../math/rational.ts'
 import { budgetFactor } from '../../replies/balance-lead.ts'
+import { scan } from '../../values/scan/scan.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 
 /** What a time without a day or a zone is read against. */
@@ -25,8 +26,10 @@ export interface Sum {
   readonly operands: readonly string[]
   /** The operands that only count or convert. Any other is itself a length, a time or a cost. */
   readonly factors?: readonly string[]
-  /** It gives a length, a time, money or a share of a budget. */
-  readonly isCost?: boolean
+  /** If it gives a length, a time, money or a share of a budget, the operands of each thing that it adds up. */
+  readonly costs?: readonly (readonly string[])[]
+  /** The model says that it only recommends this target, or compares with it. */
+  readonly isTarget?: boolean
   /** The result before rounding. The model doesn't see how Nines rounds, so it goes on with digits of its own. */
   readonly unrounded?: string | undefined
 }
@@ -155,6 +158,8 @@ const FORMATS: Readonly<Record<string, (amount: Ratio, zone: string) => string>>
   estimate: (amount) => withCommas(exact.toPrecision(amount, 2)),
   money: (amount) => roundedAmountText(amount, 2).replace(/\.\d$/, '$&0'),
   percent: percentText,
+  target: (amount) =>
+    `${exact.toFixed(exact.compare(amount, exact.ONE) > 0 ? amount : exact.mul(amount, ratio(100)), 8)}%`,
   seconds: (amount) => `${roundedAmountText(exact.mul(amount, ratio(60)), 3)} seconds`.replace(/^(1 \w+)s$/, '$1'),
   minutes: minutesText,
   hours: hoursText,
@@ -174,6 +179,24 @@ function unroundedText({ amount, times }: Value, format: string): string | undef
 const isFactor = (at: number, tokens: readonly string[]): boolean =>
   ['*', '/'].includes(tokens[at - 1] ?? '') || tokens[at + 1] === '*'
 
+/** The operands between the plus and minus signs that stand outside brackets. */
+function termsOf(tokens: readonly string[]): string[][] {
+  const terms: string[][] = [[]]
+  let depth = 0
+  for (const token of tokens) {
+    depth += Number(token === '(') - Number(token === ')')
+    if (depth === 0 && ['+', '-'].includes(token)) terms.push([])
+    else if (/^\d/.test(token)) terms.at(-1)?.push(token)
+  }
+  return terms
+}
+
+/** Whether the text makes a length or money of the sum between `from` and `to`, as in "{= 5 * 9} minutes". */
+function hasUnit(text: string, from: number, to: number): boolean {
+  const [first] = scan(`${text[from - 1] ?? ''}15${text.slice(to, to + 12)}`)
+  return first?.kind === 'length' || first?.kind === 'money'
+}
+
 function print({ amount, times }: Value, wanted: string, calendar: Calendar): string {
   const [format = '', zoneName] = (wanted || (times === 1 ? 'time' : 'number')).split(/ +(?:in +)?/)
   const zone = zoneName === undefined ? calendar.zone : zoneNamed(zoneName)
@@ -186,7 +209,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   return FORMATS[format]?.(amount, zone) ?? ''
 }
 
-function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string): Sum {
+function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string, isAmount: boolean): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
   const [expression = '', format = ''] = written
@@ -205,11 +228,19 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
     const result = print(value, format, sumCalendar)
     const shown = isOfBudget ? aboutShare(value.amount) : result
     const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
-    const isCost = isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
+    const isCost = isAmount || isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
     const terms = isCost ? tokens.filter((_, at) => !isFactor(at, tokens)) : []
     const factors = operands.filter((operand) => !terms.includes(operand))
     const unrounded = unroundedText(value, format)
-    return { written, result: factor.endsWith('times') ? factor : shown, operands, factors, isCost, unrounded }
+    return {
+      written,
+      result: factor.endsWith('times') ? factor : shown,
+      operands,
+      factors,
+      costs: isCost ? termsOf(tokens) : [],
+      isTarget: format === 'target',
+      unrounded,
+    }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     return { written, fault: error.message, operands }
@@ -228,9 +259,13 @@ export function withSums(
   isBudget: IsBudget = () => false,
 ): { readonly text: string; readonly sums: readonly Sum[] } {
   const sums: Sum[] = []
-  const filled = text.replace(SUM, (_, written: string, of: string = '') => {
+  const filled = text.replace(SUM, (_, written: string, of: string = '', at: number) => {
     const tooMany = { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
-    sums.push(sums.length < MOST_SUMS ? workOut(written, calendar, isBudget, of) : tooMany)
+    sums.push(
+      sums.length < MOST_SUMS
+        ? workOut(written, calendar, isBudget, of, hasUnit(text, at, at + written.length))
+        : tooMany,
+    )
     const result = sums.at(-1)?.result ?? NO_RESULT
     return result.endsWith('times') ? result : result + of
   })

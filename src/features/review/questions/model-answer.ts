@@ -54,7 +54,7 @@ export const countedFor = ({ lookups }: Written): Counted | undefined =>
   lookups.findLast(({ counted }) => counted)?.counted
 
 // Every further wish here becomes a paragraph that nobody has asked for.
-const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates.
+const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates, and a target that you only suggest or compare with as {= 99.5% as target}.
 If it asks for a change that hasn't been made, propose all calls for it, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
