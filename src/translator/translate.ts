@@ -218,7 +218,9 @@ async function requestCalls(
   // In a team's thread, catching up is a summary.
   const sumsUp =
     wanted.some((each) => callName(each) === CATCH_UP) && model.mayWrite && (await isTeamThread(readerContext.context))
-  const needsWords = sumsUp || (model.mayWrite && terms.length > 0)
+  // A text for somebody explains its term by itself.
+  const hasText = wanted.some((each) => callName(each) === 'slo write')
+  const needsWords = sumsUp || (model.mayWrite && terms.length > 0 && !(hasText && review.incidents.length === 0))
   const ask = wanted.find((each) => ASKS.includes(callName(each))) ?? (needsWords ? ASK : undefined)
   const others = wanted.filter((each) => ![TERM, ...ASKS, sumsUp && CATCH_UP].includes(callName(each)))
   const isAnswered = ask !== undefined && model.mayWrite

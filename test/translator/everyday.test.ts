@@ -91,6 +91,20 @@ describe('an answer', () => {
     expect(sum).toMatchObject({ requests: 2, answer: { budgetSeconds: 1296, words: '21.6 minutes.' } })
   })
 
+  test("keeps its sum's fields if the model looks up something else", async () => {
+    const reply = await openTalk().ask(PROMISE, CHAIN, calls('budget left target=99.99'), wrote('No.'))
+
+    expect(reply.answer).toMatchObject({ type: 'composition', words: 'No.' })
+  })
+
+  test.each(['slo ask', 'slo write for=leadership'])('is the report itself if %s fails', async (call) => {
+    const talk = openTalk()
+    await talk.say(HISTORY)
+    const reply = await talk.ask('^3 lines on November for leadership', `slo report period=November; ${call}`, 400)
+
+    expect(reply.answer.type).toBe('slo-report')
+  })
+
   test('on two terms has the fields of their comparison', async () => {
     const reply = await openTalk().ask(
       'rto vs rpo, I always mix them up',
@@ -107,6 +121,7 @@ describe('an answer', () => {
     ['is 12 minutes down ok at 99.5?', 'budget left target=99.5 outages=12m', 400],
     ['is 12 minutes down ok at 99.5?', 'budget left target=99.5 outages=12m; slo ask', 400],
     ['is 12 minutes down ok at 99.5?', 'slo ask', 400],
+    ['explain split brain to my PM', 'slo write for=PM', 400],
   ])('to “%s” is the one without a model, if that fails after %s', async (message, written, failure) => {
     const [reply, without] = [await openTalk().ask(message, written, failure), await openChat().say(message)]
 
@@ -194,6 +209,21 @@ describe('a text for somebody', () => {
     model.says(wrote('Neu anmelden.'))
     await talk.press(reply.tokenOf('Shorter'))
     expect(model.requests[0]?.[1]).toContain('dem Kunden')
+  })
+
+  test.each([
+    ['tell customers that we rotate keys on Sunday', 'slo write for=customers', false],
+    ['tell customers that vault moves to Dublin', 'slo write for=customers name=vault', false],
+    ['explain split brain to a customer', 'concept answer term="split brain"; slo write for=customers', false],
+    ['can you write a short status update for our customers please', 'slo write for=customers', true],
+    ['tell customers about the outage, and be humble', 'slo write for=customers', true],
+    ['schreib den Kunden etwas zum letzten Ausfall', 'slo write for=customers incident=last', true],
+  ])('“%s” only sees the last incident if it is about that', async (message, written, isAbout) => {
+    const talk = openTalk()
+    await talk.say('/slo set vault 99.9 || /slo log vault yesterday 09:00-09:20 payroll leak')
+    const { material, requests } = await talk.ask(`^${message}`, written, wrote('Hello.'))
+
+    expect([material.includes('payroll'), requests]).toEqual([isAbout, 2])
   })
 
   test('may open a conversation, but a postmortem still needs an outage', async () => {

@@ -6,7 +6,7 @@ import type { Context } from '../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { formOf, hasFile, type Reply } from '../../declarations/reply.ts'
-import { loadTalk, opensConversation } from '../../declarations/team-thread.ts'
+import { isTeamThread, loadTalk, opensConversation } from '../../declarations/team-thread.ts'
 import { asksYesOrNo } from '../../english/yes-or-no/question.ts'
 import { MODEL_FAILED, writerOf } from '../../replies/model-words.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
@@ -32,6 +32,9 @@ const FINAL = ['not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 
 const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
 export const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
+/** A text without an outage, for which Nines has no words of its own. */
+export const isUnwritten = (answered: TurnResult): boolean =>
+  callName(answered) === 'slo write' && answered.event.code === 'not-known'
 const isReport = (answered: TurnResult): boolean =>
   callName(answered) === 'slo report' && hasFile(answered.outcome.reply)
 export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
@@ -115,8 +118,10 @@ const quotesNothing = ({ answer }: Reply): boolean =>
 
 /** If the model has failed, a figure is still the answer, and the failure only its caveat. */
 function withoutWords(made: readonly TurnResult[], context: Context): readonly TurnResult[] {
-  const failed = made.find((each) => isAsk(each) && (isRefused(each) || quotesNothing(each.outcome.reply)))
-  const figure = made.findLast((each) => onlyReads(each, context) && !isRefused(each))
+  const failed = made.find(
+    (each) => isUnwritten(each) || (isAsk(each) && (isRefused(each) || quotesNothing(each.outcome.reply))),
+  )
+  const figure = made.findLast((each) => isReport(each) || (onlyReads(each, context) && !isRefused(each)))
   if (!failed || !figure || !context.model?.failure()) return made
   const notice = caveat(MODEL_FAILED)
   return made.filter((each) => each !== failed).map((each) => (each === figure ? addParts(each, notice) : each))
@@ -161,7 +166,10 @@ export async function withWords(
   const { words, documents, doubts } = reply.answer
   const hasFigures = (each: TurnResult): boolean =>
     !isNoAnswer(each) && each.outcome.reply.answer.type !== 'review-offer'
-  const figures = asked.whole?.lookedUp ?? (read.findLast(hasFigures) ?? done.at(-1))?.outcome.reply.answer
+  const own = read.findLast(hasFigures)
+  // Only in a team's thread does a lookup know more than the message's own call.
+  const keepsOwn = own && !isRefused(own) && !made.includes(asked) && !(await isTeamThread(context))
+  const figures = (keepsOwn ? undefined : asked.whole?.lookedUp) ?? (own ?? done.at(-1))?.outcome.reply.answer
   const allDoubts = figures?.doubts ? [...figures.doubts, ...(doubts ?? [])] : doubts
   const fields = 'draft' in reply.answer ? reply.answer : (figures ?? reply.answer)
   const report = read.find(isReport)?.request?.call

@@ -17,7 +17,7 @@ import { declineHeldCalls, dependsOn, hold, type QueuedCall, releaseHeldCalls } 
 import { heldUpText, leftOutText } from '../thread/waiting-text.ts'
 import type { Request } from '../turn/input.ts'
 import { addParts, type CallRequest, candidatesOf, type TurnResult, unlessBug } from '../turn/turn.ts'
-import { hasWords, isAsk, isRefused, withWords } from './answering.ts'
+import { hasWords, isAsk, isRefused, isUnwritten, withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
@@ -213,7 +213,8 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)
   }
-  const isUnanswered = translation && context.model?.failure() && run.made.every(isEmptyAsk)
+  const isUnanswered =
+    translation && context.model?.failure() && run.made.every((each) => isEmptyAsk(each) || isUnwritten(each))
   // A model that has failed isn't asked again, so the built-in reader answers.
   if (isUnanswered) return withOtherCalls(await make(undefined, context.thread), context, make)
   const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)

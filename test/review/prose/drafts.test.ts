@@ -191,7 +191,7 @@ describe('a wish', () => {
     const reply = await chat.say(`draft the ${reader} text, and note and mention: ${text}`)
 
     expect(reply.text).toContain('It was down.')
-    expect(reply.labels).toContain('Undo')
+    expect(reply.labels).toContain(reader === 'managers' ? 'Undo the lesson' : 'Undo')
     expect((await chat.say('/slo review')).answer.lines).toContainEqual(expect.objectContaining({ kind, text }))
   })
 

@@ -13,6 +13,8 @@ import { shortened } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { plainText } from '../../../values/literals.ts'
+import { isSubject } from '../../documents/query.ts'
+import { hasAnyOf, termsOf } from '../../documents/terms.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { answerInWords } from '../questions/model-answer.ts'
@@ -102,13 +104,26 @@ function taskFor(
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
+const namesIncident = hasAnyOf('incident, outage, downtime, down, failure, happened, apology')
+const ORDERING = `write draft give make need send tell explain summary summarize summarise update status page note notice text message
+  email short brief two three line sentence paragraph`
+
+/** "An update for customers" can only be on an incident, but "tell customers that we rotate keys" has a subject of its own. */
+function hasOwnSubject(message: string, { raw }: Call): boolean {
+  const ordering = termsOf(compact([ORDERING, raw.for, raw.name]).join(' '))
+  const isOwn = (word: string): boolean =>
+    isForCustomers(word) && termsOf(word).some((term) => isSubject(term) && !ordering.includes(term))
+  return !namesIncident(message) && message.split(/[\s\p{P}]+/u).some(isOwn)
+}
+
 /**
  * The review that a text is about. Asked for in words, a text needs none: in a conversation on something else it's about that, and
  * not about the channel's last incident.
  */
-async function reviewFor(which: Which, isInWords: boolean, context: Context, call: Call): Promise<Review> {
-  const isNamed = call.raw.incident ?? which.name ?? context.thread.subject?.slo
-  if (!isInWords || isNamed || hasOwnReview(context)) return findReview(which, context, call)
+async function reviewFor(which: Which, message: string | undefined, context: Context, call: Call): Promise<Review> {
+  if (!message || call.raw.incident || hasOwnReview(context)) return findReview(which, context, call)
+  if (hasOwnSubject(message, call)) return threadReview(context)
+  if (which.name ?? context.thread.subject?.slo) return findReview(which, context, call)
   // What the message's other calls have found, such as a month's report, never reaches a text for outsiders.
   const isOfResults = context.exchange?.results[0] && !isForCustomers(call.raw.for ?? MANAGERS)
   if (isOfResults || !(await opensConversation(context))) return threadReview(context)
@@ -170,7 +185,7 @@ export const writeSubcommand = subcommand({
     const writer = writerOf(context)
     if (!writer) return inOwnWords('off', name, meant, context)
     const message = context.isInWords && !isPostmortem(inside) ? context.exchange?.message : undefined
-    const record = await reviewFor(meant, message !== undefined, context, sloCall('write', raw))
+    const record = await reviewFor(meant, message, context, sloCall('write', raw))
     const { guessedReview } = context
     const hasOutage = record.incidents.length > 0 || guessedReview !== undefined
     // Only the message says what such a text is about, so its buttons carry that as a wish.
