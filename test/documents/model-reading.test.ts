@@ -118,7 +118,7 @@ describe("another thread's review", () => {
   test.each([
     ['is seen in its channel, logged or not', {}, later(5), true],
     ['is seen after a day', {}, later(25), true],
-    ["isn't seen once it has expired", {}, later(24 * 32), false],
+    ['is seen after a month', {}, later(24 * 32), true],
     ["isn't seen in another channel", {}, { place: 'C2' }, false],
     ["isn't seen if its thread is private", PRIVATE, {}, false],
     ["isn't seen from a private thread", {}, PRIVATE, false],

@@ -58,11 +58,13 @@ function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
   if (other && isVerdict(call) && (isSeveral || hasOwn || hasOwnReview(context))) {
     const label = `Don't count the ${other.open ?? (other.kind === 'talk' ? 'later messages' : 'outage')} (${outageText(other, all[0].logged.clock)})`
     return ranked(
-      'first',
+      'last',
       context.answerButton(cut(label, 70), sloCall('count-listed', { review: other.key, counts: 'no' })),
     )
   }
-  return isSeveral || hasOwn ? list : ranked('first', ...settlingButtons(first, context))
+  const [log, dismiss] = settlingButtons(first, context)
+  // People press the first button, so that's never the one that drops an outage.
+  return isSeveral || hasOwn ? list : ranked(log ? 'first' : 'last', log, dismiss)
 }
 
 const OF_A_GUEST = "The deploy gate and other threads won't know of this until a member logs it."

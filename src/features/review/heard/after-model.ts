@@ -79,7 +79,10 @@ export async function buttonsUnder(reply: Reply, guess: Copy | undefined, contex
   if (isDismissed && !earlier[0]) return []
   const base = (!isDismissed && counted) || { record: stored, review: stored }
   const { record, review, open } = await withEarlierCounts(base, earlier, context)
-  const loggable = findLoggable(review, record)
+  // People may have told of its end since it was last counted.
+  const { countedAt = 0, settledAt = 0 } = context.thread
+  const isStale = !counted && isRunning(review) && lastChange(await loadTalk(context)) > Math.max(countedAt, settledAt)
+  const loggable = findLoggable(review, record).map((each) => (isStale ? { ...each, isOpen: true } : each))
   if (loggable[0] || open[0]) return logButtons(loggable[0] ? loggable : open, review, context)
   if (review.incidents[0]) {
     const hasNewLines =
@@ -87,7 +90,7 @@ export async function buttonsUnder(reply: Reply, guess: Copy | undefined, contex
     return [hasNewLines && context.answerButton(ADD_LINES, sloCall('add-lines'))]
   }
   // Nothing has been counted yet, so the form has the built-in reader's guess.
-  const guessed = guess && (guess.isOutage || mayBeOutage(guess.heard)) ? findLoggable(guess.review) : []
+  const guessed = guess && !isUntimedRetro(guess) && (guess.isOutage || mayBeOutage(guess.heard)) ? findLoggable(guess.review) : []
   return guess
     ? logButtons(
         guessed.map((each) => ({ ...each, isOpen: true })),

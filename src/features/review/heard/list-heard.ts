@@ -61,6 +61,7 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
   const hasMember = items.some(({ isApp, isOutsider }) => !isApp && !isOutsider)
   // A language model's count is better than any guess.
   if (from === undefined || !hasMember || context.thread.countedAt || !(await mayList(context))) return
+  if (isUntimedRetro({ items, heard })) return
   const seenAt = heard.lastReport?.at ?? from
   if (record.incidents.some(({ number, clocked }) => number > 0 || clocked)) {
     const isStored = review.incidents.every((each) => record.incidents.some((old) => haveSamePhases(old, each)))

@@ -96,7 +96,7 @@ export async function listen(
   const isPlainReport =
     start?.isTyped && start.source === heard.report && mentionsIn(start.source.text, await loadSlos(context))[0]
   const isOutage =
-    Boolean(isPlainReport && items.length <= 3) ||
+    Boolean(isPlainReport && heard.ends[0]?.source !== start.source && items.length <= 3) ||
     (heard.chance >= IS_OUTAGE && heard.report !== undefined) ||
     thread.wasHeard === true ||
     isUnderReview(review, thread)

@@ -105,9 +105,8 @@ export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Loggin
   const incidents = unloggedIncidents(review).filter(isMeant)
   const { slo } = affectedService(review, incidents[0])
   if (!incidents[0]) {
-    const isUpdate = saved.changed && loggedIncidents(saved.receipts?.[0]?.before ?? review)[0]
     const lack = !review.incidents[0] && caveat("I can't log it without an end, so it stays unconfirmed.")
-    return { ...withParts(saved, lack), nextCalls: isUpdate ? [] : compact([lines]) }
+    return { ...withParts(saved, lack), nextCalls: compact([lines]) }
   }
   if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
   // That call asks for the SLO, or says why this channel can't log on it.

@@ -36,6 +36,10 @@ const LEEWAY_MS = 2 * HOUR_MS
 
 const saysRetro = ({ text }: Said): boolean => words(text).some((word) => NAMES_OF_A_RETRO.includes(word))
 
+/** A retro talks about trouble all the time, so only a typed start says when an outage was. */
+export const isUntimedRetro = ({ items, heard }: { readonly items: readonly Said[]; readonly heard: Heard }): boolean =>
+  !heard.starts[0]?.isTyped && items.slice(0, 1).some(saysRetro)
+
 const dayOfTime = (at: number, { zone }: Clock): string => `${localOf(at, zone).toPlainDate()}`
 
 /** "Last night" goes on past midnight. */
