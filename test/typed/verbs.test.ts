@@ -109,6 +109,10 @@ describe('a verb', () => {
     ['/slo start checkout 16:50 || /incident resolve', /Ended #2.*10 minutes/],
     ['/incident note rolled back', /rolled back/],
     ['/incident edit 1 25m', /18 → 25 minutes/],
+    ['/slo incident 1 details', /#1 on checkout.*18 minutes/],
+    ['/slo incident 1 severity 2 || /slo incidents sev2', /#1/],
+    ['/incident note bad deploy || ^/slo incident search deploy', /#1.*bad deploy/],
+    ['/slo action assign 1 Mia || /slo action assigned to Mia', /Add a canary/],
     ['/slo history', /#1: 18 minutes/],
     ['/slo edit checkout 30%', /Share 100% → 30%/],
     ['/slo set checkout target 99.5', /Changed: checkout is 99.5%/],
@@ -141,6 +145,22 @@ describe('a verb', () => {
     ['/slo how much is left?', /25 minutes left/],
   ])('does what it says: %s', async (lines, wanted) => {
     expect((await (await openTeam()).say(lines)).text).toMatch(wanted)
+  })
+
+  test.each([
+    ['/slo action add 1 write runbook', /Action 2: write runbook/],
+    ['/slo action replace 2 disks', /Action 2: replace 2 disks/],
+    ['/slo incident 1 root cause expired cert', /cause: expired cert/i],
+    ['/slo incident assign 1 Mia', /Mia/],
+    ['/slo incident 1 resolve', /17:00/],
+    ['/slo incident 1 delete', /Removed/],
+  ])('next to a number waits for a yes: %s', async (line, wanted) => {
+    const team = await openTeam()
+    const before = team.stored()
+    await team.say(line)
+    expect(team.stored()).toBe(before)
+    expect((await team.agree(line)).text).toMatch(wanted)
+    expect(team.stored()).not.toBe(before)
   })
 
   const VERBS =

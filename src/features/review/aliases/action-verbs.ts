@@ -20,7 +20,7 @@ import { usageCall } from '../../../typed/aliases.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { isTicket } from '../../../values/review/ticket.ts'
 import { ENDED_WORDS } from '../../slo/typed.ts'
-import { DONE, NUMBER, OWN_TEXT, SETS, SLO, unlessSlo, VERB } from './words.ts'
+import { DONE, NUMBER, OWN_TEXT, SETS, SLO, SMALL_NUMBER, unlessSlo, VERB } from './words.ts'
 
 const ACTION = ['action', 'actions', 'todo']
 /** An action's number only counts within its incident. */
@@ -69,9 +69,15 @@ export const ACTIONS: readonly Alias[] = [
   alias([ACTION, OF_INCIDENT, [...SHOW, 'items', ''], maybe(FILTER)], (which, only) => `/slo actions ${which} ${only}`),
   alias([ACTION, [...SHOW, ''], SLO], (name) => sloCall('actions', { name })),
   alias([ACTION, SHOW, ['for', ''], PERSON], (owner) => `/slo actions ${owner}`),
+  alias([ACTION, [...SHOW, ''], ['assigned', 'owned'], ['to', 'by'], PERSON], (owner) => `/slo actions ${owner}`),
   alias([ACTION, SHOW, NUMBER], '/slo actions'),
   alias(['actions', DONE], '/slo actions done'),
   alias([ACTION, OF_INCIDENT, VERB, maybe(NUMBERS), [...HELP, 'all', 'last', '']], () => usageCall('slo', 'action')),
+  alias([ACTION, SETS, SMALL_NUMBER, TEXT], (_, number, text) => ({
+    question: `Is ${number} the incident's number?`,
+    confirm: `/slo note #${number} action: ${text}`,
+    choices: { "It's part of the action": `/slo note action: ${number} ${text}` },
+  })),
   alias([ACTION, OF_INCIDENT, SETS, OWN_TEXT], (which, _, text) => `/slo note ${which} action: ${text}`),
   alias(['actions', SETS, TEXT], (verb, text) => `/slo note action: ${verb} ${text}`),
   alias([ADD, unlessSlo(wordOf(ACTION)), slot((text) => !/^\d/.test(text))], (_, text) => `/slo note action: ${text}`),
@@ -87,6 +93,7 @@ export const ACTIONS: readonly Alias[] = [
   // These look like a verb that doesn't exist, or one whose values are in another order.
   ...[
     [WORD, maybe(NUMBER)],
+    [slot((text) => /^\p{Ll}+$/u.test(text)), slot((text) => /^#?\d\d? /.test(text))],
     [slot((text) => [...SHOW, ...DONE, ...REMOVE].includes(text)), slot((text) => text.split(' ').length < 3)],
     [wordOf(['assign', 'due', 'link', 'mark']), slot((text) => /(?<!\S)\d\d?(?!\S)/.test(text))],
   ].map((steps) =>

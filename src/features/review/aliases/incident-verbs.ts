@@ -18,10 +18,11 @@ import {
 import { sloCall } from '../../../declarations/call.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { usageCall } from '../../../typed/aliases.ts'
+import { kindOfLabel } from '../../../values/review/kinds.ts'
 import { prioritiesIn, severitiesIn } from '../../../values/review/severity.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { ENDED_WORDS } from '../../slo/typed.ts'
-import { DONE, NUMBER, SLO, START, unlessSlo, VERB } from './words.ts'
+import { DONE, NUMBER, SLO, SMALL_NUMBER, START, unlessSlo, VERB } from './words.ts'
 
 /** Without a time, it begins now. */
 function startLine(name: string, rest: string): string {
@@ -40,6 +41,8 @@ const mayStart = (name: string, rest = ''): Guess => ({
 const INCIDENT = ['incident', 'incidents', 'outage']
 const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
+const FIELD = wordOf(['severity', 'lead', 'title'])
+const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */
 const starts = (...verb: Alias['steps']): Alias[] => [
   alias([...verb, maybe(SLO), ['is', ''], ['down', ''], ['now', '']], (name) => startLine(name, '')),
@@ -82,7 +85,7 @@ export const INCIDENTS: readonly Alias[] = [
   alias([['stop', 'done'], OR_INCIDENT, maybe(SLO)], (name) => ({ confirm: `/slo end ${name}` })),
   alias([['incident', ''], 'reopen', OR_INCIDENT, REST], (rest) => `/slo edit ${rest} reopen`),
   alias(['incident', ['note', ...EDIT], VERB], () => usageCall('slo', 'incident')),
-  alias([INCIDENT, 'note', slot((text) => /^\d{1,2}$/.test(text)), TEXT], (number, text) => ({
+  alias([INCIDENT, 'note', SMALL_NUMBER, TEXT], (number, text) => ({
     question: `Is ${number} the incident's number?`,
     confirm: `/slo note #${number} ${text}`,
     choices: { "It's part of the note": `/slo note ${number} ${text}` },
@@ -93,7 +96,8 @@ export const INCIDENTS: readonly Alias[] = [
   alias([INCIDENT, 'note', REST], (rest) => `/slo note ${rest}`),
   alias([INCIDENT, 'edit', REST], (rest) => `/slo edit ${rest}`),
   alias(['edit', 'incident', REST], (rest) => `/slo edit ${rest}`),
-  alias(['incident', wordOf(['severity', 'lead', 'title']), TEXT], (option, value) => `/slo edit ${option}=${value}`),
+  alias(['incident', WHICH, FIELD, TEXT], (which, option, value) => `/slo edit ${which} ${option}=${value}`),
+  alias(['incident', FIELD, TEXT], (option, value) => `/slo edit ${option}=${value}`),
   alias([INCIDENT, REMOVE, maybe(SLO), maybe(WHICH)], (name, incident) => ({
     confirm: sloCall('remove', { name, incident }),
   })),
@@ -113,5 +117,16 @@ export const INCIDENTS: readonly Alias[] = [
     (...words) => `/slo review ${words.join(' ')}`,
   ),
   alias(['incident', wordOf(['review', 'postmortem', 'report']), REST], (name, rest) => `/slo ${name} ${rest}`),
+  alias([INCIDENT, ['search', 'find'], TEXT], (text) => sloCall('similar', { text })),
+  // As with an action, the number may come before the verb.
+  alias(['incident', WHICH, [...SHOW, 'details']], (which) => `/slo review ${which}`),
+  alias(['incident', WHICH, DONE], (incident) => ({ confirm: sloCall('edit', { incident, end: 'now' }) })),
+  alias(['incident', WHICH, REMOVE], (incident) => ({ confirm: sloCall('remove', { incident }) })),
+  alias(['incident', NUMBER, LABEL, TEXT], (number, label, text) => ({
+    confirm: `/slo note #${number.replace('#', '')} ${label}: ${text}`,
+  })),
+  alias(['incident', 'assign', WHICH, ['to', ''], TEXT], (which, lead) => ({
+    confirm: `/slo edit ${which} lead=${lead}`,
+  })),
   alias(['incident', WORD], () => usageCall('slo', 'incident')),
 ]
