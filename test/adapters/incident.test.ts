@@ -31,7 +31,7 @@ test.each(PLATFORMS)(
     expect(await verdict()).toMatch(/^That depends.*another channel/s)
 
     const log = cost[0]?.buttons[0]?.label ?? ''
-    expect(log).toMatch(/^Log .*14:03–14:31, 40% and share with #/)
+    expect(log).toMatch(/^Log .*14:03–14:31, 40% on checkout and share with #/)
     await team.press(cost[0], log)
     expect(await verdict()).toMatch(/^Yes.*11\.2 spent/s)
 

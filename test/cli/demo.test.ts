@@ -11,6 +11,7 @@ import { beginDemo } from '../../src/cli/demo.ts'
 import { demoConfig, STORY, SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
 import { sloCall } from '../../src/declarations/call.ts'
+import { formOf } from '../../src/declarations/reply.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 
@@ -31,8 +32,10 @@ test.each([
   expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(/Was it down from 14:05 .*\? Then .*28%/)
   for (const [at, say] of THREAD_SUGGESTIONS.entries())
     expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(THREAD_ANSWERS[at] as RegExp)
-  const keep = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[0]?.token ?? ''
-  expect(plainReply((await bot.answer({ press: keep, on: 'private' }, asker)).reply)).toMatch(/36 minutes.*Kept/s)
+  const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[0]?.token ?? ''
+  const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}
+  const values = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
+  expect(plainReply((await bot.answer({ fill: submit, values }, asker)).reply)).toMatch(/Logged.*36 minutes/s)
 
   await bot.answer({ call: sloCall('move-on') }, asker)
   for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])

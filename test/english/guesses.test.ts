@@ -35,7 +35,8 @@ describe('sentences from training/ that are not plain', () => {
       'our terms',
     ])
       answers.push((await chat.send({ command }, { conversation: { id: 'aside' } })).answer)
-    return answers
+    // A guess may leave an unconfirmed outage, which is no part of the ledger.
+    return JSON.parse(JSON.stringify(answers, (name, value) => (name === 'unconfirmed' ? undefined : value)))
   }
 
   test.each([

@@ -146,7 +146,7 @@ test('the card and the postmortem say what waits for a press, until it is presse
   const postmortem = await chat.say('/slo postmortem')
   expect(postmortem.answer.markdown).toContain('nobody has confirmed it yet: the cause.')
   await chat.press(postmortem.tokenOf('Leave that out'))
-  expect((await chat.say('/slo postmortem')).text).not.toContain('confirmed')
+  expect((await chat.say('/slo postmortem')).text).not.toMatch(/\bconfirmed/)
 })
 
 test('the summary of an old incident has the budget of its own time', async () => {

@@ -167,7 +167,11 @@ export async function refuse(
   const fill = call && fillButton(error, cleanCall(call), commands, buttons.button)
   const whole = await refusalReply(error, call && cleanCall(call), context, toButton, fill)
   const asksBack = isInChat && buttonsOf(whole).length > 0
-  const shown = withUsage(asksBack ? questionBack(whole, asker.direct, fill) : whole, hasCall && request.usage, context)
+  const shown = withUsage(
+    asksBack ? questionBack(whole, asker.direct, fill) : whole,
+    hasCall && !['no-data', 'not-now'].includes(error.code) && request.usage,
+    context,
+  )
   const reply = await withNoteWarning(shown, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
   const { question, calculation } = changes

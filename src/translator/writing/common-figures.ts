@@ -47,11 +47,19 @@ const OWNING = wordSet('your our their its s current today')
 const STATING = wordSet('is are re was were has have had ve been')
 /** "Your SLO of 99.5%" has its owner this many words before the figure. */
 const LEAD_WORDS = 3
-/** "You promise 99.5%" and "your monthly checkout SLO of 99.5%". */
-const OWNED_BEFORE = /(?:^(?:\w+ )?(?<!if )(?:you|we) (?:promise|offer)|\b(?:y?our|the)\b.* (?:sl[oa]|target) of)$/
-/** "99.5% is your SLO", "the 99.5% SLO you have" and "99% of users". */
-const OWNED_AFTER =
-  /^(?:is (?:y?our|what|the (?:sl[oa]|target|current))|(?:sl[oa]|target) (?:that )?(?:you|we) have|of (?:the )?(?:users|customers|budget))\b/
+/** In "99% of users", it's no target at all. */
+const IS_SHARE = /^of (?:the )?(?:users|customers|budget)/
+
+/** As in "you promise 99.5%", "your checkout SLO of 99.5%", "99.5% is your SLO" and "the 99.5% SLO you have". */
+function hasOwner(before: readonly string[], after: readonly string[]): boolean {
+  const [subject, verb] = before.slice(-2)
+  const isPromised = (subject === 'you' || subject === 'we') && (verb === 'promise' || verb === 'offer')
+  if (isPromised) return before.length <= LEAD_WORDS && before[0] !== 'if'
+  if (verb === 'of' && before.some((word) => OWNING.has(word) || word === 'the')) return true
+  if (after[0] === 'is')
+    return after[1] === 'what' || after.slice(1, LEAD_WORDS).some((word) => OWNING.has(word) || word === 'slo')
+  return after.slice(2, LEAD_WORDS + 1).includes('have')
+}
 
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? []
 
@@ -59,7 +67,7 @@ const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu)
 function isStated(before: readonly string[], after: readonly string[]): boolean {
   const lead = before.slice(-LEAD_WORDS)
   const last = lead.at(-1) ?? ''
-  if (OWNING.has(last) || OWNED_BEFORE.test(before.join(' ')) || OWNED_AFTER.test(after.join(' '))) return true
+  if (OWNING.has(last) || hasOwner(before, after) || IS_SHARE.test(after.join(' '))) return true
   if (['to', 'be'].includes(last) || COMPARING.has(last) || before.includes('set')) return false
   return !lead.some((word) => ADVISING.has(word)) && lead.some((word) => OWNING.has(word) || STATING.has(word))
 }

@@ -30,7 +30,7 @@ describe.each([
 
   test('is one press away after its thread goes on to a logged incident', async () => {
     const { reply, press, lines } = await played(`${review} || let's review #1`)
-    expect(reply.text).toContain("This thread's earlier review isn't logged")
+    expect(reply.text).toMatch(/This thread's earlier (outage is still unconfirmed|review isn't logged)/)
     expect(await lines('cause')).toMatchObject([{ text: 'a bad deploy' }])
 
     expect((await press(BACK)).labels).not.toContain(BACK)

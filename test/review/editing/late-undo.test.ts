@@ -78,6 +78,6 @@ test("an earlier Undo doesn't overwrite a later value of the same field", async 
 test("taking logging back leaves the review's actions open", async () => {
   const chat = openChat()
   const logged = await chat.say(`${SLO} || ${TOLD} || action: add fencing || log it`)
-  expect((await chat.press(logged.tokenOf('Undo'))).text).toContain("isn't logged")
+  expect((await chat.press(logged.tokenOf('Undo'))).text).toContain('unconfirmed again')
   expect((await chat.say('^/slo actions')).text).toContain('add fencing')
 })

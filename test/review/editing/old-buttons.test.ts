@@ -283,7 +283,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
         if (!before.isSubsetOf(after)) {
           losses++
           expect(reply.text, history.join('\n')).toMatch(
-            /I removed|Dropped|lines? will be erased|reviews went with it|earlier review isn't logged/,
+            /I removed|Dropped|lines? will be erased|reviews went with it|earlier review isn't logged|earlier outage is still unconfirmed/,
           )
           const wayBack = ['Go back to it', 'Undo'].find((label) => reply.labels.includes(label)) ?? 'Bring it back'
           await send({ press: reply.tokenOf(wayBack), on: 'public' })

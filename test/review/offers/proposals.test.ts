@@ -228,7 +228,9 @@ describe('for any report', { tags: 'slow' }, () => {
         conditional++
         expect(seen.answer.spentSeconds, view).toBe(confirmed.answer.spentSeconds)
       }
-      expect(await elsewhere()).toEqual(stored)
+      // Only the worst case may know of it.
+      const figures = (answers: object[]) => answers.map((answer) => ({ ...answer, unconfirmed: undefined }))
+      expect(figures(await elsewhere())).toEqual(figures(stored))
     })
     await fc.assert(property, { numRuns: runsOf(150), endOnFailure: true })
     expect(conditional).toBeGreaterThan(20)

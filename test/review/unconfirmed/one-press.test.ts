@@ -216,3 +216,42 @@ test('an outage of two services holds both gates, and takes one press', async ()
   await thread.log(answer)
   expect([await team.gate(), await team.gate('search')]).toEqual(['budget', 'budget'])
 })
+
+describe('the first button', () => {
+  const LIVE = '14:02 Ana checkout is down since 14:00, 100% of requests are failing'
+
+  test('never drops an outage', async () => {
+    const team = await openTeam({ hasModel: false })
+    await team.thread(HOUR).count()
+
+    expect((await team.aside('/slo deploy')).row.indexOf("Don't count it")).toBeGreaterThan(0)
+  })
+
+  test('saves the lines that were written after the outage was logged', async () => {
+    const team = await openTeam()
+    const thread = team.thread(LIVE)
+    await thread.log(await thread.count('phases="since 14:00 100%"'))
+    thread.add(HOUR.split('\n').slice(1).join('\n'))
+    const answer = await thread.count()
+    await thread.press(answer, 'Update', ITS_LINES)
+
+    expect((await team.aside('/slo actions')).text).toContain('zebra')
+  })
+
+  test("doesn't log an outage as running once people have written more", async () => {
+    const thread = (await openTeam()).thread(LIVE)
+    await thread.count('phases="since 14:00 100%"')
+    thread.add('15:00 Raj all good')
+
+    expect((await thread.say('sum it up', calls('slo ask'), wrote('An hour.'))).row[0]).toBe('Log…')
+  })
+
+  test("doesn't take a retro for an outage", async () => {
+    const team = await openTeam()
+    const thread = team.thread(
+      '13:00 Ana retro time, checkout was down and all requests failed\n13:05 Raj we need an alert',
+    )
+
+    expect((await thread.say('sum it up', calls('slo ask'), wrote('An alert.'))).row).toEqual([])
+  })
+})

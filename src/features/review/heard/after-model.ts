@@ -29,13 +29,14 @@ import { unlessUnfit } from '../offers/proposals.ts'
 import type { Counted } from '../questions/model-answer.ts'
 import { withoutLogged } from '../record/channel.ts'
 import { threadReview } from '../record/load.ts'
-import { affectedService, byService } from '../record/review.ts'
+import { affectedService, byService, isRunning } from '../record/review.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
 import { type Copy, contextOf } from './copy.ts'
 import { updateLaterTalk } from './later-talk.ts'
 import { listCounted, listGuess, listUnread } from './list-heard.ts'
 import { findLoggable, type Loggable, logButtons, toLoggable, withLogButtons } from './log-buttons.ts'
 import { type OutageArguments, planOutage } from './outage-edits.ts'
+import { isUntimedRetro } from './retro.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
 const UNLOGGED = "That's from this thread, and isn't logged yet."
@@ -90,7 +91,8 @@ export async function buttonsUnder(reply: Reply, guess: Copy | undefined, contex
     return [hasNewLines && context.answerButton(ADD_LINES, sloCall('add-lines'))]
   }
   // Nothing has been counted yet, so the form has the built-in reader's guess.
-  const guessed = guess && !isUntimedRetro(guess) && (guess.isOutage || mayBeOutage(guess.heard)) ? findLoggable(guess.review) : []
+  const guessed =
+    guess && !isUntimedRetro(guess) && (guess.isOutage || mayBeOutage(guess.heard)) ? findLoggable(guess.review) : []
   return guess
     ? logButtons(
         guessed.map((each) => ({ ...each, isOpen: true })),

@@ -22,6 +22,7 @@ import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
+import { isUntimedRetro } from './retro.ts'
 
 const ROUGHLY_MS = 10 * 60_000
 
