@@ -51,6 +51,8 @@ test.each([
   ['It was down for 30 minutes.', '30 minutes'],
   ['It was down for {= 30 as minutes}.', '30 minutes'],
   ['It was down for {= 5 * 9 as minutes}.', '45 minutes'],
+  ['It was down for {= 744 * 1 as minutes}.', '744 minutes'],
+  ['It was down for {= 3 * 10 * 24 as minutes}.', '720 minutes'],
   ['That leaves {= 43.2 - 30 as minutes}.', '13.2 minutes'],
   ['That took {= 30 / 43.2 as percent}.', '69%'],
   ['It cost {= 900 * 47 as money}.', '42,300'],

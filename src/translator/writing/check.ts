@@ -94,13 +94,13 @@ function checkSums(sums: readonly Sum[], known: KnownFigures) {
   const invented: string[] = []
   for (const { operands, factors = operands, costs = [], result, unrounded } of sums) {
     const unbacked = operands.filter((operand) => !known.hasOperand(operand, sound))
-    // Constants alone make no cost.
+    // Constants alone make no cost, and any material has a 1.
     const baseless = costs
       .filter(
         (term) =>
           term.some((each) => unbacked.includes(each)) &&
           !makesWindow(term) &&
-          !term.some((each) => known.isGiven(each, sound)),
+          !term.some((each) => each !== '1' && known.isGiven(each, sound)),
       )
       .flat()
     const unknown = unbacked.filter(

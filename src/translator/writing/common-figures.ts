@@ -26,10 +26,10 @@ export function isCommonFactor(operand: string): boolean {
 
 export const isWindowLength = (seconds: number): boolean => WINDOW_DAYS.includes(seconds / 86_400)
 
-/** Whether these multiply to a window in seconds, minutes or hours, as 30 * 24 * 60 does. */
+/** Whether these multiply to a window in minutes, the unit of every sum, as 30 * 24 * 60 does. */
 export function makesWindow(operands: readonly string[]): boolean {
   const product = operands.reduce((all, each) => all * Number(each.replaceAll(',', '')), 1)
-  return [1, 60, 3600].some((unit) => isWindowLength(product * unit))
+  return isWindowLength(product * 60)
 }
 
 const USUAL_TARGETS = ['99', '99.5', '99.9', '99.95', '99.99', '99.995', '99.999', '99.9999']
