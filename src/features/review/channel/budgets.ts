@@ -58,7 +58,7 @@ function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
   if (other && isVerdict(call) && (isSeveral || hasOwn || hasOwnReview(context))) {
     const label = `Don't count the ${other.open ?? (other.kind === 'talk' ? 'later messages' : 'outage')} (${outageText(other, all[0].logged.clock)})`
     return ranked(
-      'last',
+      'extra',
       context.answerButton(cut(label, 70), sloCall('count-listed', { review: other.key, counts: 'no' })),
     )
   }

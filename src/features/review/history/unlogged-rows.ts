@@ -42,9 +42,12 @@ export function withUnloggedList<R extends Reply>(
   const lines = outages.slice(0, MOST.lines).map((each) => pastOutageLine(each, clock))
   if (outages.length > MOST.lines) lines.push(`I've left out ${plural(outages.length - MOST.lines, 'earlier one')}.`)
   const opening = reviews.slice(0, MOST.inMenu).map((each) => openButton(each, outageText(each, clock), context))
+  const [log, dismiss] = first ? settlingButtons(first, context) : []
+  const summary = first && openButton(first, 'Its summary', context)
+  // People press the first button, so that's never the one that drops an outage.
   const row = second
     ? { ...ranked('extra', ...opening), menu: 'Open or log one' }
-    : first && ranked('first', openButton(first, 'Its summary', context), ...settlingButtons(first, context))
+    : ranked(summary || log ? 'first' : 'last', summary, log, dismiss)
   const marked = { ...reply, hasOtherReviews: true }
   if (!leads) return withParts(marked, caveat(lines.join('\n')), row)
   const [head, ...rest] = reply.blocks
