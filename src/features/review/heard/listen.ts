@@ -91,12 +91,12 @@ export async function listen(
   const items = itemsOf(messages)
   const heard = await pickFor(items, review, context)
   const { thread } = context
-  // Two messages are too few for the picker, but "checkout is down since 19:40" is clear enough. A single one is left to a model.
+  // Two messages are too few for the picker, but "checkout is down since 19:40" is clear enough. A whole story in one is left to a model.
   const [start] = heard.starts
   const isPlainReport =
     start?.isTyped && start.source === heard.report && mentionsIn(start.source.text, await loadSlos(context))[0]
   const isOutage =
-    Boolean(isPlainReport && (items[1] || !context.model) && items.length <= 3) ||
+    Boolean(isPlainReport && (heard.ends[0]?.source !== start.source || !context.model) && items.length <= 3) ||
     (heard.chance >= IS_OUTAGE && heard.report !== undefined) ||
     thread.wasHeard === true ||
     isUnderReview(review, thread)
