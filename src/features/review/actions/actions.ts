@@ -58,12 +58,10 @@ const actionTitle = ({ incident, number }: ReviewLine, isInReview: boolean): str
 
 /** Keeps a list's order for "the second one". */
 export const threadAfterActions = (actions: readonly ReviewLine[], isInReview: boolean): Thread => ({
-  listed: actions
-    .slice(0, MOST_LISTED)
-    .map(({ incident, number, review }) => ({
-      line: `action ${number}`,
-      ...((incident || !isInReview) && { incident: `${incident ?? referenceTo({ review })}` }),
-    })),
+  listed: actions.slice(0, MOST_LISTED).map(({ incident, number, review }) => ({
+    line: `action ${number}`,
+    ...((incident || !isInReview) && { incident: `${incident ?? referenceTo({ review })}` }),
+  })),
 })
 
 const cappedListBlocks = (items: readonly Text[]): Block[] => [

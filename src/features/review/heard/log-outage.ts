@@ -28,14 +28,7 @@ import { shareFromNowOn } from '../editing/share-lines.ts'
 import { reviewHere } from '../imports/preview.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import {
-  affectedService,
-  loggedIncidents,
-  NO_SUBJECT,
-  type Review,
-  type ReviewedIncident,
-  unloggedIncidents,
-} from '../record/review.ts'
+import { affectedService, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
 import { toLoggable } from './log-buttons.ts'
 import { type Given, OUTAGE_OPTIONS, type OutagePlan, parseGiven, planOutage, withFailed } from './outage-edits.ts'
 import { ADD_LINES } from './thread-lines.ts'
