@@ -234,3 +234,13 @@ test('each line in the manual of 1.8 makes the call that it made then, and so do
   for (const [line, call = ''] of recorded.map((row) => row.split('\t')))
     expect.soft((await chat.explain(`^${line}`)).slice(-call.length), line).toBe(call)
 })
+
+test.each(['search', 'find', 'history'])('an SLO called %s still narrows a list', async (name) => {
+  const chat = openChat()
+  await chat.say(`/slo set name=${name} target=99.9 window=30d || /slo log name=${name} when=yesterday 10:00-10:05`)
+  await chat.say('/slo set checkout 99.9 30d || /slo log checkout yesterday 14:02-14:20')
+  const named = await chat.say(`/slo incidents name=${name} period=30d`)
+
+  expect(named.text).toContain('5 minutes')
+  expect((await chat.say(`/slo incidents ${name} 30d`)).answer).toEqual(named.answer)
+})

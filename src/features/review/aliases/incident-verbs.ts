@@ -57,6 +57,8 @@ const starts = (...verb: Alias['steps']): Alias[] => [
 export const INCIDENTS: readonly Alias[] = [
   alias([INCIDENT, VERB, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
   alias([START, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
+  // An SLO may be called "search" or "history".
+  alias(['incidents', SLO, REST], (name, rest) => `/slo incidents ${name} ${rest}`),
   ...[
     ['incident', ['show', 'view', 'status', '']],
     [SHOW, 'incident'],
