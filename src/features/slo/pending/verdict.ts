@@ -196,7 +196,7 @@ export function assessBudget(
 /** A status that nobody has assessed, such as a plain sum's, only has its own assumptions to weigh. */
 export const assessmentOf = (status: Assessed): Assessment => status.assessment ?? assessBudget(status, [])
 
-/** Whether a test holds for every outcome, or for none. Undefined if that depends on what is pending. */
+/** True if even the worst case passes, false if even the best case fails, and undefined otherwise. */
 export function holdsEitherWay(
   { best, worst }: Assessment,
   test = ({ met }: SloStatus): boolean => met,
