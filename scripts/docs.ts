@@ -7,10 +7,10 @@ import { apiConfig } from '../adapters/mcp/config.ts'
 import { slackConfig } from '../adapters/slack/config.ts'
 import { commands } from '../src/commands.ts'
 import { folderConfig } from '../src/features/documents/config.ts'
+import { modelConfig } from '../src/llm/config.ts'
 import { prometheusConfig } from '../src/prometheus/config.ts'
 import { coreConfig } from '../src/runtime/config.ts'
 import { storeConfig } from '../src/store/config.ts'
-import { modelConfig } from '../src/translator/config.ts'
 import {
   answersPage,
   calculatorsPage,

@@ -68,7 +68,7 @@ export async function explainLast(config: Config, messages: readonly string[]): 
   const explained = await bot.explain(last, asker)
   steps.length = 0
   const { reply } = await bot.answer({ say: last }, asker)
-  const ofModel = steps.length > 0 ? [['Model (src/translator/translate.ts)', ...steps].join('\n  ')] : []
+  const ofModel = steps.length > 0 ? [['Model (src/llm/translate/translate.ts)', ...steps].join('\n  ')] : []
   const isOwn = steps.length === 0 || steps.at(-1)?.startsWith('built-in reader')
   process.stdout.write(
     `${[...ofModel, ...(isOwn ? [explained] : [])].join('\n')}\nReply\n${(plainReply(reply) || '(silence)').replace(/^/gm, '  ')}\n`,

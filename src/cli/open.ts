@@ -19,6 +19,7 @@ import { weeklyReports } from '../features/help/report.ts'
 import { openQuizLazily } from '../features/quiz/quiz.ts'
 import { askAboutUnconfirmed, askStillDown, sendExpiryNotices, sendReminders } from '../features/review/posts.ts'
 import { weeklySlos } from '../features/slo/weekly.ts'
+import { modelConfig } from '../llm/config.ts'
 import { type PrometheusConfig, prometheusConfig } from '../prometheus/config.ts'
 import { openPrometheus } from '../prometheus/prometheus.ts'
 import { coreConfig, misspelt, readConfig } from '../runtime/config.ts'
@@ -26,7 +27,6 @@ import { CONTENT } from '../runtime/paths.ts'
 import { sendWeeklyPosts } from '../schedule/weekly.ts'
 import { type StoreConfig, storeConfig } from '../store/config.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
-import { modelConfig } from '../translator/config.ts'
 import { readExport } from './chat-exports.ts'
 import { checkHeap } from './heap-check.ts'
 
@@ -219,7 +219,7 @@ export async function open(
     replica: randomUUID().slice(0, 8),
     ...more,
   })
-  const translator = model && (await import('../translator/model.ts'))
+  const translator = model && (await import('../llm/model.ts'))
   const bot = createBot({
     commands,
     library,

@@ -8,7 +8,7 @@ import type { Call, Choice, ForeignCall, Raw } from './call.ts'
 import type { Context } from './context.ts'
 import type { Options } from './option.ts'
 import type { Part } from './parts.ts'
-import type { Proposal, QuestionBack } from './question-back.ts'
+import type { PendingChange, QuestionBack } from './question-back.ts'
 import type { Refusal } from './refusal.ts'
 import type { Button, Receipt, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
@@ -152,7 +152,7 @@ export interface Proposals {
   /** What becomes of a candidate that ends, corrects or logs something that only a proposal has. Undefined for any other. */
   buildOn(candidate: Candidate, copy: Context, real: Context): Promise<Candidate | undefined>
   /** What counts of a question back until it's answered. `isMeant` says that the message clearly means its first answer. */
-  proposalOf(question: QuestionBack, isMeant: boolean, copy: Context): Promise<Proposal | undefined>
+  proposalOf(question: QuestionBack, isMeant: boolean, copy: Context): Promise<PendingChange | undefined>
   /** Adds to a reply what its figures assume. */
   withConditions(reply: Reply, candidate: Candidate, context: Context): Promise<Reply>
 }

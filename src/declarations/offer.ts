@@ -9,7 +9,7 @@ export type Source = 'command' | 'library' | 'documents' | 'help'
 /** What a message is about. `talk` asks Nines nothing. */
 export type About = 'nines' | 'team' | 'general' | 'unclear' | 'talk'
 
-export interface Offer {
+export interface SourceOffer {
   readonly source: Source
   /**
    * - `exact`: it has this very question, or the message's own words.
@@ -32,7 +32,7 @@ export interface Offer {
 
 /** What a reply says of the sources that didn't answer. */
 export interface Alternatives {
-  readonly offers: readonly Offer[]
+  readonly offers: readonly SourceOffer[]
   /** A sentence on what couldn't be searched. */
   readonly gap?: string | undefined
 }
@@ -40,6 +40,6 @@ export interface Alternatives {
 /** How the source of an answer was chosen, for `ask --explain`. */
 export interface SourceChoice {
   readonly about: About
-  readonly offers: readonly Offer[]
-  readonly lead?: Offer | undefined
+  readonly offers: readonly SourceOffer[]
+  readonly lead?: SourceOffer | undefined
 }

@@ -19,7 +19,7 @@ export interface AskedAbout {
   /** It asks whether a message begins a review. Telling more of the incident is a yes. */
   readonly opensReview?: true
   /** It moves to the question's entry in the thread's list. */
-  readonly proposal?: Proposal | undefined
+  readonly proposal?: PendingChange | undefined
 }
 
 declare module './command.ts' {
@@ -35,7 +35,7 @@ declare module './command.ts' {
  * A reported outage, or a correction of an outage's times or share, that waits for a yes. Until then the thread's answers count it
  * and say so. It has only values, so it outlasts its question.
  */
-export interface Proposal {
+export interface PendingChange {
   /** What a yes does. */
   readonly call: Call
   /** A new outage, with the SLO that it's on. A correction has neither. */
@@ -104,7 +104,7 @@ export interface WaitingEntry {
   readonly keys: readonly number[]
   /** The time, length or share that the review hasn't counted. */
   readonly value?: string | undefined
-  readonly proposal?: Proposal | undefined
+  readonly proposal?: PendingChange | undefined
   /** When it was asked, in epoch milliseconds. Only an entry that would change a budget has it. */
   readonly at?: number | undefined
 }

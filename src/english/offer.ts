@@ -67,14 +67,14 @@ function isInOffer(offer: string, { from, to }: TextRange, { text, report }: Mes
 /** The words of a call: its subcommand, and its options with their values. */
 const callWords = ({ form, raw }: Call): string => [form, ...Object.entries(raw).flat()].join(' ')
 
-interface Offer {
+interface Confirmation {
   readonly code: 'confirm' | 'which-slo'
   readonly question: string
   readonly choices: readonly Choice[]
 }
 
 /** An incident is offered for its SLO, or for each one that it may be on. */
-async function offerLog(call: Call, readerContext: ReaderContext): Promise<Offer> {
+async function offerLog(call: Call, readerContext: ReaderContext): Promise<Confirmation> {
   const { slos, context, clock } = readerContext
   const { name, when = '' } = call.raw
   const slo = name === undefined ? (slos[1] ? undefined : slos[0]) : findName(name, slos)
@@ -106,7 +106,7 @@ async function offerLog(call: Call, readerContext: ReaderContext): Promise<Offer
 /** Beside the likeliest reading. */
 const MOST_ALTERNATIVES = 5
 
-async function offerOf(call: Call, readerContext: ReaderContext): Promise<Offer> {
+async function offerOf(call: Call, readerContext: ReaderContext): Promise<Confirmation> {
   const { context } = readerContext
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   const raw = await pinRaw(subcommand.options, call.raw, context, subcommand.example)

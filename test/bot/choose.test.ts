@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { choose } from '../../src/bot/choose/choose.ts'
-import type { Offer } from '../../src/declarations/offer.ts'
+import type { SourceOffer } from '../../src/declarations/offer.ts'
 import { SearchIndex } from '../../src/features/documents/search-index.ts'
 import { DONT_KNOW } from '../../src/replies/dont-know.ts'
 import { openArchive } from '../documents/archive.ts'
@@ -12,7 +12,7 @@ import { openChat } from '../support/chat.ts'
 const offersOf = (list: string) =>
   list.split(', ').map((each) => {
     const [source, fit] = each.split(' ')
-    return { source, fit } as Pick<Offer, 'source' | 'fit'>
+    return { source, fit } as Pick<SourceOffer, 'source' | 'fit'>
   })
 
 test.each([

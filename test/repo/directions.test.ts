@@ -32,7 +32,7 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
   documents: [...SHARED, 'slo'],
   tokens: [...SHARED, 'slo'],
   review: [...SHARED, 'concepts', 'prometheus', 'slo', 'documents'],
-  translator: [...SHARED, 'concepts', 'slo', 'documents', 'review'],
+  llm: [...SHARED, 'concepts', 'slo', 'documents', 'review'],
   english: [...SHARED, ...FEATURES, 'slo', 'documents', 'review'],
   bot: [...SHARED, 'english'],
   ...Object.fromEntries(ADAPTERS.map((adapter) => [adapter, [...SHARED, 'bot', 'ops']])),
@@ -258,7 +258,7 @@ describe('the core', () => {
     // One migration is about one platform's rows. "Ephemeral" is also Anthropic's word for its prompt cache.
     expect(found(/slack|discord|\bembeds?\b|mrkdwn|ephemeral/gi)).toEqual([
       'src/store/migrations.ts: discord',
-      'src/translator/client.ts: ephemeral',
+      'src/llm/client.ts: ephemeral',
     ])
   })
 

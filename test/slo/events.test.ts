@@ -1,7 +1,7 @@
 // SLOs that count events: `traffic` and `failed`, from the command to the exports.
 
 import { describe, expect, test } from 'vitest'
-import { fieldsText } from '../../src/translator/writing/results.ts'
+import { fieldsText } from '../../src/llm/write/results.ts'
 import { openChat, played } from '../support/chat.ts'
 import { calls, openModelBot, serveModel } from '../support/model.ts'
 

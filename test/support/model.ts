@@ -8,8 +8,8 @@ import type { BotOptions } from '../../src/bot/bot.ts'
 import { readEnvironment } from '../../src/cli/open.ts'
 import { commands } from '../../src/commands.ts'
 import type { Event } from '../../src/declarations/adapter.ts'
-import type { ModelConfig } from '../../src/translator/config.ts'
-import { type ModelOptions, openModel } from '../../src/translator/model.ts'
+import type { ModelConfig } from '../../src/llm/config.ts'
+import { type ModelOptions, openModel } from '../../src/llm/model.ts'
 import { openBot, remembering } from './world.ts'
 
 /** Calls such as `slo log when="47m"<47 mins>; slo show` as a model's reply. What was `said` stands in angle brackets. */

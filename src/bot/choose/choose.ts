@@ -1,6 +1,6 @@
 // Chooses who answers a message, from what each source offers. It's decided once, before anything runs.
 
-import type { About, Offer, Source } from '../../declarations/offer.ts'
+import type { About, Source, SourceOffer } from '../../declarations/offer.ts'
 
 /** The sources that such a message is meant for, in the order that breaks a tie. The architecture page has the same table. */
 const MEANT_FOR: Readonly<Record<About, readonly Source[]>> = {
@@ -11,7 +11,7 @@ const MEANT_FOR: Readonly<Record<About, readonly Source[]>> = {
   talk: [],
 }
 
-const FITS: readonly Offer['fit'][] = ['exact', 'good', 'fair', 'weak']
+const FITS: readonly SourceOffer['fit'][] = ['exact', 'good', 'fair', 'weak']
 const WEAK = FITS.indexOf('weak')
 
 export interface Chosen<T> {
@@ -22,7 +22,7 @@ export interface Chosen<T> {
 }
 
 /** The best fit leads. If the message isn't meant for a source, its offer counts one step less, unless it's exact. */
-export function choose<T extends Pick<Offer, 'source' | 'fit' | 'lists'>>(
+export function choose<T extends Pick<SourceOffer, 'source' | 'fit' | 'lists'>>(
   about: About,
   offers: readonly T[],
 ): Chosen<T> {

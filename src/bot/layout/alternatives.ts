@@ -1,7 +1,7 @@
 // Adds a button for the sources that didn't answer, so that a wrong choice costs one press.
 
 import type { Context } from '../../declarations/context.ts'
-import type { Alternatives, Offer } from '../../declarations/offer.ts'
+import type { Alternatives, SourceOffer } from '../../declarations/offer.ts'
 import { caveat, note, ranked, withParts } from '../../declarations/parts.ts'
 import { compact, type Reply } from '../../declarations/reply.ts'
 import { isDontKnow } from '../../replies/dont-know.ts'
@@ -15,7 +15,7 @@ function withAlternatives(reply: Reply, { offers, gap }: Alternatives, context: 
   const asksBack = !isUnknown && (type === 'refusal' || type === 'review-offer' || type === 'cannot')
   const hasRoom = type === 'review-offer' || buttonsOf(reply).length < MOST_BUTTONS
   // Beside a question's answers, a guess without a word on it would pass for one of them.
-  const fitsQuestion = ({ hint, fit, source }: Offer): boolean =>
+  const fitsQuestion = ({ hint, fit, source }: SourceOffer): boolean =>
     (hasRoom || source === 'documents') && (hint !== undefined || fit === 'exact' || fit === 'good')
   const clear = rows.filter(({ offer }) => !asksBack || fitsQuestion(offer))
   const shown = isUnknown ? rows : clear.slice(0, 1)

@@ -17,7 +17,7 @@ import { brief, withoutWorking } from '../layout/brief.ts'
 import { changeButton, numbersForm } from '../layout/numbers-form.ts'
 import { withAlso, withReadingNotes } from '../layout/reading-notes.ts'
 import { withReceiptsDrawn } from '../layout/receipts.ts'
-import { answerKnowing } from '../thread/proposals.ts'
+import { runWithPendingChanges } from '../thread/proposals.ts'
 import { callLogFields } from '../turn/calls.ts'
 import { privateOutcome } from '../turn/outcome.ts'
 import { type CallRequest, type Turn, type TurnResult, unlessBug } from '../turn/turn.ts'
@@ -136,7 +136,7 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
   const { asker } = context
   const { act, call } = request
   const subcommand = findSubcommand(context.commands, call)
-  const made = await answerKnowing(request, turn, (known) =>
+  const made = await runWithPendingChanges(request, turn, (known) =>
     dispatch(call, known, (notice) => turn.tell?.(asker.workspace, asker.place, notice)),
   )
   const kept = await withOutagesKept(made, request, { ...context, thread: before })

@@ -7,7 +7,7 @@ import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import type { Question } from '../../declarations/question.ts'
-import { answersTo, type Proposal, type QuestionBack } from '../../declarations/question-back.ts'
+import { answersTo, type PendingChange, type QuestionBack } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
@@ -100,7 +100,7 @@ function keepingProposed(request: Request, { thread: { subject }, asker }: Conte
 }
 
 /** Runs a call on what the thread knows, and says what its figures assume. */
-export async function answerKnowing(
+export async function runWithPendingChanges(
   request: CallRequest,
   turn: Turn,
   run: (known: Context) => Promise<Reply>,
@@ -174,7 +174,7 @@ function meansFirst(question: QuestionBack, { call }: Candidate, message: Messag
 }
 
 /** The reader offers a change for some remarks too: "it didn't end at 14:55", "I'm back at 15:00", "the retro is 16:30-17:00". */
-function isRemark(message: Message, { call, outages }: Proposal, { subject }: Thread): boolean {
+function isRemark(message: Message, { call, outages }: PendingChange, { subject }: Thread): boolean {
   const { masked, values } = message
   if (outages) return subject?.review !== undefined && !ADDS.test(masked) && isOfOtherTopic(message)
   // In "that wasn't planned", the denial is the correction.
@@ -192,7 +192,7 @@ function mayCount(
   return message ? reports(message) && !(leavesOut ?? hasDoubts(message)) : proposal !== undefined
 }
 
-async function findProposal({ awaits, request, event }: TurnResult, copy: Context): Promise<Proposal | undefined> {
+async function findProposal({ awaits, request, event }: TurnResult, copy: Context): Promise<PendingChange | undefined> {
   if (!awaits || !request || !mayCount(awaits, request, copy)) return undefined
   const { message } = request
   const isOffer = event.outcome === 'review-offer'

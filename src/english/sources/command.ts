@@ -4,7 +4,7 @@ import { type Call, HOME } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Offer } from '../../declarations/offer.ts'
+import type { SourceOffer } from '../../declarations/offer.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { isSubject } from '../../features/documents/query.ts'
 import { termsOf } from '../../features/documents/terms.ts'
@@ -44,7 +44,7 @@ function fitOfQuestionBack(
   { call, ask }: Candidate,
   message: Message,
   { context, thread }: ReaderContext,
-): Offer['fit'] {
+): SourceOffer['fit'] {
   // In a review, most of what's said is meant for the record.
   const isForRecord = isReview(thread) && !asksAboutUse(message) && !(message.asks && isTechnical(message))
   if (isForRecord) return 'exact'
@@ -53,7 +53,7 @@ function fitOfQuestionBack(
   return isWrite(call, context) && !OF_OUTAGE.includes(call.form) && call.form !== 'note' ? 'exact' : 'good'
 }
 
-function fitOf(read: Candidate, message: Message, readerContext: ReaderContext): Offer['fit'] {
+function fitOf(read: Candidate, message: Message, readerContext: ReaderContext): SourceOffer['fit'] {
   const { call, ask } = read
   const { context, slos, thread } = readerContext
   const { unquotedText, speech, text } = message
@@ -77,7 +77,7 @@ function fitOf(read: Candidate, message: Message, readerContext: ReaderContext):
 const dropsSubject = ({ form, raw }: Call, { unquotedText }: Message): boolean =>
   form === 'similar' && !raw.text && termsOf(unquotedText).filter(isSubject).length > 1
 
-export function commandOffer(read: Candidate, message: Message, readerContext: ReaderContext): Offer {
+export function commandOffer(read: Candidate, message: Message, readerContext: ReaderContext): SourceOffer {
   const { call, ask } = read
   const subcommand = findSubcommand(readerContext.context.commands, call)
   const fit = dropsSubject(call, message) ? 'weak' : fitOf(read, message, readerContext)

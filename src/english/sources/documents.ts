@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Offer } from '../../declarations/offer.ts'
+import type { SourceOffer } from '../../declarations/offer.ts'
 import { spans } from '../../declarations/reply.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { documentToJson, sourceText } from '../../features/documents/document.ts'
@@ -81,7 +81,7 @@ function isByChance(hit: DocumentHit, query: Query, message: Message): boolean {
 }
 
 /** A hit that the search is sure of is exact or good. Any other gets a list, which is fair at best unless it beats general advice. */
-function fitOf(hit: DocumentHit, query: Query, message: Message): Offer['fit'] {
+function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['fit'] {
   const { proof } = hit
   if (proof === 'link' || (proof && hit.literal) || isTitle(hit, message)) return 'exact'
   const terms = subjectTerms(message)
@@ -106,7 +106,11 @@ function isAnsweringIncident(match: Match | undefined, query: Query): boolean {
 }
 
 /** Throws if the store fails. */
-export async function documentsOffer(message: Message, corpus: Corpus, context: Context): Promise<Offer | undefined> {
+export async function documentsOffer(
+  message: Message,
+  corpus: Corpus,
+  context: Context,
+): Promise<SourceOffer | undefined> {
   const found = await searchInThread(message.text, corpus, context)
   context.searches.set(message.text, found)
   const { documents, matches, query } = found
@@ -142,7 +146,7 @@ export async function documentsOffer(message: Message, corpus: Corpus, context: 
 }
 
 /** A language model reads the documents itself, so it gets any question that nothing else has an answer to. */
-export function modelOffer({ text, asks }: Message, corpus: Corpus, context: Context): Offer | undefined {
+export function modelOffer({ text, asks }: Message, corpus: Corpus, context: Context): SourceOffer | undefined {
   if (!asks || !writerOf(context) || isEmpty(corpus)) return undefined
   return { source: 'documents', fit: 'fair', call: sloCall('ask', { question: text }), buttons: () => [] }
 }

@@ -2,7 +2,7 @@
 
 import { type Call, homeCall } from '../../declarations/call.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
-import type { Offer } from '../../declarations/offer.ts'
+import type { SourceOffer } from '../../declarations/offer.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { entryButtons, findHelp, MATCH } from '../../features/help/answers.ts'
 import type { HelpHit } from '../../features/help/search.ts'
@@ -23,7 +23,7 @@ function mayWantHelp(message: Message, thread: Thread): boolean {
   return !isInTalk || message.asks || message.isCommand || isRequest(message)
 }
 
-function fitOf({ entry, score }: HelpHit, message: Message, thread: Thread): Offer['fit'] {
+function fitOf({ entry, score }: HelpHit, message: Message, thread: Thread): SourceOffer['fit'] {
   // "I can't do that" doesn't tell people how they can.
   if (entry.id.startsWith('no-') && asksHow(message) && mayBeEngineering(message)) return 'weak'
   if (score >= MATCH.same) return 'exact'
@@ -42,7 +42,7 @@ function isFoundAlready({ entry, score }: HelpHit, { form }: Call, message: Mess
 }
 
 /** @param read the call that the message was read as */
-export async function helpOffer(message: Message, thread: Thread, read: Call): Promise<Offer | undefined> {
+export async function helpOffer(message: Message, thread: Thread, read: Call): Promise<SourceOffer | undefined> {
   const hits = mayWantHelp(message, thread) ? await findHelp(questionIn(message)) : []
   const [best] = hits
   if (!best || (best.score < MATCH.likely && (mayBeEngineering(message) || isReview(thread)))) return undefined

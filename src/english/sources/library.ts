@@ -3,7 +3,7 @@
 import type { Call } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Offer } from '../../declarations/offer.ts'
+import type { SourceOffer } from '../../declarations/offer.ts'
 import { spans } from '../../declarations/reply.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findAnswer, likelyEntries, toldIn } from '../../features/concepts/answer.ts'
@@ -36,7 +36,7 @@ export function isLibraryQuestion({ unquotedText }: Message, { library, thread }
 }
 
 /** The offer for a message that the reader has made a question for the library. */
-export function lookUpOffer(call: Call, message: Message, context: Context): Offer {
+export function lookUpOffer(call: Call, message: Message, context: Context): SourceOffer {
   const { unquotedText } = message
   const { library } = context
   const question = parseQuestion(unquotedText)
@@ -54,7 +54,7 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Off
 }
 
 /** The offer for a question that a calculator would only ask back about. A written answer to that very question is better. */
-export function writtenOffer({ unquotedText, asks }: Message, { library, thread }: Context): Offer | undefined {
+export function writtenOffer({ unquotedText, asks }: Message, { library, thread }: Context): SourceOffer | undefined {
   if (!asks || thread.question || thread.subject || unquotedText.length > LONGEST) return undefined
   if (!findAnswer({ question: parseQuestion(unquotedText) }, library).isWritten) return undefined
   const call = answerCall({ query: unquotedText })
@@ -65,7 +65,7 @@ export function writtenOffer({ unquotedText, asks }: Message, { library, thread 
  * The offer for a message that was read as something else, since symptoms have numbers and times too.
  * @param mayLead false if the reader has already turned the library's passage down
  */
-export function entriesOffer(message: Message, context: Context, mayLead: boolean): Offer | undefined {
+export function entriesOffer(message: Message, context: Context, mayLead: boolean): SourceOffer | undefined {
   const { unquotedText, speech, targets, asks } = message
   const { library, thread } = context
   // A follow-up or a message in a review is about its thread.

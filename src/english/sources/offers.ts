@@ -4,7 +4,7 @@ import { isDeclined } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { About, Offer } from '../../declarations/offer.ts'
+import type { About, SourceOffer } from '../../declarations/offer.ts'
 import { compact } from '../../declarations/reply.ts'
 import { type Corpus, isEmpty, loadCorpus, notSearchedText } from '../../features/documents/readable.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
@@ -31,7 +31,7 @@ const hasNoAnswer = ({ call, ask }: Candidate): boolean =>
   !ask && (isDeclined(call) || call.form === 'cannot' || call.form.startsWith('no-'))
 
 /** The reading as an offer. A model's own choice only gives way to help's very question. */
-function readingOffer(read: Reading, message: Message, readerContext: ReaderContext): Offer | undefined {
+function readingOffer(read: Reading, message: Message, readerContext: ReaderContext): SourceOffer | undefined {
   if (hasNoAnswer(read)) return undefined
   const offer =
     isLookUp(read.call) && !read.ask
@@ -61,11 +61,11 @@ function isStuckSum({ call, ask }: Reading, { commands }: ReaderContext['context
 
 async function otherOffers(
   read: Reading,
-  own: Offer | undefined,
+  own: SourceOffer | undefined,
   corpus: Corpus | undefined,
   message: Message,
   { context, thread, slos }: ReaderContext,
-): Promise<Offer[]> {
+): Promise<SourceOffer[]> {
   const isUnanswered = !own || own.fit === 'weak'
   const isOfIncident = slos.length > 0 && callsOutagePlanned(message)
   const isRemark = read.call.form === 'quiet' && !asksAboutUse(message)
@@ -92,8 +92,8 @@ function isSettled(read: Reading, message: Message, readerContext: ReaderContext
 export interface Offers {
   readonly about: About
   /** The reading's own offer, which is among all. Undefined if the reading has no answer. */
-  readonly own: Offer | undefined
-  readonly all: readonly Offer[]
+  readonly own: SourceOffer | undefined
+  readonly all: readonly SourceOffer[]
   /** A sentence on the documents that couldn't be searched. */
   gap(hasAnswer: boolean): string | undefined
 }

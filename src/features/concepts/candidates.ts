@@ -96,15 +96,19 @@ function findLeads({ question, terms = [], told }: Inquiry, library: Library): L
 }
 
 /** A candidate before its evidence is added. */
-type Proposal = Pick<EntryCandidate, 'entries' | 'by'>
+type FoundEntries = Pick<EntryCandidate, 'entries' | 'by'>
 
-const oneByOne = (entries: readonly Entry[], by: EntryCandidate['by']): Proposal[] =>
+const oneByOne = (entries: readonly Entry[], by: EntryCandidate['by']): FoundEntries[] =>
   entries.map((entry) => ({ entries: [entry], by }))
 
 /** The pairs that the query may want compared. */
-function proposePairs({ question, terms = [], told }: Inquiry, { name, named }: Leads, library: Library): Proposal[] {
+function proposePairs(
+  { question, terms = [], told }: Inquiry,
+  { name, named }: Leads,
+  library: Library,
+): FoundEntries[] {
   const { text, subject, aspect, isSymptom } = question
-  const pairs: Proposal[] = []
+  const pairs: FoundEntries[] = []
   const looked = terms.length === 0 && subject.length > 0 ? library.look(text) : undefined
   if (looked?.type === 'pair' && looked.pair.every((each) => named.includes(each)))
     pairs.push({ entries: looked.pair, by: 'name' })
@@ -140,7 +144,7 @@ const spaced = (text: string): string => ` ${words(text).map(stem).join(' ')} `
 const spacedNamesOf = cachePerObject(({ title, aliases }: Entry) => [title, ...aliases].map(spaced))
 
 /** What the query may be about. If two proposals have the same entries, the first one counts. */
-function propose(inquiry: Inquiry, leads: Leads, searched: readonly Proposal[], library: Library): Proposal[] {
+function propose(inquiry: Inquiry, leads: Leads, searched: readonly FoundEntries[], library: Library): FoundEntries[] {
   const { question, terms = [] } = inquiry
   const { name, word, named, thread } = leads
   if (terms.length === 2) return [{ entries: terms, by: 'name' }]

@@ -3,7 +3,7 @@
 import { type Call, callSchema, parseJsonAs, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import type { Proposal } from '../../declarations/question-back.ts'
+import type { PendingChange } from '../../declarations/question-back.ts'
 import { buttons, compact, type Reply } from '../../declarations/reply.ts'
 import type { Subject } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -73,7 +73,7 @@ function countCall(
   return replaceCall(name, log.raw.when ?? '', { ...subject, told: stored })
 }
 
-function proposalOf({ name, guessed, lost, log }: Guess, count: Call): Proposal {
+function proposalOf({ name, guessed, lost, log }: Guess, count: Call): PendingChange {
   const outages = outagesOf(guessed)
   const instead = outagesOf(lost.flatMap((each) => (each.proposed?.instead as ReportedIncident[] | undefined) ?? each))
   const replaces = outagesOf(lost.filter(({ proposed }) => proposed))

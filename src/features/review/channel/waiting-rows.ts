@@ -5,7 +5,7 @@ import type { SavedTurn } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
-import type { Proposal } from '../../../declarations/question-back.ts'
+import type { PendingChange } from '../../../declarations/question-back.ts'
 import { answersTo, type WaitingEntry } from '../../../declarations/question-back.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -24,7 +24,7 @@ import { figuresOf } from './counted.ts'
 import { mayList, putRow, removeRow, threadRow } from './rows.ts'
 import { findDoubts, findUnconfirmed } from './thread-pending.ts'
 
-type Report = Pick<Proposal, 'outages' | 'slo'>
+type Report = Pick<PendingChange, 'outages' | 'slo'>
 
 /** The new outage that a question back offers to count. */
 function offeredIn({ proposal, question }: WaitingEntry, clock: Clock): Report | undefined {
@@ -48,7 +48,7 @@ const bareOutages = (outages: readonly Outage[] | undefined): Outage[] | undefin
       omitUndefined({ from, day, seconds, percent, running, continues }) as Outage,
   )
 
-const waitingCorrections = ({ waiting = [] }: Thread): Proposal[] =>
+const waitingCorrections = ({ waiting = [] }: Thread): PendingChange[] =>
   waiting.flatMap(({ proposal }) => (proposal && !proposal.outages ? proposal : []))
 
 function toListing(impact: PendingImpact, clock: Clock): Partial<Listing> {

@@ -7,8 +7,8 @@ import type { Thread } from '../../../declarations/thread.ts'
 import { haveSameCost } from '../../slo/phases.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME } from '../facts/slots.ts'
-import type { Item, Proposal } from '../imports/message-quotes.ts'
-import { inScope, type Offer, offerEdits } from '../imports/preview.ts'
+import type { Item, SuggestedLine } from '../imports/message-quotes.ts'
+import { type ImportPreview, inScope, offerEdits } from '../imports/preview.ts'
 import { applyEdits, MOST_LINES } from '../record/edits.ts'
 import { type Facts, placeSpells } from '../record/facts.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -33,7 +33,7 @@ const slotValues = (facts: Facts): Record<HeardSlot, unknown> => ({
 })
 
 /** Once people have kept lines, whatever they've left out or dropped stays out. That goes for an end or a share too. */
-function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp = 0 }: Thread): Offer {
+function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp = 0 }: Thread): ImportPreview {
   const since = record.lines.some(({ author }) => author) ? caughtUp : 0
   const isNew = (item?: Pick<Item, 'at' | 'editedAt'>): boolean => (item?.editedAt ?? item?.at ?? Infinity) > since
   const isTimed = toldOutageOf(record).facts.start !== undefined
@@ -57,7 +57,7 @@ function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp =
 const MOST_HEARD_LINES = 200
 
 /** If a long thread has too many lines, the timeline gives way, from its middle. Catching up then still offers the rest. */
-export function withinLimit(offer: Offer, record: Review): Offer {
+export function withinLimit(offer: ImportPreview, record: Review): ImportPreview {
   const { until, proposals, ...rest } = offer
   const room = Math.max(0, Math.min(MOST_HEARD_LINES, MOST_LINES - MOST_HEARD_LINES - record.lines.length))
   if (proposals.length <= room) return offer
@@ -68,7 +68,7 @@ export function withinLimit(offer: Offer, record: Review): Offer {
   return { ...rest, proposals: proposals.filter((each) => kept.has(each)) }
 }
 
-const isMinor = ({ kind, isPinned }: Proposal): boolean => !isPinned && (kind === 'timeline' || kind === 'note')
+const isMinor = ({ kind, isPinned }: SuggestedLine): boolean => !isPinned && (kind === 'timeline' || kind === 'note')
 
 export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
   const record = await inScope(real, found.offer, context)

@@ -23,7 +23,7 @@ import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
 import type { HeardTime } from '../imports/heard.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
-import { heldOffer, holdOffer, keepOffer, type Offer, reviewHere } from '../imports/preview.ts'
+import { heldOffer, holdOffer, type ImportPreview, keepOffer, reviewHere } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import { MILESTONES } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
@@ -34,7 +34,7 @@ import { LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT } from './log-out
 import { quotedWords, timeText } from './quotes.ts'
 
 declare module '../imports/preview.ts' {
-  interface Offer {
+  interface ImportPreview {
     /** The fields of the form behind **Change**. */
     readonly fields?: readonly Field[]
   }
@@ -43,7 +43,8 @@ declare module '../imports/preview.ts' {
 /** A menu's label and its description each have this many characters. */
 const LONGEST_OPTION = 75
 
-const heardSlots = ({ facts = [] }: Offer): SlotTexts => facts.find((fact) => fact.what === 'heard')?.slots ?? {}
+const heardSlots = ({ facts = [] }: ImportPreview): SlotTexts =>
+  facts.find((fact) => fact.what === 'heard')?.slots ?? {}
 
 function option(value: string, title: string, source?: Item): NonNullable<Field['options']>[number] {
   if (!source) return { value, label: title }
@@ -165,7 +166,7 @@ export const changeHeard = subcommand({
 /** The outage and the lines are saved apart, since Undo removes the lines and leaves the outage. One without a share stays unconfirmed. */
 async function logOffer(
   id: string,
-  offer: Offer,
+  offer: ImportPreview,
   review: Review,
   sharing: string | undefined,
   asked: Context,

@@ -15,7 +15,7 @@ import type { Heard } from '../imports/heard.ts'
 import { type Item, itemsOf } from '../imports/message-quotes.ts'
 import { readWithModel, roomForItems, sizeForModel } from '../imports/model-reading.ts'
 import { instantText, likeliestOutage, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
-import type { Offer } from '../imports/preview.ts'
+import type { ImportPreview } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
 
@@ -33,7 +33,7 @@ declare module '../../../declarations/thread.ts' {
 export interface Findings {
   readonly items: readonly Item[]
   readonly heard: Heard
-  readonly offer: Offer
+  readonly offer: ImportPreview
   /** The thread is about an outage, whether or not the question is. */
   readonly isOutage: boolean
   /** Some of its messages couldn't be read. */
@@ -101,7 +101,7 @@ export async function listen(
     thread.wasHeard === true ||
     isUnderReview(review, thread)
   const isPart = missing !== undefined
-  const offer: Offer = {
+  const offer: ImportPreview = {
     facts: isPart ? [] : [likeliestOutage(heard, review)],
     proposals: pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
     scope: await scopeOf(items, heard, review, context, named),

@@ -15,8 +15,8 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { lineTitle } from '../../../values/review/kinds.ts'
 import { checkMember } from '../channel/rows.ts'
 import { addedReply, linesReply } from '../editing/save-and-reply.ts'
-import type { Proposal } from '../imports/message-quotes.ts'
-import type { Offer } from '../imports/preview.ts'
+import type { SuggestedLine } from '../imports/message-quotes.ts'
+import type { ImportPreview } from '../imports/preview.ts'
 import {
   buildOfferAnswer,
   holdOffer,
@@ -72,14 +72,14 @@ export const offerLines = subcommand({
 })
 
 /** Forwarded words have no author. */
-async function isByMember({ author, isOutsider }: Proposal, asker: Asker): Promise<boolean> {
+async function isByMember({ author, isOutsider }: SuggestedLine, asker: Asker): Promise<boolean> {
   const person = personOf(author)
   return author !== '' && !isOutsider && !(person && (await asker.isRestricted(person)))
 }
 
 /** Asks about the lines that come from a guest, another company or a forwarded message. */
-async function askAbout(proposals: readonly Proposal[], review: Review, context: Context): Promise<Maybe<Part>[]> {
-  const offer: Offer = { proposals: proposals.slice(0, 10).map((each) => ({ ...each, isTicked: true })) }
+async function askAbout(proposals: readonly SuggestedLine[], review: Review, context: Context): Promise<Maybe<Part>[]> {
+  const offer: ImportPreview = { proposals: proposals.slice(0, 10).map((each) => ({ ...each, isTicked: true })) }
   const yes = sloCall('keep-quotes', { offer: await holdOffer(offer, review, context), first: 'ticked' })
   const lines = offer.proposals.map(({ kind, text: words }) =>
     spans(bold(`${lineTitle(kind)}: `), shortened(words, 300)),

@@ -26,10 +26,10 @@ import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-re
 import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
 import {
   buildOfferAnswer,
+  type ImportPreview,
   inScope,
   MOST_TICKS,
   newProposals,
-  type Offer,
   previewBlocks,
   reviewHere,
 } from './preview.ts'
@@ -71,7 +71,7 @@ async function loadMessages(context: Context, clock: Clock, after: Ms): Promise<
 
 const changedAt = ({ at, editedAt = at }: Pick<ThreadMessage, 'at' | 'editedAt'>): Ms => editedAt
 
-interface ThreadFindings extends Pick<Offer, 'facts' | 'proposals' | 'scope'> {
+interface ThreadFindings extends Pick<ImportPreview, 'facts' | 'proposals' | 'scope'> {
   readonly by: 'model' | 'rules'
   /** What the picker has found, if it had the whole thread and that tells of an outage. */
   readonly heard?: Heard | undefined
@@ -147,7 +147,7 @@ async function replyTo(stretch: Stretch, findings: ThreadFindings, here: Review,
   const proposals = all.slice(0, MOST_TICKS - facts.length)
   const next = all[proposals.length] ?? unread
   const stoppedAt = next ? (messages.findLast(({ at }) => at < next.at)?.at ?? next.at) : cutAt
-  const offer: Offer = {
+  const offer: ImportPreview = {
     facts,
     proposals,
     scope,

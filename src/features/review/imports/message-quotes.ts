@@ -14,7 +14,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 /** Three letters, or one of a script without case, in which a whole word may be shorter. */
 const WORD = /\p{L}{3}|\p{Lo}/u
 
-export interface Proposal extends ThreadMessage {
+export interface SuggestedLine extends ThreadMessage {
   readonly kind: LineKind
   /** For a timeline line, this is the time that the text names, or else the time when the message was written. */
   readonly happenedAt: Ms | null
@@ -155,7 +155,7 @@ function splitLines(message: ThreadMessage, lines: readonly string[]): Item[] {
 }
 
 /** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
-export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: LineKind, zone: string): Proposal {
+export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: LineKind, zone: string): SuggestedLine {
   const isTimeline = kind === 'timeline'
   const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
   const leads = stamp && !stamp.until && startsWithTime(item.text)
@@ -174,7 +174,7 @@ export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: L
   }
 }
 
-function exactProposal(item: Item, at: number, items: readonly Item[], zone: string): Proposal | undefined {
+function exactProposal(item: Item, at: number, items: readonly Item[], zone: string): SuggestedLine | undefined {
   const { label, text, isApp, author } = item
   if (isApp) {
     const [state, title] = [stateOfAlert(text), titleOfAlert(text)]
@@ -192,5 +192,5 @@ function exactProposal(item: Item, at: number, items: readonly Item[], zone: str
 }
 
 /** Labelled lines, lines that start with a time, and each alert when it first fires and when it's last resolved. */
-export const exactProposals = (items: readonly Item[], zone: string): ReadonlyMap<Item, Proposal | undefined> =>
+export const exactProposals = (items: readonly Item[], zone: string): ReadonlyMap<Item, SuggestedLine | undefined> =>
   new Map(items.map((item, at) => [item, exactProposal(item, at, items, zone)]))

@@ -20,7 +20,7 @@ import { zonesMeant } from '../../../values/time-zones.ts'
 import { extentText } from '../../slo/incident.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import type { Review } from '../record/review.ts'
-import { type Item, itemToProposal, type Proposal, saidAt } from './message-quotes.ts'
+import { type Item, itemToProposal, type SuggestedLine, saidAt } from './message-quotes.ts'
 import type { IncidentFact } from './stated-facts.ts'
 
 /** The most characters that the model reads of one item, and of all items in one request. */
@@ -191,7 +191,7 @@ function isFairWording(line: string, item: Item, source: Source): boolean {
 }
 
 /** Turns a line that the model picked into a proposal. A line with an unknown item or kind is dropped. */
-function readLine(line: ModelPicks['lines'][number], source: Source): Proposal[] {
+function readLine(line: ModelPicks['lines'][number], source: Source): SuggestedLine[] {
   const { zone } = source.review.clock
   const item = source.items[line.item - 1]
   const kind = LINE_KINDS.find((each) => each === line.kind)
@@ -263,7 +263,7 @@ export async function readWithModel(
   review: Review,
   model: Model,
   { isOptional = false, words = false } = {},
-): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly IncidentFact[] } | undefined> {
+): Promise<{ readonly proposals: readonly SuggestedLine[]; readonly facts: readonly IncidentFact[] } | undefined> {
   const request = requestLines(items, review)
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   const reading = await model.ask({
@@ -284,7 +284,7 @@ export async function readWithModel(
   // A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too.
   const lines = reading.lines.toSorted((a, b) => a.item - b.item).flatMap((line) => readLine(line, source))
   const proposals = [...Map.groupBy(lines, ({ text, at, link }) => `${at} ${link} ${text}`).values()].map((same) => {
-    const preferred = same.find(({ kind }) => kind !== 'timeline') ?? (same[0] as Proposal)
+    const preferred = same.find(({ kind }) => kind !== 'timeline') ?? (same[0] as SuggestedLine)
     const timed = preferred.kind === 'action' ? undefined : same.find(({ happenedAt }) => happenedAt !== null)
     return timed ? { ...preferred, happenedAt: timed.happenedAt, isInferred: timed.isInferred } : preferred
   })

@@ -12,7 +12,7 @@ import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import type { Heard, HeardLine } from './heard.ts'
-import { exactProposals, type Item, itemToProposal, type Proposal } from './message-quotes.ts'
+import { exactProposals, type Item, itemToProposal, type SuggestedLine } from './message-quotes.ts'
 import type { IncidentFact } from './stated-facts.ts'
 
 /** What an offer adds to the thread's subject. */
@@ -47,7 +47,7 @@ export function likeliestOutage(heard: Heard, review: Review): IncidentFact {
   return { what: 'heard', slots, recoveries }
 }
 
-function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone: string): Proposal[] {
+function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone: string): SuggestedLine[] {
   const isGuess = kind === 'cause' || kind === 'fix' || kind === 'action'
   const proposal = { ...itemToProposal(source, kind, zone), happenedAt, ...(isGuess && { isGuess }) }
   if (!actions) return [proposal]
@@ -59,7 +59,7 @@ function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone:
 }
 
 /** The lines for a review, in the thread's order. Labelled lines and alerts are taken as they are, and the picker sorts the rest. */
-export function pickedProposals(items: readonly Item[], heard: Heard, { clock }: Review): Proposal[] {
+export function pickedProposals(items: readonly Item[], heard: Heard, { clock }: Review): SuggestedLine[] {
   const exact = exactProposals(items, clock.zone)
   const picked = new Map(mayBeOutage(heard) ? heard.lines.map((line) => [line.source, line]) : [])
   return items.flatMap((item) => {

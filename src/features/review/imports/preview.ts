@@ -42,7 +42,7 @@ import { loggedIncidents, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
-import type { Proposal } from './message-quotes.ts'
+import type { SuggestedLine } from './message-quotes.ts'
 import type { Scope } from './picked.ts'
 import { factsToSteps, type IncidentFact } from './stated-facts.ts'
 
@@ -54,7 +54,7 @@ declare module '../../../declarations/thread.ts' {
 }
 
 declare module './message-quotes.ts' {
-  interface Proposal {
+  interface SuggestedLine {
     /** A language model has worded it, so it's no quote of its author. */
     readonly isWorded?: boolean
   }
@@ -85,9 +85,9 @@ export const catchUpAnswer = z.strictObject({
 })
 
 /** The facts and lines that people are asked to keep. The preview numbers the facts first, then the lines. */
-export interface Offer {
+export interface ImportPreview {
   readonly facts?: readonly IncidentFact[]
-  readonly proposals: readonly Proposal[]
+  readonly proposals: readonly SuggestedLine[]
   /** For a thread, `until` is the time of the last message covered, and `hasMore` says whether others follow. */
   readonly until?: Ms
   readonly hasMore?: boolean
@@ -117,7 +117,7 @@ export async function reviewHere(context: Context): Promise<Review> {
 }
 
 function proposalToDrafts(
-  { kind, text, happenedAt, author, link, at, action, role, isWorded }: Proposal,
+  { kind, text, happenedAt, author, link, at, action, role, isWorded }: SuggestedLine,
   { clock: { zone } }: Review,
 ): LineDraft[] {
   const draft = {
@@ -145,7 +145,7 @@ const DISTINCT_TEXT = 25
  * Finds the review's line that already has a proposal's words. In the timeline, the same words at another time are
  * another event.
  */
-function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Review): ReviewLine | undefined {
+function findSameLine({ kind, text, link, happenedAt }: SuggestedLine, { lines }: Review): ReviewLine | undefined {
   return lines.find((line) => {
     const hasWords = text.includes(line.text) || line.text.includes(text)
     const isSameMessage = line.link === link || !link || text === line.text
@@ -159,7 +159,7 @@ function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Rev
  * Returns the edits that add a proposal. An action that the review already has only gets the owner, due day or ticket
  * that it lacks.
  */
-function proposalEdits(proposal: Proposal, review: Review): Edit[] {
+function proposalEdits(proposal: SuggestedLine, review: Review): Edit[] {
   const twin = findSameLine(proposal, review)
   if (!twin) return proposalToDrafts(proposal, review).map(addLine)
   const lacking = (['owner', 'due', 'ticket'] as const).filter((name) => proposal.action?.[name] && !twin[name])
@@ -168,7 +168,11 @@ function proposalEdits(proposal: Proposal, review: Review): Edit[] {
 }
 
 /** The thread's review on the offer's SLO, or with the logged incident that the offer is about. What the review has by now stays. */
-export async function inScope(review: Review, { scope = {} }: Pick<Offer, 'scope'>, context: Context): Promise<Review> {
+export async function inScope(
+  review: Review,
+  { scope = {} }: Pick<ImportPreview, 'scope'>,
+  context: Context,
+): Promise<Review> {
   const { subject } = review
   const { slo, incidents = [], target, window } = scope
   if (review.incidents[0] || (subject.slo ?? slo) !== slo || subject.service) return review
@@ -177,7 +181,7 @@ export async function inScope(review: Review, { scope = {} }: Pick<Offer, 'scope
 }
 
 /** The edits that keep all of an offer that is ticked. */
-export const offerEdits = ({ facts = [], proposals }: Offer, review: Review): Edit[] => [
+export const offerEdits = ({ facts = [], proposals }: ImportPreview, review: Review): Edit[] => [
   ...factsToSteps(facts, review).flatMap(({ edits }) => edits),
   ...proposals.flatMap((each) => (each.isTicked ? proposalEdits(each, review) : [])),
 ]
@@ -185,13 +189,13 @@ export const offerEdits = ({ facts = [], proposals }: Offer, review: Review): Ed
 /** Leaves out the proposals that the review has already. */
 export const newProposals = (
   review: Review,
-  { facts = [], proposals }: Offer,
-): Required<Pick<Offer, 'facts' | 'proposals'>> => ({
+  { facts = [], proposals }: ImportPreview,
+): Required<Pick<ImportPreview, 'facts' | 'proposals'>> => ({
   facts: factsToSteps(facts, review).flatMap(({ fact, sentence }) => (sentence ? fact : [])),
   proposals: proposals.filter((each) => proposalEdits(each, review).length > 0),
 })
 
-const proposalTitle = ({ kind, happenedAt, isGuess }: Proposal, zone: string): string =>
+const proposalTitle = ({ kind, happenedAt, isGuess }: SuggestedLine, zone: string): string =>
   [
     kind !== 'timeline' && (isGuess ? guessTitle(kind) : lineTitle(kind)),
     happenedAt !== null && clockText(happenedAt, zone),
@@ -200,13 +204,13 @@ const proposalTitle = ({ kind, happenedAt, isGuess }: Proposal, zone: string): s
     .join(', ')
 
 /** Says who owns a proposed action and when it's due. Returns '' for any other line, and for a list of actions. */
-function assignmentText(proposal: Proposal, review: Review): string {
+function assignmentText(proposal: SuggestedLine, review: Review): string {
   const [action, ...others] = proposal.kind === 'action' ? proposalToDrafts(proposal, review) : []
   if (!action || others.length > 0) return ''
   return `${actionText({ ...action, text: '', done: action.done ?? 0 }, review.clock)}${action.done ? ' (done)' : ''}`
 }
 
-function quote(proposal: Proposal, review: Review): Text {
+function quote(proposal: SuggestedLine, review: Review): Text {
   const { text: words, author, at, link: url, isTicked, isOutsider, isInferred, isWorded } = proposal
   const { zone } = review.clock
   const time = clockText(at, zone)
@@ -219,19 +223,19 @@ function quote(proposal: Proposal, review: Review): Text {
   )
 }
 
-const factTexts = ({ facts = [] }: Offer, review: Review): string[] =>
+const factTexts = ({ facts = [] }: ImportPreview, review: Review): string[] =>
   factsToSteps(facts, review).map(
     ({ fact, sentence }) => `${sentence || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`,
   )
 
 /** Returns the numbers of the facts and lines that are ticked by default. */
-const tickedNumbers = ({ facts = [], proposals }: Offer): number[] =>
+const tickedNumbers = ({ facts = [], proposals }: ImportPreview): number[] =>
   [...facts.map(() => true), ...proposals.map(({ isTicked }) => isTicked)].flatMap((isTicked, at) =>
     isTicked ? at + 1 : [],
   )
 
 export function buildOfferAnswer(
-  offer: Offer,
+  offer: ImportPreview,
   review: Review,
   read: number,
   by: 'model' | 'rules',
@@ -246,7 +250,7 @@ export function buildOfferAnswer(
 }
 
 /** Stores an offer for a day, and returns its id. The same offer gets the same id, so asking again stores nothing more. */
-export async function holdOffer(offer: Offer, { key }: Review, context: Context): Promise<string> {
+export async function holdOffer(offer: ImportPreview, { key }: Review, context: Context): Promise<string> {
   const { workspace, place, review } = key
   const text = JSON.stringify({ ...offer, review }, (name, value) => (name === 'text' ? maskSecrets(value) : value))
   const id = createHash('sha256').update(text).digest('base64url').slice(0, 12)
@@ -257,7 +261,7 @@ export async function holdOffer(offer: Offer, { key }: Review, context: Context)
 
 /** Holds the offer, and builds the preview that asks what to keep. `lead` says what was read, and `remark` follows the question. */
 export async function previewBlocks(
-  offer: Offer,
+  offer: ImportPreview,
   review: Review,
   lead: string,
   remark: string,
@@ -289,12 +293,13 @@ export async function previewBlocks(
 const offerId = needed(freeText, 'The offer')
 
 /** Throws a Refusal if the offer is gone. */
-export async function heldOffer(id: string, review: Review, context: Context): Promise<Offer> {
+export async function heldOffer(id: string, review: Review, context: Context): Promise<ImportPreview> {
   const { workspace, place } = review.key
   const storedOffer = await withStore(context, ({ imports }) =>
     imports.held({ workspace, place, id }, context.asker.now.epochMilliseconds),
   )
-  const offer = storedOffer === undefined ? undefined : (JSON.parse(storedOffer) as Offer & { readonly review: string })
+  const offer =
+    storedOffer === undefined ? undefined : (JSON.parse(storedOffer) as ImportPreview & { readonly review: string })
   if (offer?.review === review.key.review) return offer
   throw new Refusal(
     'unknown-button',
@@ -354,7 +359,7 @@ async function saveAndReply(edits: readonly Edit[], review: Review, context: Con
 }
 
 /** Saves what is left of a held offer, and forgets the rest. */
-export async function keepOffer(id: string, offer: Offer, here: Review, context: Context): Promise<Reply> {
+export async function keepOffer(id: string, offer: ImportPreview, here: Review, context: Context): Promise<Reply> {
   const { until, hasMore } = offer
   const review = await inScope(here, offer, context)
   const edits = offerEdits(offer, review)
@@ -389,7 +394,7 @@ export const keepQuotes = subcommand({
     const { facts = [], proposals } = offer
     const numbers =
       raw.first === 'ticked' ? tickedNumbers(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
-    const ticked: Offer = {
+    const ticked: ImportPreview = {
       ...offer,
       facts: facts.filter((_, at) => numbers.includes(at + 1)),
       proposals: proposals.map((each, at) => ({ ...each, isTicked: numbers.includes(facts.length + at + 1) })),

@@ -9,7 +9,7 @@ import { optionsToFindReview } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import type { Review } from '../record/review.ts'
 
-export interface Offer {
+export interface ChoiceQuestion {
   readonly question: string
   /** The steps that the first button takes, if there are several. */
   readonly steps?: readonly string[]
@@ -42,7 +42,7 @@ function withReviewNamed(call: Call, review: Review): Call {
 }
 
 export function offerReply(
-  { question, steps = [], ...offer }: Offer,
+  { question, steps = [], ...offer }: ChoiceQuestion,
   review: Review,
   context: Context,
   last?: Button,

@@ -10,7 +10,7 @@ import type { Outage } from '../../../declarations/outage.ts'
 import {
   answersTo,
   openQuestion,
-  type Proposal,
+  type PendingChange,
   type QuestionBack,
   type WaitingEntry,
 } from '../../../declarations/question-back.ts'
@@ -67,7 +67,7 @@ async function correctionBy({ form, raw }: Call, context: Context): Promise<Corr
 const marked = (outages: readonly Outage[], instead: readonly Incident[]): Outage[] =>
   outages.map((each, at) => (each.continues ? each : { ...each, proposed: { instead: at === 0 ? instead : [] } }))
 
-async function withCorrection({ call, zone }: Proposal, context: Context): Promise<Subject | undefined> {
+async function withCorrection({ call, zone }: PendingChange, context: Context): Promise<Subject | undefined> {
   const zones = zone ? { ...context.zones, get: async () => zone } : context.zones
   const { after, old, next } = (await correctionBy(call, { ...context, zones })) ?? {}
   if (!after || !old || !next || next.service) return undefined
@@ -83,7 +83,7 @@ async function withCorrection({ call, zone }: Proposal, context: Context): Promi
 }
 
 async function withOutages(
-  { call, slo, outages = [], instead = [] }: Proposal,
+  { call, slo, outages = [], instead = [] }: PendingChange,
   context: Context,
 ): Promise<Subject | undefined> {
   const { subject = NO_SUBJECT } = context.thread
@@ -138,7 +138,7 @@ function valuesOf({ command, form, raw }: Call): Call {
   return { command, form, raw: defined(Object.fromEntries(kept.map((option) => [option, raw[option]]))) }
 }
 
-async function reportOf(call: Call, context: Context): Promise<Proposal | undefined> {
+async function reportOf(call: Call, context: Context): Promise<PendingChange | undefined> {
   const { thread } = context
   const { name, service, phases, when = phases, share, planned, failed } = call.raw
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
@@ -160,7 +160,11 @@ async function reportOf(call: Call, context: Context): Promise<Proposal | undefi
 }
 
 /** Undefined unless the question's likeliest answer reports one outage, or makes one correction that is clearly meant. */
-async function proposalOf(question: QuestionBack, isMeant: boolean, context: Context): Promise<Proposal | undefined> {
+async function proposalOf(
+  question: QuestionBack,
+  isMeant: boolean,
+  context: Context,
+): Promise<PendingChange | undefined> {
   const parts = answersTo(question).slice(0, 1).flatMap(partsOf)
   const [call, other] = parts.filter(({ form }) => [...REPORTS, 'edit', 'end'].includes(form))
   if (!call || other || question.kind === 'value' || !(isMeant || call.form === 'tell')) return undefined
@@ -172,14 +176,14 @@ async function proposalOf(question: QuestionBack, isMeant: boolean, context: Con
   return { call: withArguments(valuesOf(call), { when }), zone: next.clocked ? await context.zones.get() : undefined }
 }
 
-const holds = ({ outages = [] }: Proposal, outage: Outage | undefined): boolean =>
+const holds = ({ outages = [] }: PendingChange, outage: Outage | undefined): boolean =>
   outages.some((each) => outage && isSameOutage(each, outage))
 
-const proposalsIn = ({ waiting = [] }: Thread): Proposal[] => waiting.flatMap(({ proposal }) => proposal ?? [])
+const proposalsIn = ({ waiting = [] }: Thread): PendingChange[] => waiting.flatMap(({ proposal }) => proposal ?? [])
 
 /** Asks about a proposed outage again, with its new times or share. */
 async function correctedReport(
-  proposal: Proposal,
+  proposal: PendingChange,
   { after, old, next }: Correction,
   copy: Context,
 ): Promise<Candidate> {
@@ -195,7 +199,7 @@ async function correctedReport(
   return askToSave({ ...proposal, call, outages, replaces }, copy)
 }
 
-async function askToSave(proposal: Proposal, context: Context): Promise<Candidate> {
+async function askToSave(proposal: PendingChange, context: Context): Promise<Candidate> {
   const { call, slo, outages = [] } = proposal
   const isLogged = call.form !== 'tell'
   const asFull = isLogged && outages.some(({ openShare }) => openShare) ? ', as a full outage' : ''
@@ -239,7 +243,7 @@ async function buildOn({ call, ask }: Candidate, copy: Context, real: Context): 
     const {
       slo,
       call: { raw },
-    } = reports.at(-1) as Proposal
+    } = reports.at(-1) as PendingChange
     const when = printOutages(reports.flatMap((each) => (each.slo === slo ? (each.outages ?? []) : [])))
     const { share, note } = call.raw
     return { call: sloCall('once', { name: slo ?? raw.service, after: raw.after ?? '0', when, share, note }) }

@@ -1,0 +1,68 @@
+// Prints a review's figures for the model: how long its outages were, what they cost, and today's budgets.
+
+import { sloCall } from '../../declarations/call.ts'
+import type { Context } from '../../declarations/context.ts'
+import { compact } from '../../declarations/reply.ts'
+import {
+  byService,
+  costAnswers,
+  costsOfReview,
+  onlyService,
+  type Review,
+  sentencesOf,
+  standingLines,
+  unloggedIncidents,
+  untimedCostText,
+} from '../../features/review/reading.ts'
+import { isShareOpen } from '../../features/slo/assumptions.ts'
+import { usualSlos } from '../../features/slo/command-context.ts'
+import { splitIntoPhases } from '../../features/slo/phases.ts'
+import { ownPolicyText } from '../../features/slo/policy.ts'
+import { runsOutText } from '../../features/slo/status.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { placeOf } from '../../values/slo-names.ts'
+import { withTitle } from '../translate/state.ts'
+import { fieldsText, lookUp } from './results.ts'
+
+/** The model gets this many SLOs with their incidents. */
+const MOST_BUDGETS = 4
+
+export async function costLines(review: Review, context: Context): Promise<string[]> {
+  const costs = costAnswers(await costsOfReview(review, context))
+  const lines = costs.map((cost) => fieldsText(cost, review.clock.zone))
+  const isTargetOnly = !review.slo && lines.length > 0
+  // The record only names smaller shares, so "at 100%" in a sum would have no source.
+  const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
+  if (phases.some(({ share }) => share === '1/1')) lines.unshift('A full outage counts at 100%.')
+  return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
+    ...compact([...lines, await untimedCostText(review, context)]),
+    ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),
+  ])
+}
+
+/** Counts the review's outages that aren't logged. A model that sees a budget without them explains the difference to people. */
+async function budgetOf(name: string, review: Review, context: Context): Promise<string[]> {
+  const service = byService(review).find(({ slo }) => slo?.name === name)
+  const isOwn = service && unloggedIncidents(service)[0]
+  const own = isOwn ? onlyService(review, service) : undefined
+  const inThread = own && { ...context, heardReview: own, thread: { subject: own.subject } }
+  const call = inThread ? sloCall('measure', { what: 'left' }) : sloCall('show', { name })
+  const { text, reply } = await lookUp(call, inThread ?? context, review.clock.zone)
+  const status = reply?.restsOn?.status
+  if (!status) return [text]
+  const [lead = '', ...caveats] = sentencesOf(reply)
+  // Unless it's measured, the second line only says what is logged.
+  return [status.measured ? lead : `${lead.split('\n')[0]}${runsOutText(status)}`, ...caveats, ...standingLines(status)]
+}
+
+/** Prints the team's policy and today's budgets of the channel's SLOs, with the review's own SLO first. */
+export async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
+  const usual = usualSlos(slos, placeOf(context.asker)).map(({ name }) => name)
+  const names = [...new Set([review.slo?.name ?? [], usual].flat())]
+  // The material says that all of its times are in the review's zone.
+  const { zone } = review.clock
+  const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
+  const overview = names.length > MOST_BUDGETS && (await lookUp(sloCall('show'), inZone, zone)).text
+  const each = await Promise.all(names.slice(0, MOST_BUDGETS).map((name) => budgetOf(name, review, inZone)))
+  return compact([await ownPolicyText(context), overview, ...each.flat()])
+}

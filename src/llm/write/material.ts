@@ -1,0 +1,264 @@
+// Gathers what the model writes from, and fits it into its context: the review, its cost, the budgets, other incidents, documents and
+// the thread.
+//
+// The material only has what everybody who sees the answer may read.
+
+import { givesFigure, sloCall } from '../../declarations/call.ts'
+import { findSubcommand } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import type { ThreadMessage } from '../../declarations/history.ts'
+import type { Result, Task } from '../../declarations/model.ts'
+import { compact } from '../../declarations/reply.ts'
+import { hasNewTalk } from '../../declarations/team-thread.ts'
+import type { Clock } from '../../declarations/values.ts'
+import { ifStillReadable } from '../../features/documents/citations.ts'
+import { hasSubject, parseQuery } from '../../features/documents/query.ts'
+import { type Corpus, documentIn, isEmpty, loadCorpus } from '../../features/documents/readable.ts'
+import { searchWithin } from '../../features/documents/search.ts'
+import { isInScope, searchHistory } from '../../features/review/lookup.ts'
+import { findReview, joinedCauses, lengthLines, type Review, threadReview } from '../../features/review/reading.ts'
+import { loadSlos } from '../../features/slo/command-context.ts'
+import { mention } from '../../format/mentions.ts'
+import { plural } from '../../format/numbers.ts'
+import { cut } from '../../format/text.ts'
+import { alertInSight, namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
+import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
+import { linesWithin, reviewHeader } from '../record-text.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
+import { cachedCatalogue } from '../translate/prompt.ts'
+import { clockLines, peopleLines, withTitle } from '../translate/state.ts'
+import { budgetLines, costLines } from './costs.ts'
+import { type Archive, documentsTitle, openArchive, unmatchedLines } from './documents.ts'
+import { type History, loadHistory } from './history.ts'
+import { lookUp, type PrintedResult, printedText, printResult } from './results.ts'
+import { conversationWithin, indentLaterLines, textWithin } from './thread-text.ts'
+import { withoutUnsortedNotes } from './unsorted-notes.ts'
+
+/** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
+const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, layout: 0.2, documents: 0.6 }
+const LONGEST_QUERY = 2000
+const LAYOUT = "\nTHE TEAM'S LAYOUT. Use its headings in its order, and leave out those for which you have nothing."
+
+export interface Material {
+  readonly review: Review
+  readonly clocks: readonly [Clock, Clock]
+  readonly conversation: Conversation
+  /** The results that the model gets without asking. */
+  readonly results: readonly PrintedResult[]
+  /** Missing if no document may be read. */
+  readonly archive: Archive | undefined
+  /** The versions of the documents behind the thread's earlier answers, which a new one may repeat. */
+  readonly versions: readonly string[]
+  readonly corpus: Corpus
+  /** The other reviews that the model may be shown. */
+  readonly others: readonly Review[]
+  /** Prints as much of the material as fits into `room` tokens. */
+  within(room: number): FittedMaterial
+}
+
+export interface FittedMaterial {
+  readonly text: string
+  /** The text without what the model or its instructions may have put in. Only these facts back a figure or a link. */
+  readonly facts: string
+  /** The facts without Nines' earlier replies. */
+  readonly firstHand: string
+  /** What people have typed in this thread, and the review's lines. */
+  readonly typed: string
+  /** The messages that the text includes, the oldest first. */
+  readonly messages: readonly ConversationMessage[]
+  /** The same with the new message, for lookups. */
+  readonly talk: readonly ThreadMessage[]
+  readonly isThreadCut: boolean
+}
+
+function withReadableReplies(conversation: Conversation, corpus: Corpus): Conversation {
+  const messages = conversation.messages.map((each) =>
+    each.reply ? { ...each, reply: ifStillReadable(each.reply, corpus).words } : each,
+  )
+  return { ...conversation, messages }
+}
+
+/** What to search for: the model's own words, the question, and what the review or the thread is about. */
+function searchTexts({ kind, request, searches = [] }: Task, review: Review, talk: string): string[] {
+  const asked = kind === 'answer' ? [...searches, request] : []
+  const subject = joinedCauses(review) || (searches.length > 0 ? '' : cut(talk, LONGEST_QUERY))
+  const all = searches.length > 0 ? [...asked, subject] : [subject, ...asked]
+  return [...new Set(all)].filter(hasSubject)
+}
+
+/** The alert that a question stands under. Nines searches for its runbook by itself, whatever words the model has chosen. */
+function alertTexts(
+  { kind, searches = [] }: Task,
+  messages: readonly ConversationMessage[],
+  context: Context,
+): string[] {
+  if (kind !== 'answer' || searches.some((words) => readAlert(words))) return []
+  const above =
+    messages.find(({ isRepliedTo }) => isRepliedTo) ?? messages.find(({ isToNines }, at) => at === 0 && !isToNines)
+  const whole = above && { ...above, text: `${above.text}\n${above.forwarded ?? ''}`.trim() }
+  const alert = readAlert(alertInSight(whole, context.thread.alert))
+  return alert?.names[0] ? [namesAndLinks(alert)] : []
+}
+
+/** A question on a figure needs no documents, unless the model names words to search for. It can still look one up. */
+function asksForFigure({ kind, request, searches = [] }: Task, { exchange }: Context): boolean {
+  const hasFigure = (exchange?.results ?? []).some(({ call }) => givesFigure(call))
+  return kind === 'answer' && searches.length === 0 && (hasFigure || request.toLowerCase().includes('budget'))
+}
+
+/**
+ * Loads all that the model may write from. Throws if the store fails.
+ * @param context is limited to what all readers of the answer may read
+ * @param hasOutsiders people of another company read along, so the results of the message's earlier calls are left out
+ * @param tokens the most room that `within` will be given
+ */
+export async function loadMaterial(
+  task: Task,
+  context: Context,
+  hasOutsiders: boolean,
+  tokens: number,
+): Promise<Material> {
+  const { asker, exchange, commands } = context
+  const isNamed = task.which?.incident !== undefined || task.which?.name !== undefined
+  const [wholeReview, wholeConversation, slos, zone, corpus] = await Promise.all([
+    isNamed ? findReview(task.which ?? {}, context, sloCall('review')) : threadReview(context),
+    loadConversation(context),
+    task.isPublic ? [] : loadSlos(context),
+    context.zones.get(),
+    loadCorpus(task.isPublic ? { ...context, documents: undefined } : context),
+  ])
+  const versions = wholeConversation.messages.flatMap(({ reply = '' }) => ifStillReadable(reply, corpus).versions)
+  // An earlier answer may tell of the channel's other reviews, which outsiders mustn't learn of.
+  const messages = wholeConversation.messages.map((each) =>
+    task.isPublic && each.reply ? { ...each, reply: '' } : each,
+  )
+  const readable = {
+    review: wholeReview,
+    conversation: withReadableReplies({ ...wholeConversation, messages }, corpus),
+  }
+  const { review, conversation } = task.kind === 'answer' ? readable : withoutUnsortedNotes(readable)
+  const { clock } = review
+  const clocks = [clock, zone ? { now: clock.now, zone } : { ...clock, isAssumed: true as const }] as const
+  const { seen } = conversationWithin(conversation, clock.zone, tokens)
+  const talk = [task.request, ...seen.toReversed().map(({ text }) => text)].join('\n')
+  const isAhead = await hasNewTalk(context)
+  // Whoever chose these calls hasn't seen the thread, and neither has the record.
+  const mayMislead = ({ call, reply }: Result): boolean =>
+    isAhead &&
+    !findSubcommand(commands, call)?.changes &&
+    (call.command === 'slo' || reply.answer.type === 'error-budget')
+  const made = hasOutsiders || task.isPublic ? [] : (exchange?.results ?? [])
+  const earlier = made.filter((each) => !each.reply.remembered && !mayMislead(each))
+  // A draft mustn't take its own published postmortem for an earlier incident.
+  const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
+  const search = (words: string) => searchHistory(words, scope, context)
+  const alerts = alertTexts(task, seen, context)
+  const titlesOnly = asksForFigure(task, context)
+  const found = await Promise.all([...alerts, ...searchTexts(task, review, talk)].map(search))
+  const archive =
+    isEmpty(corpus) || task.kind === 'text'
+      ? undefined
+      : openArchive(corpus, search, (document) => isInScope(document, scope))
+  const { document: lastQuoted, cited = [] } = context.thread
+  const query = parseQuery(task.request, corpus.indexes)
+  const inSight = compact([...new Set([lastQuoted, ...cited])].map((id) => documentIn(corpus, id)))
+  const hits = {
+    searches: found.map(({ documents }) => documents),
+    titlesOnly,
+    isDraft: task.kind !== 'answer',
+    cited: inSight
+      .filter((document) => !titlesOnly && isInScope(document, scope))
+      .flatMap((document) => searchWithin(document, query)),
+  }
+  const unmatched = archive && task.kind === 'answer' && !titlesOnly ? unmatchedLines(found) : []
+  const [costs, budgets, history, looked] = await Promise.all([
+    task.isPublic ? [] : costLines(review, context),
+    task.isPublic ? [] : budgetLines(review, slos, context),
+    task.isPublic
+      ? { reviews: [], count: 0 }
+      : loadHistory(
+          review,
+          found.flatMap(({ incidents }) => incidents),
+          slos,
+          context,
+          searchTexts(task, review, talk).join(' '),
+        ),
+    Promise.all((task.calls ?? []).map((call) => lookUp(call, context, clock.zone))),
+  ])
+  const results = [...earlier.map((result) => printResult(result, clock.zone)), ...looked]
+  const waiting = review.waiting.map((what) => `Offered, but not confirmed and not in the record: ${what}`)
+  const hasRecord = review.incidents[0] ?? review.lines[0] ?? review.target ?? review.facts
+  const head = [...(hasRecord ? reviewHeader(review) : []), ...waiting, ...costs, ...lengthLines(review)]
+  const message = [
+    exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
+    asker.hasPicture && "(It has a picture that you can't see.)",
+    !exchange?.message?.includes(task.request) && task.request,
+  ].flatMap((line) => line || [])
+  const authors = seen.map(({ author }) => author)
+  const everything = [
+    talk,
+    ...message,
+    ...authors,
+    ...head,
+    ...linesWithin(review, Infinity),
+    ...history.reviews.map(({ text }) => text),
+  ]
+  const start = [...clockLines(clocks), ...(await peopleLines(everything.join('\n'), context))]
+  const fittingCalls = withTitle('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
+
+  function within(most: number): FittedMaterial {
+    const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2)]
+    let room = most - estimateLinesTokens([...start, ...asked, ...fittingCalls, ...unmatched])
+    /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */
+    function take(title: string, lines: (limit: number) => readonly string[], share: number): string[] {
+      const taken = withTitle(title, lines(room * share - estimateLinesTokens([title])))
+      room -= estimateLinesTokens(taken)
+      return taken
+    }
+    const all = (lines: readonly string[]) => (limit: number) => linesThatFit(lines, limit)
+    const record = take('\nTHE RECORD', all(head), SHARE.head)
+    const each = (limit: number) => results.map((one) => textWithin(printedText(one), limit / results.length))
+    const made = take(
+      '\nWHAT NINES REPLIED TO THE NEW MESSAGE. People see its changes below your text, and nothing else.',
+      each,
+      SHARE.results,
+    )
+    const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
+    const today = take(budgetsTitle(review, isAhead), all(budgets), SHARE.budgets)
+    const past = take('\nOTHER INCIDENTS', (limit) => historyWithin(history, limit), task.isPublic ? 0 : SHARE.history)
+    const layout = take(LAYOUT, (limit) => (task.followsLayout && archive?.layout(limit)) || [], SHARE.layout)
+    const documents = take(documentsTitle(hits.isDraft), (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
+    const thread = conversationWithin(conversation, clock.zone, room)
+    const facts = [...start, ...record, ...lines, ...today, ...past, ...layout, ...documents]
+    const rest = [...asked, ...results.map((result) => result.facts)]
+    const typed = [
+      ...thread.seen.flatMap(({ text, forwarded }) => [text, forwarded]),
+      exchange?.message ?? task.request,
+    ]
+    return {
+      text: [...facts, ...unmatched, ...thread.lines, ...fittingCalls, ...asked, ...made].join('\n'),
+      facts: [...facts, ...thread.lines, ...rest].join('\n'),
+      firstHand: [...facts, ...typed, ...rest].join('\n'),
+      typed: [...typed, ...review.lines.map(({ text }) => text)].join('\n'),
+      messages: thread.seen,
+      talk: [...thread.seen, { author: '', text: exchange?.message ?? task.request, at: asker.now.epochMilliseconds }],
+      isThreadCut: thread.isThreadCut,
+    }
+  }
+  const others = history.reviews.map((each) => each.review)
+  return { review, clocks, conversation, results, archive, versions, corpus, others, within }
+}
+
+function budgetsTitle({ incidents }: Review, isAhead: boolean): string {
+  const scope = isAhead ? 'without what is only in the thread' : incidents[0] && "with this thread's outage"
+  return compact(['\nBUDGETS TODAY', scope]).join(', ')
+}
+
+function historyWithin({ reviews, count }: History, room: number): string[] {
+  const texts = reviews.map(({ text }) => text)
+  const more = (left: number): string =>
+    `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
+  if (room <= 0) return []
+  const kept = linesThatFit(texts, room - estimateLinesTokens([more(count)]))
+  return kept.length < count ? [...kept, more(count - kept.length)] : kept
+}

@@ -1,0 +1,222 @@
+// Makes the calls that only read for the model while it writes, and prints a call's reply with its exact figures.
+
+import type { Call } from '../../declarations/call.ts'
+import { findCommand, findSubcommand } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import type { Result } from '../../declarations/model.ts'
+import { Refusal } from '../../declarations/refusal.ts'
+import type { Reply } from '../../declarations/reply.ts'
+import { pinRaw } from '../../declarations/subcommand.ts'
+import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
+import { minutesText } from '../../features/review/reading.ts'
+import { aboutBalance } from '../../format/numbers.ts'
+import { cut, shortened } from '../../format/text.ts'
+import { fromNumber } from '../../math/rational.ts'
+import { partOfBudget } from '../../replies/balance-lead.ts'
+import { unnamedReply } from '../../replies/plain-text.ts'
+import { TimeoutError, within } from '../../runtime/timeout.ts'
+import { dateTimeText } from '../../values/time.ts'
+import { describeSubcommand } from '../translate/prompt.ts'
+import { callName } from '../translate/proposals.ts'
+import { callText } from '../translate/state.ts'
+import { mayBeLookedUp, SEARCH } from './prompt.ts'
+
+/** Length limits in characters. */
+const LONGEST = { call: 200, reply: 8000, figures: 1500, query: 240, echo: 20 }
+const MOST = { passages: 5, entries: 3 }
+const CALL_TIMEOUT_MS = 5000
+
+export interface PrintedResult {
+  readonly call: Call
+  /** The reply, or why there's none. */
+  readonly text: string
+  /**
+   * The part of `text` that may back a figure or a link. The model may have made up the words of its call, and a reply
+   * may repeat them.
+   */
+  readonly facts: string
+  /** The subcommand's reply, if it has answered. */
+  readonly reply?: Reply
+  /** The library entries that the reply quotes. */
+  readonly entries?: readonly string[]
+}
+
+export const printedText = ({ call, text }: PrintedResult): string =>
+  `> ${shortened(callText(call), LONGEST.call)}\n${text}`
+
+const failedResult = (call: Call, text: string): PrintedResult => ({ call, text, facts: '' })
+
+/**
+ * The only string fields that are printed, because they say what a figure belongs to. The reply's text has the others.
+ */
+const LABELS = ['name', 'from', 'to', 'leaves', 'date']
+/** These fields only repeat the reply's text, or the figures beside them. */
+const SKIPPED = ['phases', 'lines', 'target', 'windowSeconds', 'remainingRatio']
+
+/**
+ * These fields are left out for a budget that is counted in events. For such a budget they're only an equivalent, which
+ * a model would quote as minutes of budget.
+ */
+const IN_TIME = ['budget', 'spent', 'remaining', 'remainingAtStart', 'remainingAtEnd'].map((name) => `${name}Seconds`)
+
+/** Three places, and more near 0 and near `whole`, where the small rest is what matters: 99.99397% isn't 100%. */
+function digits(value: number, whole = 1): string {
+  const rest = Math.min(Math.abs(value), Math.abs(whole - value)) || 1
+  const places = Math.min(12, Math.max(3, 2 - Math.floor(Math.log10(rest))))
+  return value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
+}
+
+function lengthText(seconds: number): string {
+  if (seconds === 0 || Math.abs(seconds) >= 60) return minutesText(seconds)
+  return Math.abs(seconds) < 1 ? `${digits(seconds * 1000)} ms` : `${digits(seconds)} seconds`
+}
+
+function fieldText(name: string, value: unknown, zone: string, isInEvents: boolean): string | undefined {
+  if (SKIPPED.includes(name) || value === null || value === '' || (isInEvents && IN_TIME.includes(name)))
+    return undefined
+  // A bare number would read as a count, and an unlogged incident has none.
+  if (name === 'incidents' && Array.isArray(value) && value.every(Number.isInteger))
+    return value.flatMap((number) => (number > 0 ? `incident #${number}` : [])).join(', ')
+  if (typeof value === 'object') return `${name} (${fieldsText(value, zone, isInEvents)})`.replace(/.* \(\)$/, '')
+  if (typeof value === 'string') {
+    const isInstant = /^\d{4}-\d\d-\d\dT.*Z$/.test(value)
+    return LABELS.includes(name) ? `${name} ${isInstant ? dateTimeText(Date.parse(value), zone) : value}` : undefined
+  }
+  if (typeof value !== 'number') return `${name} ${value}`
+  if (/seconds$/i.test(name)) return `${name.replace(/seconds$/i, '') || 'length'} ${lengthText(value)}`
+  if (name === 'spentRatio') return `${name} ${partOfBudget(fromNumber(value))}`
+  return /Ratio$|^share$|^availability$/.test(name)
+    ? `${name} ${digits(value * 100, 100)}%`
+    : `${name} ${digits(value)}`
+}
+
+export function fieldsText(fields: object, zone: string, isInEvents = false): string {
+  if (Array.isArray(fields))
+    return fields.map((each) => (each instanceof Object ? fieldsText(each, zone, isInEvents) : each)).join('; ')
+  return Object.entries(fields)
+    .flatMap(
+      ([name, value]) =>
+        (value !== undefined && fieldText(name, value, zone, isInEvents || 'budgetEvents' in fields)) || [],
+    )
+    .join(', ')
+}
+
+/** With a shared cause, a system's other fields are still those without it, and a model would quote them as the result. */
+function resultFields(answer: Reply['answer']): object {
+  if (!('sharedAvailability' in answer) || typeof answer.sharedAvailability !== 'number') return answer
+  const { sharedAvailability: availability, ...withoutSharedCause } = answer
+  return { availability, withoutSharedCause }
+}
+
+/**
+ * A reply rounds a balance for people, and its fields round it again. This puts one figure into both, which is the
+ * difference of the rounded budget and what was spent.
+ */
+function withOneBalance(reply: Reply): Reply {
+  const { budgetSeconds: budget, spentSeconds: spent } = reply.answer as {
+    budgetSeconds?: number
+    spentSeconds?: number
+  }
+  const [first, ...rest] = reply.blocks
+  if (!('hypothetical' in reply.answer) || !budget || spent === undefined || first?.kind !== 'text') return reply
+  const inTenths = 6 * (Math.round(budget / 6) - Math.round(spent / 6))
+  const remainingSeconds = Math.min(Math.abs(inTenths), budget, spent) < 60 ? budget - spent : inTenths
+  const { gap } = aboutBalance(fromNumber(spent), fromNumber(budget))
+  const text = first.text.map((span) =>
+    span.kind === 'bold' ? { ...span, text: span.text.replace(gap, minutesText(Math.abs(remainingSeconds))) } : span,
+  )
+  return {
+    ...reply,
+    blocks: [{ ...first, text }, ...rest],
+    answer: { ...reply.answer, remainingSeconds } as Reply['answer'],
+  }
+}
+
+/**
+ * Prints a call's reply for the model, followed by the exact figures from its JSON. The reply rounds for people, but a
+ * sum needs exact figures.
+ */
+export function printResult({ call, reply: given }: Result, zone: string): PrintedResult {
+  if (given.forModel) return { call, text: given.forModel, facts: given.forModel, reply: given }
+  const reply = withOneBalance(given)
+  // The reply's working would take more room than it's worth.
+  const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
+  const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
+  const parts = reply.parts?.filter((part) => 'role' in part && part.role !== 'note')
+  const replyText = cut(unnamedReply({ ...reply, blocks, parts }).replace(/\n+/g, '\n'), LONGEST.reply)
+  if (reply.answer.type === 'refusal') return failedResult(call, `Not done. Nines asked back: ${replyText}`)
+  if (reply.private) return failedResult(call, 'Only the asker may see that.')
+  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
+  const text = /\d/.test(figures) ? `${replyText}\nExactly: ${figures}` : replyText
+  // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
+  const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
+  const echoes = words
+    .filter((word) => /[\d./]/.test(word))
+    // A result of 99.94% is no echo of a part's 99.9.
+    .map((word) => RegExp.escape(cut(word, LONGEST.echo)) + (word.length > LONGEST.echo ? '' : '(?![.,]?\\d)'))
+  return {
+    call,
+    text,
+    reply: given,
+    facts: echoes[0] ? text.replace(new RegExp(`(?<![\\w.])(?:${echoes.join('|')})\\S*`, 'gi'), '…') : text,
+  }
+}
+
+/** The call behind Show the working. There's none if the thread's outage was counted, since no other call's figures have that. */
+export function workingCall(results: readonly PrintedResult[], { commands }: Context): Call | undefined {
+  if (results.some(({ reply }) => reply?.counted)) return undefined
+  const last = results.findLast(
+    ({ call, reply }) =>
+      reply?.blocks.some(({ kind }) => kind === 'formula') && !findSubcommand(commands, call)?.changes,
+  )
+  return last?.reply?.again ?? last?.call
+}
+
+/** The best passages come first, because a small context cuts the end. */
+function search(call: Call, { library, thread }: Context): PrintedResult {
+  const query = cut(Object.values(call.raw).join(' '), LONGEST.query)
+  // The thread's last term only stands in for an "it".
+  const earlier = library.namesIn(query).length > 0 ? [] : (thread.term?.ids ?? [])
+  const best = shortlist([query], earlier, library).slice(0, MOST.passages)
+  const entryId = (key: string): string => key.split('/')[0] ?? ''
+  const entries = [...new Set(best.map(({ key }) => entryId(key)))]
+  const rest = entries.slice(0, MOST.entries).flatMap((id) => wholeEntry(id, library) ?? [])
+  const text = [...best.map(({ key, heading, text: words }) => `[${entryId(key)}] ${heading}. ${words}`), ...rest].join(
+    '\n',
+  )
+  return { call, text: text || 'Nothing found.', facts: text, entries }
+}
+
+/**
+ * Makes a read-only call for the model, and drops whatever the call would change in the thread. It only rejects if the
+ * store fails, or for a bug.
+ */
+export async function lookUp(call: Call, context: Context, zone: string): Promise<PrintedResult> {
+  const id = callName(call)
+  if (id === SEARCH || call.command === 'concept') return search(call, context)
+  const subcommand = findSubcommand(context.commands, call)
+  const command = findCommand(context.commands, call.command)
+  if (!command || !subcommand || !mayBeLookedUp(command, subcommand))
+    return failedResult(call, "You can't make that call.")
+  // Each call starts from the record, and not from the last what-if.
+  const isolated: Context = {
+    ...context,
+    thread: { ...context.thread, scenario: undefined },
+    files: [],
+    isInWords: true,
+    model: undefined,
+    // Documents have their own calls, which give them keys to cite.
+    documents: undefined,
+  }
+  try {
+    const reply = await within(
+      CALL_TIMEOUT_MS,
+      subcommand.call(await pinRaw(subcommand.options, call.raw, isolated), isolated),
+    )
+    return printResult({ call, reply }, zone)
+  } catch (error) {
+    if (error instanceof TimeoutError) return failedResult(call, 'That took too long.')
+    if (!(error instanceof Refusal)) throw error
+    return failedResult(call, `${error.message}\n${describeSubcommand(id, subcommand)}`)
+  }
+}

@@ -1,0 +1,81 @@
+// Prints as much of a thread as fits into the model's context.
+
+import { cut, shortened } from '../../format/text.ts'
+import { dateTimeText, localOf } from '../../values/time.ts'
+import type { Conversation, ConversationMessage } from '../conversation.ts'
+import { estimateLinesTokens } from '../size.ts'
+import { withTitle } from '../translate/state.ts'
+
+/**
+ * Nines' older replies are mostly receipts and get cut, but the last ones stay whole
+ * because a question may be about them.
+ */
+const LONGEST_OLD_REPLY = 500
+const WHOLE_REPLIES = 2
+/** Each message is printed with its weekday, so that the model can work out "by Friday". */
+const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
+
+/** The most of the room that one message may take. */
+const MESSAGE_SHARE = 0.3
+
+/** Indents a message's later lines, so that none looks like the start of somebody else's message. */
+export const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
+
+function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
+  const { author, text, forwarded, reply = '' } = message
+  const weekday = WEEKDAYS[localOf(message.at, zone).dayOfWeek - 1]
+  const who = [
+    `[${weekday} ${dateTimeText(message.at, zone).slice(0, 16)}] ${author.replace(/\s+/g, ' ')}`,
+    message.isApp && '(an app)',
+    message.isOutsider && '(of another company)',
+    message.isToNines && 'to Nines',
+    message.isRepliedTo && '(the new message replies to this one)',
+  ]
+  const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
+  const line = `${who.filter(Boolean).join(' ')}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
+  return reply ? `${line}\nNines: ${indentLaterLines(isLate ? reply : shortened(reply, LONGEST_OLD_REPLY))}` : line
+}
+
+/** Returns as much of a text's start as fits into `room` tokens. */
+export function textWithin(text: string, room: number): string {
+  if (estimateLinesTokens([text]) <= room) return text
+  let start = text
+  // The start may take more tokens for its length than the rest, so one cut isn't always enough.
+  while (start !== '' && estimateLinesTokens([`${start}…`]) > room)
+    start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / estimateLinesTokens([`${start}…`]))))
+  return `${start}…`
+}
+
+const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
+  all: '',
+  off: "You only see messages to Nines, not what people said to each other. If you're asked about that, say so in one line.",
+  part: 'Only a part of what people said to each other could be read.',
+  slow: 'What people said to each other could not be read in time, or only a part of it.',
+  refused: 'What people said to each other could not be read.',
+}
+
+/**
+ * Prints as much of the conversation as fits, dropping the oldest messages first. The first message always stays, since
+ * it's often the alert, and so does the one that is replied to.
+ */
+export function conversationWithin({ messages, others, isCut }: Conversation, zone: string, room: number) {
+  const late = messages.filter(({ reply }) => reply).slice(-WHOLE_REPLIES)
+  const print = (message: ConversationMessage): string =>
+    textWithin(messageText(message, zone, late.includes(message)), room * MESSAGE_SHARE)
+  const pinned = messages.filter((message, at) => at === 0 || message.isRepliedTo)
+  const texts = new Map<ConversationMessage, string>()
+  let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
+  for (const message of new Set([...pinned, ...messages.toReversed()])) {
+    const text = print(message)
+    left -= estimateLinesTokens([text])
+    if (left < 0 && !pinned.includes(message)) break
+    texts.set(message, text)
+  }
+  const seen = messages.filter((message) => texts.has(message))
+  const [first, ...rest] = seen.map((message) => texts.get(message))
+  const isThreadCut = isCut || texts.size < messages.length
+  const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
+  return { lines: withTitle(CONVERSATION, lines), seen, isThreadCut }
+}
+const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
+const LEFT_OUT = '(Older messages are left out here.)'
