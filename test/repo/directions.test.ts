@@ -207,7 +207,7 @@ describe('inside the reader', () => {
 describe('inside the bot', () => {
   const BOT = 'src/bot/'
   /** From the bottom up. Each step of a message may only import those that come after it, and the thread and the turn. */
-  const STEPS = ['turn', 'thread', 'deliver', 'layout', 'run', 'choose', 'read', '', 'platform']
+  const STEPS = ['turn', 'thread', 'deliver', 'layout', 'run', 'choose', 'read', 'open', 'find', '', 'platform']
   const stepOf = (file: string): string => dirname(file).slice(BOT.length)
 
   test('every folder has its place in the order', () => {

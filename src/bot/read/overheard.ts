@@ -14,7 +14,7 @@ export interface HeardRequest {
   readonly request: CallRequest
   readonly hearing?: Hearing | undefined
   /** Its call is answered from the thread, so none of its values may be stored. */
-  readonly isOfCopy?: boolean
+  readonly isFromTalk?: boolean
 }
 
 /** In words. "and at 99.99?" goes on from the last answer, but "how much downtime does 99.99 allow?" doesn't. */
@@ -105,7 +105,7 @@ export async function readOverheard(
     const isOpen = overhearing.isOfIncident(meant, context) && !hearing.context.thread.subject?.slo
     const named = isOpen && (meant.raw.name ?? message?.names[0])
     const onSlo = named && (await overhearing.hear(context, isPressed, named))
-    return { request: { ...rest, call: meant }, hearing: onSlo || hearing, isOfCopy: true }
+    return { request: { ...rest, call: meant }, hearing: onSlo || hearing, isFromTalk: true }
   }
   return { request, hearing }
 }

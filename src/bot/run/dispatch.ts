@@ -80,7 +80,7 @@ export async function dispatch(call: Call, context: Context, tell: Post = () => 
  * can't be read. A write is checked before anybody is asked to confirm it. A call that waits for any other answer stays
  * as it is.
  */
-export async function pinnedIfAsked({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
+export async function pinCall({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
   if (ask && ask.code !== 'confirm') return call
   const [subcommand, cleaned] = [findSubcommand(context.commands, call), cleanCall(call)]
   if (!subcommand) return cleaned

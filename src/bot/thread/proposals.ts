@@ -1,4 +1,5 @@
-// Lets a turn read the thread's copy, in which proposals count, and keeps anything of that copy from being stored as a fact.
+// Counts the changes that wait for a yes (proposals). They're applied to a copy of the thread, which figures are worked out from, and
+// nothing of that copy is stored as a fact.
 
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../declarations/call.ts'
@@ -28,19 +29,20 @@ import { type CallRequest, type Turn, type TurnResult, unlessBug } from '../turn
 const proposalsOf = ({ commands }: Context): Proposals | undefined =>
   commands.find(({ proposals }) => proposals)?.proposals
 
-/** The context with the thread's copy. It's the turn's own if no proposal counts. */
-export async function loadCopy({ context, input }: Turn): Promise<Context> {
+/** Returns the context as if the thread's pending changes were confirmed, or the turn's own if there are none. */
+export async function applyPendingChanges({ context, input }: Turn): Promise<Context> {
   // Such a call reads the record, and proposes nothing.
   if ('call' in input && context.asker.readOnly) return context
   const hasProposal = context.thread.waiting?.some(({ proposal }) => proposal)
   return (hasProposal && (await proposalsOf(context)?.withProposals(context))) || context
 }
 
+/** Whether a request is a slash command, as opposed to plain words, a button or a form. */
 export const isTyped = ({ message, wasHeld }: CallRequest, { input }: Turn): boolean =>
   !message && !wasHeld && !('press' in input || 'fill' in input)
 
-/** The context that a call reads. A write and a typed command get the record. */
-export function knownTo(request: CallRequest, turn: Turn, copy: Context): Context {
+/** Chooses what a call sees. A question about figures gets `copy`, with the pending changes. A write or a slash command doesn't. */
+export function contextForCall(request: CallRequest, turn: Turn, copy: Context): Context {
   const { context } = turn
   const readsCopy = isCalculation(context.commands, request.call) || proposalsOf(context)?.readsCopy(request.call)
   // Another reading of a report takes its place.
@@ -57,7 +59,7 @@ export function knownTo(request: CallRequest, turn: Turn, copy: Context): Contex
  * reading only stands if it's about a figure or a proposal. The language model reads once, and is told what's waiting.
  * @param given what the input asks for, if that has been read already
  */
-export async function readKnowing(
+export async function readWithPendingChanges(
   turn: Turn,
   copy: Context,
   given: Request | undefined,
@@ -76,9 +78,10 @@ export async function readKnowing(
     const request = await read(copy)
     const built = await builtOn(request)
     if (built) return built
-    const isOfCopy =
-      request.act !== 'take-back' && (knownTo(request, turn, copy) === copy || logsProposed(request, copy.thread))
-    if (isOfCopy) return request
+    const isAboutPending =
+      request.act !== 'take-back' &&
+      (contextForCall(request, turn, copy) === copy || logsProposed(request, copy.thread))
+    if (isAboutPending) return request
   }
   const request = given ?? (await read(context))
   return (await builtOn(request)) ?? keepingProposed(request, copy)
@@ -99,7 +102,7 @@ function keepingProposed(request: Request, { thread: { subject }, asker }: Conte
     : request
 }
 
-/** Runs a call on what the thread knows, and says what its figures assume. */
+/** Runs a call with the pending changes and the thread's talk counted in, and adds what its figures therefore assume. */
 export async function runWithPendingChanges(
   request: CallRequest,
   turn: Turn,
@@ -123,7 +126,7 @@ export async function runWithPendingChanges(
 const logsProposed = ({ call }: Candidate, copy: Thread): boolean =>
   ['log', 'once'].includes(call.form) && toldIn(copy).every(({ proposed }) => !proposed?.instead[0])
 
-/** Takes the proposals back out of what an answer has made of the copy. */
+/** Removes the pending outages from a call's changes, which were worked out on the copy and will be stored in the real thread. */
 export function withoutProposed(changes: Thread, { subject: real }: Thread, { subject: copy }: Thread): Thread {
   if (!copy || real === copy) return changes
   const { subject, question } = changes
@@ -207,8 +210,8 @@ async function findProposal({ awaits, request, event }: TurnResult, copy: Contex
   return corrects && last && !found.replaces?.[0] ? { ...found, replaces: last } : found
 }
 
-/** Decides what counts of the question that a turn has asked. */
-export async function withProposal(answered: TurnResult, copy: Context): Promise<TurnResult> {
+/** If the reply asks to confirm an outage or a correction, attaches that to the question, so later figures count it meanwhile. */
+export async function withPendingChange(answered: TurnResult, copy: Context): Promise<TurnResult> {
   const { awaits, request, changes } = answered
   if (!awaits) return answered
   const proposal = await findProposal(answered, copy).catch(unlessBug)

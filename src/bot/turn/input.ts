@@ -24,6 +24,8 @@ export type Input = (
       /** What the message meant before its edit, if that's still known. */
       readonly answeredAs?: Meaning | undefined
       readonly isPasted?: true
+      /** These words came with a paste, which has just been answered. */
+      readonly followsPaste?: true
       readonly hasGaps?: true
       /** The id of the model's failure on this message, if it's read again after Try again. */
       readonly retries?: string

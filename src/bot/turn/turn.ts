@@ -26,10 +26,13 @@ export interface Turn {
   readonly buttons: ButtonMaker
   readonly lookups: Lookups
   readonly tell: Tell | undefined
+  /** What the operator has put before each command's name. */
+  readonly prefix: string
+  onStoreProblem(error: Error): void
   /** Missing if the turn saves nothing, as when a card is rendered. */
   readonly progress?: Progress | undefined
-  /** The thread with its proposals applied, if the call reads that. */
-  readonly copy?: Thread
+  /** The thread as if the changes that wait for a yes were confirmed, if the call counts those. */
+  readonly copy?: Thread | undefined
   /** What people wrote to each other in the thread, if that may change the call's answer. */
   readonly hearing?: Hearing | undefined
 }
@@ -42,6 +45,7 @@ export interface TurnResult {
   readonly whole?: Reply | undefined
   /** The parts of the thread that change. */
   readonly changes?: Thread | undefined
+  /** The question that the reply asks back. */
   readonly awaits?: QuestionBack | undefined
   /**
    * `asked` has the questions that all of the input's calls asked, and `answered` the thread's open questions that they
@@ -49,6 +53,7 @@ export interface TurnResult {
    */
   readonly asked?: readonly QuestionBack[]
   readonly answered?: readonly OpenQuestion[]
+  /** The words that came with a paste, which are still to be answered. */
   readonly rest?: string | undefined
   /** The request that the input was read as, if it makes a call. */
   readonly request?: CallRequest | undefined

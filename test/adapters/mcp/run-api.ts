@@ -4,7 +4,7 @@ import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/cli
 import { onTestFinished } from 'vitest'
 import type { AccessOptions } from '../../../adapters/mcp/access.ts'
 import { createApi } from '../../../adapters/mcp/http.ts'
-import type { BotOptions } from '../../../src/bot/bot.ts'
+import type { BotOptions } from '../../../src/bot/open/core.ts'
 import type { PartsOptions } from '../../../src/cli/open.ts'
 import type { Asker } from '../../../src/declarations/context.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'

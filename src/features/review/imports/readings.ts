@@ -71,7 +71,7 @@ function likelyReadings(read: OutageCount, left: readonly LeftOver[], now: numbe
         : []),
     ]
   }
-  // ImportPreview the likeliest reading of every uncounted value before a second one of any.
+  // Offer the likeliest reading of every uncounted value before a second one of any.
   const each = left.slice(0, MOST_QUOTED).map(readingsOf)
   const others = [0, 1].flatMap((nth) => each.flatMap((readings) => readings[nth] ?? []))
   const offered = [...new Map(others.map((one) => [JSON.stringify(one), one])).values()].slice(0, MOST_READINGS - 1)

@@ -1,0 +1,119 @@
+// Judges whether a message in a channel belongs to a review that is going on there.
+
+import { isDeepStrictEqual } from 'node:util'
+import { type Call, isDeclined } from '../../declarations/call.ts'
+import { type Commands, findSubcommand } from '../../declarations/command.ts'
+import type { Asker } from '../../declarations/context.ts'
+import { Refusal } from '../../declarations/refusal.ts'
+import { compact } from '../../declarations/reply.ts'
+import type { Thread } from '../../declarations/thread.ts'
+import { CORRECTS } from '../../english/topic/subject.ts'
+import { nameKey } from '../../values/slo-names.ts'
+import type { Core } from '../open/core.ts'
+import { createTurn } from '../open/turns.ts'
+import { readInput } from '../read/input.ts'
+import { readMentioning } from '../read/mentions.ts'
+import type { Input } from '../turn/input.ts'
+import type { CallRequest } from '../turn/turn.ts'
+
+/** These subcommands are about the thread's review, though they have no option that names it. */
+const ON_THE_REVIEW = ['similar', 'prevent', 'measure', 'catch-up', 'cannot', 'remark', 'suggestion', 'several', 'undo']
+/** These are about the channel, wherever they're asked. */
+const OF_THE_CHANNEL = ['deploy', 'freeze', 'incidents', 'list', 'report', 'since-last']
+/** These subcommands bring an outage along, which begins a review. */
+const WITH_OUTAGE = ['paste', 'read-postmortem']
+
+export function unlessRefusal(error: unknown): undefined {
+  if (!(error instanceof Refusal)) throw error
+}
+
+/**
+ * `part` means that a message only makes sense in a review, and `foreign` that it does but names another service. `outage` means that
+ * it tells of an outage, which may be the review's or a new one.
+ */
+type Relation = 'part' | 'foreign' | 'outage' | 'none'
+
+/** Reads a message as it would be read in this thread, without a language model. */
+export async function readIn(thread: Thread, say: string, asker: Asker, core: Core): Promise<CallRequest | undefined> {
+  const { context, lookups } = createTurn({ say }, asker, thread, core)
+  const read = (input: Input) => readInput(input, context, lookups, core.prefix)
+  const request = await readMentioning({ say }, context.commands, read).catch(unlessRefusal)
+  return request && 'call' in request ? request : undefined
+}
+
+/**
+ * Works out how a message relates to a review, by reading it three ways: alone, in the review, and after its author's
+ * last message.
+ */
+export async function relationTo(
+  review: Thread,
+  say: string,
+  asker: Asker,
+  ownThread: Thread,
+  core: Core,
+): Promise<Relation> {
+  const { commands } = core
+  const [alone, inReview] = [await readIn({}, say, asker, core), await readIn(review, say, asker, core)]
+  if (!alone || !inReview || /^\d/.test(alone.call.raw.incident ?? '')) return 'none'
+  const isInThread = asker.conversation?.inChannel?.isInThread
+  // A typed command keeps its defaults wherever it has a thread to go by.
+  if (!alone.message && (isInThread || asker.thread !== undefined)) return 'none'
+  const isFollowUp =
+    Object.keys(ownThread).length > 0 &&
+    !isDeepStrictEqual((await readIn(ownThread, say, asker, core))?.call, alone.call)
+  if (isFollowUp || isOfChannel(alone.call, inReview.call) || standsAlone(alone, review)) return 'none'
+  if (beginsReview(say, alone.call)) return alone.message ? 'outage' : 'none'
+  if (alone.call.raw.outages !== undefined) {
+    const { incidents = [], told = [] } = review.subject ?? {}
+    return incidents.length + told.length === 0 ? 'outage' : 'none'
+  }
+  // The language model may understand a message that the built-in reader declines.
+  const isPart =
+    (isDeclined(alone.call) && core.withModel && !isInThread) || needsReview(alone, inReview.call, commands)
+  if (!isPart) return 'none'
+  return namesOtherService(alone.message?.names ?? [], review) ? 'foreign' : 'part'
+}
+
+/** The channel's answers count its unlogged reviews anyway. */
+const isOfChannel = ({ form }: Call, inReview: Call): boolean =>
+  OF_THE_CHANNEL.includes(form) || (form === 'show' && (inReview.raw.what ?? 'left') === 'left')
+
+function namesOtherService(names: readonly string[], { subject }: Thread): boolean {
+  const own = subject?.slo ?? subject?.service
+  return (
+    own !== undefined &&
+    !subject?.hasOthers &&
+    names.length > 0 &&
+    names.every((name) => nameKey(name) !== nameKey(own))
+  )
+}
+
+/**
+ * Whether a message reports an outage and says which. It then finds its incident by itself, if the channel has that. A review that
+ * still lacks its outage may be waiting for just this report.
+ */
+export function standsAlone({ call: { form, raw }, message }: CallRequest, review: Thread): boolean {
+  const isReport = ['facts', 'would', 'review'].includes(form) || (form === 'log' && raw.when !== undefined)
+  if (!message || !isReport) return false
+  const names = compact([raw.name ?? raw.service, ...(raw.doubts?.includes('"service"') ? [message.name] : [])])
+  if (namesOtherService(names, review)) return true
+  const { incidents = [], told = [] } = review.subject ?? {}
+  const isPlaced =
+    (raw.day ?? raw.incident) !== undefined || (message.names[0] && (raw.start ?? raw.when) !== undefined)
+  return form !== 'would' && Boolean(isPlaced) && incidents.length + told.length > 0
+}
+
+function needsReview({ call, ask, message }: CallRequest, inReview: Call, commands: Commands): boolean {
+  // Alone, "actually it started at 13:30" would begin a review, with nothing to correct.
+  if (inReview.form === 'facts' && CORRECTS.test(message?.masked ?? '')) return true
+  const options = findSubcommand(commands, inReview)?.options ?? {}
+  if ('incident' in options || ON_THE_REVIEW.includes(inReview.form)) return true
+  const isUnclear = ask !== undefined || isDeclined(call) || inReview.command === 'slo'
+  return isUnclear && !isDeepStrictEqual(call, inReview)
+}
+
+function beginsReview(say: string, { form, raw }: Call): boolean {
+  const isTimeline = form === 'note' && raw.kind === 'timeline' && say.trim().split('\n').length > 2
+  const reportsOutage = ['log', 'tell'].includes(form) && (raw.when ?? raw.phases) !== undefined
+  return isTimeline || reportsOutage || WITH_OUTAGE.includes(form)
+}

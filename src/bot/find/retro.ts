@@ -1,0 +1,25 @@
+// Recognizes the first question in a retro's thread, which then continues the review of its incident.
+
+import type { Retro } from '../../declarations/command.ts'
+import { asksAboutIncident } from '../../english/overheard/question.ts'
+import type { Core } from '../open/core.ts'
+import { type Incoming, loadTurn } from '../open/turns.ts'
+import { mayReport } from '../run/place-report.ts'
+import { unlessBug } from '../turn/turn.ts'
+
+/** A longer message is a paste. */
+const LONGEST_QUESTION = 600
+
+/** Undefined unless the input is the first question in a retro. */
+export async function findRetro({ input, asker }: Incoming, core: Core): Promise<Retro | undefined> {
+  const isInThread = asker.recent && !asker.channelReader?.isTopLevel && !asker.incidentChannel
+  if (!('say' in input) || input.say.length > LONGEST_QUESTION || !isInThread || !mayReport(input, {}, asker))
+    return undefined
+  // A language model reads the thread for every message anyway.
+  if (!core.withModel && !asksAboutIncident({ text: input.say })) return undefined
+  const { context, lookups } = await loadTurn(input, asker, core)
+  const { told = [], incidents = [], isApart, isContinued } = context.thread.subject ?? {}
+  if (lookups.failure || told[0] || incidents[0] || isApart || isContinued) return undefined
+  const { overhearing } = context.commands.find((each) => each.overhearing) ?? {}
+  return overhearing?.findRetro(input.say, context).catch(unlessBug)
+}

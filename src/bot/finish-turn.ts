@@ -1,0 +1,70 @@
+// The last three steps of a turn: lay out its reply, save its thread, and prepare the delivery.
+
+import { isReview, type Thread } from '../declarations/thread.ts'
+import { layOut, layOutInReview } from '../replies/layout.ts'
+import { withPlacing } from './deliver/calm.ts'
+import type { Cards } from './deliver/cards.ts'
+import type { OpenTurn } from './open/turns.ts'
+import { meaningAfter } from './read/edits.ts'
+import { buttonsAfter } from './read/typed-buttons.ts'
+import { withModelFailure } from './run/model-failure.ts'
+import { withDigests } from './run/stale-buttons.ts'
+import { listInChannel, withWayBack } from './run/unlogged-review.ts'
+import { keptByThread, withLateJoin, withUnsavedWarning } from './thread/kept.ts'
+import { withWaiting } from './thread/waiting.ts'
+import type { TurnResult } from './turn/turn.ts'
+
+/** A turn's result, with the parts of the thread that it replaces. */
+interface Finished {
+  readonly result: TurnResult
+  readonly kept: Thread
+}
+
+/** Turns a reply's parts into blocks, and stores the calls that don't fit their buttons. */
+export async function withLayout(result: TurnResult, { loaded, context, buttons }: OpenTurn): Promise<TurnResult> {
+  const { outcome, changes } = result
+  const isInReview = ('say' in loaded.input || outcome.to === 'place') && isReview({ ...context.thread, ...changes })
+  const reply = await buttons.keep((isInReview ? layOutInReview : layOut)(outcome.reply))
+  return { ...result, outcome: { ...outcome, reply } }
+}
+
+/**
+ * Adds the notices about the whole turn (a model that failed, open questions, a review that was left), and lays out the reply. The
+ * thread keeps the open questions.
+ */
+export async function layOutTurn(ran: TurnResult, turn: OpenTurn): Promise<Finished> {
+  const { answered, waiting } = withWaiting(turn.lookups.model ? await withModelFailure(ran, turn) : ran, turn)
+  const laidOut = await withLayout(await withWayBack(answered, turn), turn)
+  return { result: await withDigests(laidOut, turn), kept: { waiting } }
+}
+
+/** Saves the thread, and lists its review for the channel's other threads. If the store fails, the reply may get a warning. */
+export async function saveTurn(laidOut: Finished, turn: OpenTurn): Promise<Finished> {
+  const { result } = laidOut
+  const { input, context, loaded, lookups, progress } = turn
+  const { asker, thread } = context
+  const changes = {
+    ...keptByThread(result, input, asker, thread),
+    ...laidOut.kept,
+    ...buttonsAfter(result, loaded.context),
+  }
+  const kept = withLateJoin(changes, thread, asker)
+  const isSaved = !lookups.failure && (await progress.finish(kept, result.outcome))
+  if (!isSaved) return { result: await withLayout(withUnsavedWarning(result, thread, kept), turn), kept }
+  await listInChannel(result, kept, { ...loaded.context, asker: progress.keeper }).catch(turn.onStoreProblem)
+  return { result, kept }
+}
+
+/** Completes the outcome with what an adapter needs to place the reply, and with the cards to update after it. */
+export async function deliverTurn(
+  { result, kept }: Finished,
+  turn: OpenTurn,
+  cards: Cards | undefined,
+): Promise<TurnResult> {
+  const { context, loaded, progress, written } = turn
+  const meaning = progress.meaning && meaningAfter(progress.meaning, result.outcome.reply)
+  const outcome = await withPlacing(result, loaded.input, context.asker, kept)
+  const placed = { ...result, outcome: meaning ? { ...outcome, meaning } : outcome }
+  written.noteThread(context.thread, kept)
+  return cards ? { ...placed, outcome: await cards.follow(placed, loaded.input, progress.keeper, written) } : placed
+}

@@ -1,0 +1,179 @@
+// Opens a turn: loads its thread, and builds the context that commands run in.
+
+import { randomUUID } from 'node:crypto'
+import type { Call } from '../../declarations/call.ts'
+import { findSubcommand } from '../../declarations/command.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
+import type { Recent } from '../../declarations/history.ts'
+import type { Model } from '../../declarations/model.ts'
+import { Refusal, storeIsDown } from '../../declarations/refusal.ts'
+import type { Reply } from '../../declarations/reply.ts'
+import type { Thread } from '../../declarations/thread.ts'
+import { pick } from '../../english/overheard/pick.ts'
+import { statementsIn } from '../../english/review/pasted.ts'
+import { layOut } from '../../replies/layout.ts'
+import { readingRowsOnce } from '../../store/turn-reads.ts'
+import { followWrites, type TurnWrites } from '../deliver/stale-cards.ts'
+import { withOutageThread } from '../read/channel-talk.ts'
+import { typedPress } from '../read/typed-buttons.ts'
+import { dispatch } from '../run/dispatch.ts'
+import { beforeFailure } from '../run/model-failure.ts'
+import { mayReport } from '../run/place-report.ts'
+import { loadThread, subjectWrite } from '../thread/conversation.ts'
+import { createProgress } from '../thread/progress.ts'
+import { shownField, withMentioned } from '../turn/form-fields.ts'
+import { type Input, readableFiles } from '../turn/input.ts'
+import { createLookups } from '../turn/lookups.ts'
+import { createButtonMaker } from '../turn/stored-calls.ts'
+import type { Progress, Turn } from '../turn/turn.ts'
+import type { Core } from './core.ts'
+
+/** An input, and who sent it from where. */
+export interface Incoming {
+  readonly input: Input
+  readonly asker: Asker
+  /** The text of a file has been moved into the message. The language model only gets a file after somebody presses a button. */
+  readonly hasFileText?: boolean
+  /** Its review has been looked for already. */
+  readonly isRouted?: true
+}
+
+/** A turn whose changes will be saved. If somebody typed a button's label, its `input` is that press. */
+export interface OpenTurn extends Turn {
+  readonly progress: Progress
+  /** The input as it was sent, with the thread as it was stored. */
+  readonly loaded: Turn
+  /** The input is a message, and the store couldn't give its thread. */
+  readonly lacksThread: boolean
+  /** Records what the turn writes, to tell which review cards need redrawing. */
+  readonly written: TurnWrites
+  /** Lets the thread's next message start before this turn has ended. */
+  letPass(): void
+}
+
+/**
+ * Caches the thread's history for one input, which may need it twice, since a platform may only allow a few reads a minute. It also gives
+ * the message an id, by which its kept copy is recognized.
+ */
+export function withHistoryCached(asker: Asker): Asker {
+  const { recent, messageId = randomUUID() } = asker
+  let read: Promise<Recent> | undefined
+  return { ...asker, messageId, ...(recent && { recent: () => (read ??= recent()) }) }
+}
+
+/**
+ * Creates a turn in a thread that has been loaded already.
+ * @param shared the input's first turn, if this is for a later call of it. By default the turn has no language model and saves nothing.
+ */
+export function createTurn(input: Input, asker: Asker, thread: Thread, core: Core, shared: Partial<Turn> = {}): Turn {
+  const { commands, store, storeBreaker, quiz, prometheus, documents, termCache, worked } = core
+  const { readsThreads, overhears, readExport, tell, prefix, onStoreProblem } = core
+  const { progress, lookups = createLookups(store, storeBreaker, asker) } = shared
+  const buttons = shared.buttons ?? createButtonMaker(storeBreaker, asker, 'press' in input ? input.press : '')
+  /** Nobody is offered a change that they may not make. */
+  const isBarred = (call: Call): boolean =>
+    asker.readOnly !== undefined && findSubcommand(commands, call)?.changes === true
+  const context: Context = {
+    files: readableFiles(input),
+    asker,
+    thread,
+    library: core.libraryFor(asker),
+    termCache,
+    searches: new Map(),
+    statementsIn,
+    pick,
+    readExport,
+    readsThreads,
+    overhears,
+    zones: lookups.zones,
+    model: lookups.model,
+    exchange: progress,
+    mayReport: shared.context?.mayReport,
+    subjectWrite: (subject) => subjectWrite(asker, thread, subject),
+    store,
+    quiz,
+    prometheus,
+    documents,
+    commands,
+    typed: (line) => core.typed(line, asker.notation),
+    worked,
+    button: (label, call) => (isBarred(call) ? undefined : buttons.button(label, { act: 'call', call })),
+    answerButton: (label, call) => (isBarred(call) ? undefined : buttons.button(label, { act: 'answer', call })),
+    shareButton: (call) => buttons.button('Share', { act: 'share', call }),
+    form(title, about, given, call, reopen = call) {
+      if (isBarred(call)) throw new Refusal('not-yours', asker.readOnly ?? '')
+      const fields = given.map(shownField)
+      const submit = buttons.token({ act: 'call', call: withMentioned(call, fields) })
+      return { kind: 'form', title, about, fields, submit, open: buttons.token({ act: 'call', call: reopen }) }
+    },
+  }
+  return { input, context, buttons, lookups, tell, progress, prefix, onStoreProblem }
+}
+
+/** Loads the asker's thread from the store, and creates a turn in that thread. */
+export async function loadTurn(input: Input, asker: Asker, core: Core, model?: Model): Promise<Turn> {
+  const lookups = createLookups(core.store, core.storeBreaker, asker, model)
+  const thread = await loadThread(lookups, asker)
+  const { recent } = asker
+  // A retro's history includes the thread of the outage that it looks back on.
+  const isRetro = core.readsChannels && recent && thread.looksBackOn
+  const reader = isRetro
+    ? withHistoryCached({ ...asker, recent: async () => withOutageThread(await recent(), asker, thread) })
+    : asker
+  return createTurn(input, reader, thread, core, { lookups })
+}
+
+/** Runs a call outside any message, as for a review's card, and saves nothing. Throws a Refusal if the store is down. */
+export function renderCall(
+  call: Call,
+  asker: Asker,
+  core: Core,
+  finish?: (reply: Reply, context: Context) => Reply,
+): Promise<Reply> {
+  return readingRowsOnce(async () => {
+    const { context, buttons, lookups } = await loadTurn({ call }, asker, core)
+    if (lookups.failure) throw storeIsDown()
+    const reply = await dispatch(call, context)
+    // If the zone couldn't be loaded, the card and its reminders would be in UTC.
+    if (lookups.failure) throw storeIsDown()
+    return buttons.keep(layOut(finish?.(reply, context) ?? reply))
+  })
+}
+
+async function openTurn(loaded: Turn, written: TurnWrites, letPass: () => void): Promise<OpenTurn> {
+  const { asker } = loaded.context
+  const thread = beforeFailure(loaded.context.thread, loaded.input, asker)
+  const progress = createProgress(loaded.input, loaded.context, letPass, loaded.onStoreProblem)
+  const input = (await typedPress(loaded)) ?? loaded.input
+  const context = { ...loaded.context, thread, exchange: progress, mayReport: mayReport(input, thread, asker) }
+  const lacksThread = loaded.lookups.failure !== undefined && 'say' in loaded.input
+  return { ...loaded, input, context, progress, loaded, lacksThread, written, letPass }
+}
+
+/**
+ * Opens a turn for as long as `work` runs. Meanwhile it holds the language model, reads each row of the store only once, and records
+ * its writes. A model takes seconds, so with one a message first waits for its thread's earlier messages.
+ */
+export function withTurn<T>(
+  { input, asker, hasFileText }: Incoming,
+  core: Core,
+  work: (turn: OpenTurn) => Promise<T>,
+): Promise<T> {
+  const { workspace, place, channel = place, conversation } = asker
+  function start(model?: Model, letPass = () => {}): Promise<T> {
+    const written = followWrites(core.store, asker)
+    const run = (): Promise<T> =>
+      readingRowsOnce(async () => {
+        await core.termCache.load(workspace)
+        const loaded = await loadTurn(input, asker, core, hasFileText ? undefined : model)
+        return work(await openTurn(loaded, written, letPass))
+      })
+    return core.cards ? written.trace.run(run) : run()
+  }
+  if (!core.withModel) return start()
+  return core.withModel(asker, (model) =>
+    model && conversation && 'say' in input
+      ? core.threadOrder(`${workspace} ${channel} ${conversation.id}`, (letPass) => start(model, letPass))
+      : start(model),
+  )
+}
