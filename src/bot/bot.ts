@@ -106,7 +106,7 @@ async function withSurroundings(input: Input, asker: Asker, core: Core): Promise
 
 export function createBot(options: BotOptions): Bot {
   const core = createCore(options)
-  const { commands, library, libraryFor, store, storeBreaker, termCache, documents, withModel, cards } = core
+  const { commands, library, libraryFor, store, storeBreaker, termCache, withModel, cards } = core
   const { prefix, typed, readsThreads, readsChannels, onEvent = () => {} } = core
   return {
     commands,
@@ -152,7 +152,7 @@ export function createBot(options: BotOptions): Bot {
         const hasFileText = 'say' in input && readableFiles(sent).length > 0
         answered = await answerInput({ input, asker: await withSurroundings(input, asker, core), hasFileText }, core)
         if (sent.files && (await withModel?.(asker, async (model) => model !== undefined)))
-          answered = await offeringModel(answered, sent, asker, storeBreaker, documents)
+          answered = await offeringModel(answered, sent, asker, storeBreaker, core)
       } catch (error) {
         answered = bug(error, input)
       }

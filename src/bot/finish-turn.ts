@@ -44,7 +44,7 @@ export async function saveTurn(laidOut: Finished, turn: OpenTurn): Promise<Finis
   const { input, context, loaded, lookups, progress } = turn
   const { asker, thread } = context
   const changes = {
-    ...keptByThread(result, input, asker, thread),
+    ...keptByThread(result, input, context),
     ...laidOut.kept,
     ...buttonsAfter(result, loaded.context),
   }
@@ -63,7 +63,7 @@ export async function deliverTurn(
 ): Promise<TurnResult> {
   const { context, loaded, progress, written } = turn
   const meaning = progress.meaning && meaningAfter(progress.meaning, result.outcome.reply)
-  const outcome = await withPlacing(result, loaded.input, context.asker, kept)
+  const outcome = await withPlacing(result, loaded.input, context, kept)
   const placed = { ...result, outcome: meaning ? { ...outcome, meaning } : outcome }
   written.noteThread(context.thread, kept)
   return cards ? { ...placed, outcome: await cards.follow(placed, loaded.input, progress.keeper, written) } : placed

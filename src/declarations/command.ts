@@ -12,6 +12,7 @@ import type { PendingChange, QuestionBack } from './question-back.ts'
 import type { Refusal } from './refusal.ts'
 import type { Button, Receipt, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
+import type { Trait, Traits } from './traits.ts'
 import type { Clock } from './values.ts'
 
 declare module './context.ts' {
@@ -25,6 +26,10 @@ declare module './context.ts' {
 export interface Subcommand<O extends Options = Options> {
   readonly about: string
   readonly options: O
+  /** How the bot treats its calls. */
+  readonly traits?: Traits
+  /** What a reply calls a call of it that has to wait, as in "Then I'll go on with the report". */
+  readonly noun?: string
   /** A complete command line, which is shown if a value can't be read. */
   readonly example?: string
   /** The id of the concept that this subcommand calculates. That concept's card links to this subcommand. */
@@ -348,6 +353,12 @@ export const findCommand = (commands: Commands, wanted: string): Command | undef
 export function findSubcommand(commands: Commands, call: Omit<ForeignCall, 'raw'>): Subcommand | undefined {
   const found = findCommand(commands, call.command)
   return found && Object.hasOwn(found.subcommands, call.form) ? found.subcommands[call.form] : undefined
+}
+
+/** Whether a call's subcommand declares a trait for these arguments. False without a call. */
+export function hasTrait(commands: Commands, call: ForeignCall | undefined, trait: Trait): boolean {
+  const declared = call && findSubcommand(commands, call)?.traits?.[trait]
+  return declared === true || (declared?.(call?.raw ?? {}) ?? false)
 }
 
 export const isCalculation = (commands: Commands, call: ForeignCall): boolean =>

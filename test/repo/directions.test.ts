@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { sloWithReviews } from '../../src/features/review/command.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -216,6 +217,20 @@ describe('inside the bot', () => {
     expect([...steps].toSorted()).toEqual(STEPS.toSorted())
   })
 
+  test('it tells the subcommands of /slo apart by their traits, and not by name', () => {
+    const names = Object.keys(sloWithReviews.subcommands)
+    const compared = (text: string): string[] =>
+      (
+        text.match(/\bform [!=]== '[\w-]+'|\[[^\]]*\]\.includes\([\w.?]*form\b|Call\['form'\]\[\] = \[[^\]]*/g) ?? []
+      ).flatMap((found) => found.split("'"))
+    const naming = [...textOf].filter(
+      ([file, text]) => file.startsWith(BOT) && compared(text).some((name) => names.includes(name)),
+    )
+
+    // These read what earlier releases stored, which today's declarations say nothing about.
+    expect(naming.map(([file]) => file).toSorted()).toEqual([`${BOT}thread/row.ts`, `${BOT}turn/stored-calls.ts`])
+  })
+
   test("imports follow a message's path", () => {
     const inside = imports.filter(({ from, to }) => from.startsWith(BOT) && to.startsWith(BOT))
     const against = inside.filter(({ from, to }) => STEPS.indexOf(stepOf(to)) > STEPS.indexOf(stepOf(from)))
@@ -257,8 +272,8 @@ describe('the core', () => {
   test('names no platform', () => {
     // One migration is about one platform's rows. "Ephemeral" is also Anthropic's word for its prompt cache.
     expect(found(/slack|discord|\bembeds?\b|mrkdwn|ephemeral/gi)).toEqual([
-      'src/store/migrations.ts: discord',
       'src/llm/client.ts: ephemeral',
+      'src/store/migrations.ts: discord',
     ])
   })
 

@@ -2,7 +2,8 @@
 //
 // Only chats go through this. The console and JSON lines get every reply whole.
 
-import type { Asker } from '../../declarations/context.ts'
+import { hasTrait } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
 import { note, withParts } from '../../declarations/parts.ts'
 import { isDirectMessage, nameOf } from '../../declarations/people.ts'
 import type { OpenQuestion } from '../../declarations/question-back.ts'
@@ -33,11 +34,16 @@ export const questionId = (question: Pick<OpenQuestion, 'waitsFor' | 'waitsUntil
   question && `${question.waitsFor} ${question.waitsUntil}`
 
 /** A turn's outcome with what a chat has to know to place it. `kept` is what changes in its thread. */
-export async function withPlacing(answered: TurnResult, input: Input, asker: Asker, kept: Thread): Promise<Outcome> {
+export async function withPlacing(
+  answered: TurnResult,
+  input: Input,
+  { asker, commands }: Context,
+  kept: Thread,
+): Promise<Outcome> {
   const { outcome, event, writes, awaits } = answered
   const call = answered.pressed ?? answered.request?.call
   // The thread's lines are offered under the receipt of an outage, which the card has too.
-  const offersLines = answered.request?.call.form === 'offer-lines'
+  const offersLines = hasTrait(commands, answered.request?.call, 'offersLines')
   const isOffer =
     offersLines ||
     event.code !== undefined ||
@@ -54,8 +60,8 @@ export async function withPlacing(answered: TurnResult, input: Input, asker: Ask
     ...(asks && { asks: questionId(kept.waiting?.at(-1)?.question) }),
     ...(answers && { answers }),
     ...(isSigned && { by: await nameOf(asker) }),
-    ...(writes && { writes, isUndo: call?.form.startsWith('undo') ?? false }),
-    ...(call?.form === 'tell' && 'fill' in input && { keepsButton: true }),
+    ...(writes && { writes, isUndo: hasTrait(commands, call, 'undoes') }),
+    ...(hasTrait(commands, call, 'submitsNewReview') && 'fill' in input && { keepsButton: true }),
     ...(call?.form === 'dropped' && !asker.readOnly && { isDropped: true }),
   }
   // A cached outcome stays the same object.

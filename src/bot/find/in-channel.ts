@@ -117,7 +117,7 @@ async function stayOrLeave(
   core: Core,
 ): Promise<Partial<Route>> {
   const alone = theirs[0] && (await readIn({}, say, asker, core))
-  if (asker.conversation && alone && standsAlone(alone, review))
+  if (asker.conversation && alone && standsAlone(alone, review, core.commands))
     return { asker: inConversation(asker, asker.conversation.id) }
   return { title: (await core.cards?.describe(theirs, asker.now))?.[0]?.title }
 }

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, isDeclined } from '../../declarations/call.ts'
-import { type Commands, findSubcommand } from '../../declarations/command.ts'
+import { type Commands, findSubcommand, hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
@@ -15,13 +15,6 @@ import { readInput } from '../read/input.ts'
 import { readMentioning } from '../read/mentions.ts'
 import type { Input } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
-
-/** These subcommands are about the thread's review, though they have no option that names it. */
-const ON_THE_REVIEW = ['similar', 'prevent', 'measure', 'catch-up', 'cannot', 'remark', 'suggestion', 'several', 'undo']
-/** These are about the channel, wherever they're asked. */
-const OF_THE_CHANNEL = ['deploy', 'freeze', 'incidents', 'list', 'report', 'since-last']
-/** These subcommands bring an outage along, which begins a review. */
-const WITH_OUTAGE = ['paste', 'read-postmortem']
 
 export function unlessRefusal(error: unknown): undefined {
   if (!(error instanceof Refusal)) throw error
@@ -61,8 +54,9 @@ export async function relationTo(
   const isFollowUp =
     Object.keys(ownThread).length > 0 &&
     !isDeepStrictEqual((await readIn(ownThread, say, asker, core))?.call, alone.call)
-  if (isFollowUp || isOfChannel(alone.call, inReview.call) || standsAlone(alone, review)) return 'none'
-  if (beginsReview(say, alone.call)) return alone.message ? 'outage' : 'none'
+  if (isFollowUp || isOfChannel(alone.call, inReview.call, commands) || standsAlone(alone, review, commands))
+    return 'none'
+  if (beginsReview(say, alone.call, commands)) return alone.message ? 'outage' : 'none'
   if (alone.call.raw.outages !== undefined) {
     const { incidents = [], told = [] } = review.subject ?? {}
     return incidents.length + told.length === 0 ? 'outage' : 'none'
@@ -75,8 +69,9 @@ export async function relationTo(
 }
 
 /** The channel's answers count its unlogged reviews anyway. */
-const isOfChannel = ({ form }: Call, inReview: Call): boolean =>
-  OF_THE_CHANNEL.includes(form) || (form === 'show' && (inReview.raw.what ?? 'left') === 'left')
+const isOfChannel = (alone: Call, inReview: Call, commands: Commands): boolean =>
+  hasTrait(commands, alone, 'ignoresReview') ||
+  (hasTrait(commands, alone, 'isOverview') && (inReview.raw.what ?? 'left') === 'left')
 
 function namesOtherService(names: readonly string[], { subject }: Thread): boolean {
   const own = subject?.slo ?? subject?.service
@@ -92,28 +87,28 @@ function namesOtherService(names: readonly string[], { subject }: Thread): boole
  * Whether a message reports an outage and says which. It then finds its incident by itself, if the channel has that. A review that
  * still lacks its outage may be waiting for just this report.
  */
-export function standsAlone({ call: { form, raw }, message }: CallRequest, review: Thread): boolean {
-  const isReport = ['facts', 'would', 'review'].includes(form) || (form === 'log' && raw.when !== undefined)
-  if (!message || !isReport) return false
+export function standsAlone({ call, message }: CallRequest, review: Thread, commands: Commands): boolean {
+  const { raw } = call
+  if (!message || !hasTrait(commands, call, 'identifiesOutage')) return false
   const names = compact([raw.name ?? raw.service, ...(raw.doubts?.includes('"service"') ? [message.name] : [])])
   if (namesOtherService(names, review)) return true
   const { incidents = [], told = [] } = review.subject ?? {}
   const isPlaced =
     (raw.day ?? raw.incident) !== undefined || (message.names[0] && (raw.start ?? raw.when) !== undefined)
-  return form !== 'would' && Boolean(isPlaced) && incidents.length + told.length > 0
+  return !hasTrait(commands, call, 'supposesOutage') && Boolean(isPlaced) && incidents.length + told.length > 0
 }
 
 function needsReview({ call, ask, message }: CallRequest, inReview: Call, commands: Commands): boolean {
   // Alone, "actually it started at 13:30" would begin a review, with nothing to correct.
-  if (inReview.form === 'facts' && CORRECTS.test(message?.masked ?? '')) return true
+  if (hasTrait(commands, inReview, 'setsFacts') && CORRECTS.test(message?.masked ?? '')) return true
   const options = findSubcommand(commands, inReview)?.options ?? {}
-  if ('incident' in options || ON_THE_REVIEW.includes(inReview.form)) return true
+  if ('incident' in options || hasTrait(commands, inReview, 'usesReview')) return true
   const isUnclear = ask !== undefined || isDeclined(call) || inReview.command === 'slo'
   return isUnclear && !isDeepStrictEqual(call, inReview)
 }
 
-function beginsReview(say: string, { form, raw }: Call): boolean {
-  const isTimeline = form === 'note' && raw.kind === 'timeline' && say.trim().split('\n').length > 2
-  const reportsOutage = ['log', 'tell'].includes(form) && (raw.when ?? raw.phases) !== undefined
-  return isTimeline || reportsOutage || WITH_OUTAGE.includes(form)
+function beginsReview(say: string, call: Call, commands: Commands): boolean {
+  const isTimeline =
+    hasTrait(commands, call, 'addsLine') && call.raw.kind === 'timeline' && say.trim().split('\n').length > 2
+  return isTimeline || hasTrait(commands, call, 'beginsReview')
 }

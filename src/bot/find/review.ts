@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Choice } from '../../declarations/call.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import { caveat, ranked, withParts } from '../../declarations/parts.ts'
 import { Refusal, storeIsDown } from '../../declarations/refusal.ts'
 import { buttons, text } from '../../declarations/reply.ts'
@@ -48,7 +49,7 @@ async function findByCard({ input, asker }: Incoming, core: Core): Promise<Route
   const pressed = await pressedCall(createTurn(input, asker, {}, core)).catch(unlessRefusal)
   if (!conversation) {
     // A review that a form begins gets a conversation of its own, which people join by replying to its card.
-    const startsReview = pressed?.form === 'tell'
+    const startsReview = hasTrait(core.commands, pressed, 'submitsNewReview')
     return startsReview ? { input, asker: inConversation(asker, randomUUID()), startsReview } : undefined
   }
   return within(TIMEOUT_MS, findInChannel(input, asker, pressed, core)).catch((error: Error) => {

@@ -4,7 +4,8 @@
 import { randomBytes } from 'node:crypto'
 import { encodePress } from '../../declarations/buttons.ts'
 import { sloCall } from '../../declarations/call.ts'
-import type { Asker, Services, TextFile } from '../../declarations/context.ts'
+import { hasTrait } from '../../declarations/command.ts'
+import type { Asker, Context, TextFile } from '../../declarations/context.ts'
 import { aside, withParts } from '../../declarations/parts.ts'
 import { isForImport, isUnknownTable } from '../../english/slo/import.ts'
 import { maskSecrets } from '../../format/secrets.ts'
@@ -34,14 +35,16 @@ export async function offeringModel(
   sent: Input,
   asker: Asker,
   storeBreaker: StoreBreaker,
-  documents: Services['documents'],
+  { commands, documents }: Pick<Context, 'commands' | 'documents'>,
 ): Promise<TurnResult> {
   const [file, ...others] = readableFiles(sent)
   const { outcome, event } = answered
   const mayWrite = asker.conversation !== undefined && !asker.readOnly
   if (!file || others.length > 0) return answered
-  const isTable = event.form?.startsWith('import') === true && isUnknownTable(file.text)
-  const isNewDocument = !isTable && mayWrite && !['catch-up', 'search'].includes(event.form ?? '') && isDocument(file)
+  const ran = { command: event.command ?? '', form: event.form ?? '', raw: {} }
+  const isUsed = ran.form === 'search' || hasTrait(commands, ran, 'readsTranscript')
+  const isTable = hasTrait(commands, ran, 'imports') && isUnknownTable(file.text)
+  const isNewDocument = !isTable && mayWrite && !isUsed && isDocument(file)
   if (!isTable && !isNewDocument) return answered
   const id = randomBytes(9).toString('base64url')
   const upload = {

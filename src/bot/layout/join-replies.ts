@@ -2,6 +2,7 @@
 
 import type { Answer } from '../../declarations/answer.ts'
 import { type Call, homeCall, printJson } from '../../declarations/call.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { caveat, type Part, question, type Role, ranked } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
@@ -14,14 +15,14 @@ import type { ButtonMaker } from '../turn/stored-calls.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 import { drawReceipts } from './receipts.ts'
 
-const isForDraft = ({ request, event }: TurnResult): boolean => request?.call.form === 'write' && !event.code
+const isForDraft = ({ request, event }: TurnResult, { commands }: Context): boolean =>
+  hasTrait(commands, request?.call, 'drafts') && !event.code
 
 /**
  * Returns the buttons that stay under a draft, since a draft comes out differently each time. A draft that is only
  * private because it's joined with a private reply also gets Share.
  */
 function draftButtons(answered: TurnResult, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
-  if (!isForDraft(answered)) return []
   const { outcome, again } = answered
   const needsShare = again && !isPublic && outcome.to === 'place'
   return [needsShare ? maker.button('Share', { act: 'share', call: again }) : undefined, ...buttonsOf(outcome.reply)]
@@ -114,8 +115,8 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
   const undo = undos[1] ? homeCall('undo-all', { calls: printJson(undos) }) : undos[0]
   const isPersonal = replies.some((reply) => reply.private && !NOT_PERSONAL.has(reply.answer.type))
   const isPublic = !isPersonal && all.some(({ outcome }) => outcome.to === 'place')
-  const others = all.filter((each) => !isForDraft(each))
-  const lead = others.findLast((each) => roleOf(each) === 'answer') ?? (isForDraft(last) ? undefined : last)
+  const others = all.filter((each) => !isForDraft(each, context))
+  const lead = others.findLast((each) => roleOf(each) === 'answer') ?? (isForDraft(last, context) ? undefined : last)
   const hasWords = replies.some(({ answer }) => 'words' in answer)
   const firstChange = all.findIndex((each) => receiptsOf(each).length > 0)
   const undoButton = undo && maker.button('Undo', { act: 'call', call: undo })
@@ -125,7 +126,7 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
     ...all.flatMap((each, at): Part[] => [
       ...(at === firstChange ? receipts : []),
       ...(hasWords ? wordsUnderAnswer : wordsOf)(each),
-      { role: 'answer', blocks: buttons(draftButtons(each, isPublic, maker)) },
+      { role: 'answer', blocks: buttons(isForDraft(each, context) ? draftButtons(each, isPublic, maker) : []) },
     ]),
     ranked('first', undoButton),
     ...compact([...new Set([others.findLast(asksBack), lead])])

@@ -1,6 +1,7 @@
 // Takes a question without a subject of its own to be about the message that it stands under, or about its thread's alert.
 
 import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -93,13 +94,13 @@ export async function orAboutAlert(request: CallRequest, context: Context): Prom
   if (!message || isReview(thread) || candidatesOf(request)[1] || call.form === 'quiet') return request
   // A model that can't see the alert only guesses too.
   const isGuess = translation
-    ? call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)
+    ? hasTrait(context.commands, call, 'asksModel') && !(overhears || asker.repliedTo || thread.alert)
     : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
-  const isOfPast = call.form === 'similar'
+  const isOfPast = hasTrait(context.commands, call, 'findsSimilar')
   if (!(isGuess || isOfPast) || !mayMeanAlert(message)) return request
   const located = { ...context, asker: await loadMessageAbove(asker, context) }
   // Under any other message, only a first question that would have been searched for by its own words is taken that way.
-  const isLookUp = thread.answered === undefined && ['search', 'similar'].includes(call.form)
+  const isLookUp = thread.answered === undefined && (isOfPast || call.form === 'search')
   const above =
     callForAlert(message.text, isOfPast, located) ?? (isLookUp && callForOtherMessage(message.text, located))
   return above ? { act: 'call', call: above } : request

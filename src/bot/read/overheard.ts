@@ -1,7 +1,7 @@
 // Reads a request again in the light of what people wrote to each other in its thread, if it may be about their incident.
 
 import { type Call, isDeclined, sloCall } from '../../declarations/call.ts'
-import { findSubcommand, type Hearing, type Overhearing } from '../../declarations/command.ts'
+import { findSubcommand, type Hearing, hasTrait, type Overhearing } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isAtTopLevel } from '../../declarations/history.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -24,8 +24,12 @@ const LONGEST_FOLLOW_UP = 5
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
   const { thread, library } = context
   const isOwnSum = message.report.outages[0] && message.targets[0] && message.mood !== 'hypothetical'
-  // Catching up reads the thread by itself.
-  if (isOwnSum || call.form === 'catch-up' || Number.parseInt(call.raw.incident ?? '', 10) > 0) return false
+  if (
+    isOwnSum ||
+    hasTrait(context.commands, call, 'readsTranscript') ||
+    Number.parseInt(call.raw.incident ?? '', 10) > 0
+  )
+    return false
   const isSum = !isDeclined(call) && call.command !== 'slo' && message.targets[0] !== undefined
   const isWholeSum = isSum && message.text.split(' ').length > LONGEST_FOLLOW_UP
   const hasValue = thread.wasHeard ? message.values[0] : message.values.find(({ kind }) => kind === 'time')
@@ -41,10 +45,10 @@ function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, c
 }
 
 /** A value that somebody tells after an answer from the thread gets that answer again. */
-function withNewFigure(request: CallRequest, { thread: { subject } }: Context): CallRequest {
+function withNewFigure(request: CallRequest, { thread: { subject }, commands }: Context): CallRequest {
   const what = (subject?.slo ?? subject?.target) ? 'cost' : 'length'
   const following = request.following?.filter(({ ask }) => !ask) ?? []
-  const hasAnswer = following.some(({ call }) => call.form === 'measure')
+  const hasAnswer = following.some(({ call }) => hasTrait(commands, call, 'measuresOutage'))
   return { ...request, following: hasAnswer ? following : [...following, { call: sloCall('measure', { what }) }] }
 }
 
@@ -94,13 +98,17 @@ export async function readOverheard(
   if (!hearing || standsAsItIs(call, hearing)) return { request, hearing }
   // The ledger's question about a period would lose that period if it were read as one on the incident.
   const isOfPeriod =
-    message?.period && call.command === 'slo' && !overhearing.isOfIncident(call, context) && call.form !== 'would'
+    message?.period &&
+    call.command === 'slo' &&
+    !overhearing.isOfIncident(call, context) &&
+    !hasTrait(context.commands, call, 'supposesOutage')
   const reread = mayReread && !isOfPeriod && hearing.context !== context ? await read(hearing.context) : undefined
   for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
     const meant = hearing.meant(each.call)
-    if (meant?.form === 'facts') return { request: withNewFigure({ ...each, call: meant }, hearing.context) }
-    const { next, ask, carried, ...rest } = each
     if (!meant) continue
+    if (hasTrait(context.commands, meant, 'setsFacts'))
+      return { request: withNewFigure({ ...each, call: meant }, hearing.context) }
+    const { next, ask, carried, ...rest } = each
     // "What did that cost checkout?" says which service was down, but "what has search got left?" doesn't.
     const isOpen = overhearing.isOfIncident(meant, context) && !hearing.context.thread.subject?.slo
     const named = isOpen && (meant.raw.name ?? message?.names[0])

@@ -2,7 +2,7 @@
 //
 // That message wasn't addressed to the bot and anybody may have written it, so it's only used for a calculation.
 
-import { type Candidate, isCalculation } from '../../declarations/command.ts'
+import { type Candidate, hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -15,15 +15,9 @@ import { stateOfAlert } from '../../values/review/alert.ts'
 import { readAlert } from '../../values/review/alert-names.ts'
 import { valuesIn } from '../../values/values.ts'
 
-/** Whether a reading only calculates. `slo would` counts, because it only calculates with a saved SLO. */
+/** Whether a reading only calculates. It may use a saved SLO for that. */
 const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
-  isCalculation(commands, call) || (call.command === 'slo' && call.form === 'would')
-
-/**
- * A question that lacks its outage may be read as one of these subcommands. "What did this cost?" is taken for a question
- * about money, and "are we within budget?" for one about the saved SLOs.
- */
-const READINGS_WITHOUT_NUMBERS = ['no-money', 'show', 'review']
+  isCalculation(commands, call) || hasTrait(commands, call, 'supposesOutage')
 
 /** Its numbers are thresholds and labels. One that is over may say how long it took. */
 const isFiring = (text: string): boolean => (readAlert(text)?.head ?? -1) >= 0 && stateOfAlert(text) !== 'resolved'
@@ -43,7 +37,11 @@ export async function readAsReply(
   const before = withoutMentions(clean(text || forwarded || ''))
   const isUsable = before !== '' && before.length <= LONGEST_TEXT && !isFiring(before)
   if (!isUsable || !message.asks || isReview(context.thread)) return undefined
-  const isAboutNumbers = calculates(alone, context) || READINGS_WITHOUT_NUMBERS.includes(alone.call.form)
+  // Without its outage, "what did this cost?" is taken for a question about money.
+  const isAboutNumbers =
+    calculates(alone, context) ||
+    alone.call.form === 'no-money' ||
+    hasTrait(context.commands, alone.call, 'mayLackOutage')
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)
   if (!lacksNumbers || valuesIn(before).length === 0) return undefined
   const both = `${before}\n${message.text}`

@@ -2,6 +2,7 @@
 
 import { type Call, HOME, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { analyse } from '../../english/analyse.ts'
@@ -63,10 +64,10 @@ export async function readWithSavedSlo(
 }
 
 /** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */
-function isFarFetched({ command, rest }: CommandLine, call: Call): boolean {
+function isFarFetched({ command, rest }: CommandLine, call: Call, { commands }: Context): boolean {
   if (isWholeSentence(rest)) return false
   // The reader takes any word beside an SLO's name for a question about its budget.
-  if (command.reads && call.form === 'show') return true
+  if (command.reads && hasTrait(commands, call, 'isOverview')) return true
   return call.command !== command.name && !(command.calculates && call.command !== HOME)
 }
 
@@ -90,7 +91,7 @@ export async function readGuess(
   const [name = ''] = text.split(' ')
   const help = !line && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
   if (help) return { call: help }
-  if (leadsNowhere || (line && isFarFetched(line, read.call))) return undefined
+  if (leadsNowhere || (line && isFarFetched(line, read.call, context))) return undefined
   return { ...(line ? await confirmingWrite(read, context) : read), message, readerContext }
 }
 

@@ -4,6 +4,7 @@
 
 import { type Call, FORWARDED, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { analyse } from '../../english/analyse.ts'
@@ -30,7 +31,7 @@ async function askBeforeWrite({ call }: Candidate, context: Context, lookups: Lo
   const readerContext = await loadReaderContext('', context, lookups)
   const offer = await offerWrite({ call }, analyse('', readerContext), readerContext)
   if (!offer.ask) return { call, ask: confirmation('Should I log this as an outage?', call) }
-  if (call.form !== 'note') return offer
+  if (!hasTrait(context.commands, call, 'addsLine')) return offer
   const kept = forwarded ? asForwarded(call, forwarded) : call
   const search = { label: 'Find the runbook', call: homeCall('search', { words: searchableText(call.raw.text ?? '') }) }
   return { call: kept, ask: confirmation(offer.ask.message, kept, call.raw.kind === 'timeline' ? [search] : []) }

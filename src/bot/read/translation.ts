@@ -2,6 +2,7 @@
 
 import { allOf } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Translation } from '../../declarations/model.ts'
@@ -31,7 +32,7 @@ const SHORT_TALK = 20
 const isForDraft = (read: Decision, { thread, context }: ReaderContext): boolean =>
   read.steps[0]?.name === BY_TAGGER &&
   !thread.subject?.incidents[0] &&
-  writesOf(read, context).some(({ form }) => form !== 'keep-unsorted')
+  writesOf(read, context).some((call) => !hasTrait(context.commands, call, 'addsUnsortedLine'))
 
 /**
  * Reads a message that the model has failed on. A sum, a term and a plain form are answered, an unlogged review goes on, and any other

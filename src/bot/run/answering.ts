@@ -1,7 +1,7 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
-import { type Candidate, findCommand, findSubcommand, isCalculation } from '../../declarations/command.ts'
+import { type Candidate, findCommand, findSubcommand, hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
@@ -12,10 +12,8 @@ import { MODEL_FAILED, writerOf } from '../../replies/model-words.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 
-/** Replies that only say that Nines doesn't know, or that give a term's general signs and cures. */
+/** The subcommands of /nines that only say that Nines doesn't know. */
 const NO_ANSWER: readonly Call['form'][] = [
-  'cannot',
-  'prevent',
   'quiet',
   'unable',
   'unsure',
@@ -26,17 +24,18 @@ const NO_ANSWER: readonly Call['form'][] = [
   'no-team',
   'no-systems',
 ]
-const isNoAnswer = ({ request }: TurnResult): boolean => NO_ANSWER.some((form) => form === request?.call.form)
+const isNoAnswer = ({ request }: TurnResult, { commands }: Context): boolean =>
+  hasTrait(commands, request?.call, 'isGeneric') || NO_ANSWER.some((form) => form === request?.call.form)
 /** The codes of refusals that nothing in the thread can resolve. */
 const FINAL = ['not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 
-const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
-export const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
+export const isAsk = ({ request }: TurnResult, { commands }: Context): boolean =>
+  hasTrait(commands, request?.call, 'asksModel')
 /** A text without an outage, for which Nines has no words of its own. */
-export const isUnwritten = (answered: TurnResult): boolean =>
-  callName(answered) === 'slo write' && answered.event.code === 'not-known'
-const isReport = (answered: TurnResult): boolean =>
-  callName(answered) === 'slo report' && hasFile(answered.outcome.reply)
+export const isUnwritten = ({ request, event }: TurnResult, { commands }: Context): boolean =>
+  hasTrait(commands, request?.call, 'drafts') && event.code === 'not-known'
+const isReport = ({ request, outcome }: TurnResult, { commands }: Context): boolean =>
+  hasTrait(commands, request?.call, 'reportsPeriod') && hasFile(outcome.reply)
 export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
 export const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
@@ -86,7 +85,7 @@ async function needsWords(
   const last = made.at(-1) as TurnResult
   const { message, translation } = last.request ?? {}
   const canModelAnswer = message && translation && writerOf(context)
-  const hasDraft = made.some(({ request }) => request?.call.form === 'write')
+  const hasDraft = made.some(({ request }) => hasTrait(context.commands, request?.call, 'drafts'))
   if (!canModelAnswer || hasDraft || FINAL.includes(last.event.code ?? '')) return false
   if (made.length + undone.length === 1 && isPlainSum(last, context) && (await opensConversation(context))) return false
   const reads = made.filter((each) => onlyReads(each, context))
@@ -96,21 +95,18 @@ async function needsWords(
   if (calls.some((call) => asksForWords(call, context))) return true
   if (last.event.code === 'confirm') return false
   if (isRefused(last)) return hasOverheard(context)
-  return message.asks && reads.some(isNoAnswer)
+  return message.asks && reads.some((each) => isNoAnswer(each, context))
 }
 
 const proposedCalls = ({ awaits }: TurnResult): readonly Call[] =>
   awaits?.kind === 'confirm' ? partsOf(awaits.call) : []
 
-/** These subcommands can record the same outage, so a proposal with one stands in for a call of another. */
-const OUTAGE_SUBCOMMANDS = ['facts', 'log', 'tell', 'edit', 'end']
-
 /** Whether a call changes or drafts something that no proposed call stands in for. */
 function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context): boolean {
   const { changes, waits } = findSubcommand(commands, call) ?? {}
-  const isAlike = ({ form }: Call): boolean =>
-    form === call.form || [form, call.form].every((each) => OUTAGE_SUBCOMMANDS.includes(each))
-  return call.form !== 'ask' && (changes === true || waits === true) && !proposed.some(isAlike)
+  const isAlike = (other: Call): boolean =>
+    other.form === call.form || [other, call].every((each) => hasTrait(commands, each, 'setsTimes'))
+  return !hasTrait(commands, call, 'asksModel') && (changes === true || waits === true) && !proposed.some(isAlike)
 }
 
 const quotesNothing = ({ answer }: Reply): boolean =>
@@ -119,9 +115,10 @@ const quotesNothing = ({ answer }: Reply): boolean =>
 /** If the model has failed, a figure is still the answer, and the failure only its caveat. */
 function withoutWords(made: readonly TurnResult[], context: Context): readonly TurnResult[] {
   const failed = made.find(
-    (each) => isUnwritten(each) || (isAsk(each) && (isRefused(each) || quotesNothing(each.outcome.reply))),
+    (each) =>
+      isUnwritten(each, context) || (isAsk(each, context) && (isRefused(each) || quotesNothing(each.outcome.reply))),
   )
-  const figure = made.findLast((each) => isReport(each) || (onlyReads(each, context) && !isRefused(each)))
+  const figure = made.findLast((each) => isReport(each, context) || (onlyReads(each, context) && !isRefused(each)))
   if (!failed || !figure || !context.model?.failure()) return made
   const notice = caveat(MODEL_FAILED)
   return made.filter((each) => each !== failed).map((each) => (each === figure ? addParts(each, notice) : each))
@@ -143,7 +140,7 @@ export async function withWords(
   const { message } = made.at(-1)?.request ?? {}
   const wanted = { call: sloCall('ask', { question: message?.text }) }
   const asked =
-    made.find(isAsk) ??
+    made.find((each) => isAsk(each, context)) ??
     made.find(hasWords) ??
     ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
   if (!asked || !hasWords(asked)) return { shown: withoutWords(made, context), notMade: undone }
@@ -151,7 +148,7 @@ export async function withWords(
   const proposed = proposedCalls(asked)
   const others = made.filter((each) => each !== asked)
   const isReplaced = (each: TurnResult): boolean =>
-    onlyReads(each, context) || isReport(each) || (isRefused(each) && proposed.length > 0)
+    onlyReads(each, context) || isReport(each, context) || (isRefused(each) && proposed.length > 0)
   const {
     read = [],
     done = [],
@@ -165,14 +162,14 @@ export async function withWords(
   const { reply } = asked.outcome
   const { words, documents, doubts } = reply.answer
   const hasFigures = (each: TurnResult): boolean =>
-    !isNoAnswer(each) && each.outcome.reply.answer.type !== 'review-offer'
+    !isNoAnswer(each, context) && each.outcome.reply.answer.type !== 'review-offer'
   const own = read.findLast(hasFigures)
   // Only in a team's thread does a lookup know more than the message's own call.
   const keepsOwn = own && !isRefused(own) && !made.includes(asked) && !(await isTeamThread(context))
   const figures = (keepsOwn ? undefined : asked.whole?.lookedUp) ?? (own ?? done.at(-1))?.outcome.reply.answer
   const allDoubts = figures?.doubts ? [...figures.doubts, ...(doubts ?? [])] : doubts
   const fields = 'draft' in reply.answer ? reply.answer : (figures ?? reply.answer)
-  const report = read.find(isReport)?.request?.call
+  const report = read.find((each) => isReport(each, context))?.request?.call
   const answer = { ...fields, ...omitUndefined({ words, documents, doubts: allDoubts }) }
   const answered: TurnResult = {
     ...asked,

@@ -1,7 +1,7 @@
 // Runs the call that was read, and gathers the parts of its reply.
 
 import { type Call, withArguments } from '../../declarations/call.ts'
-import { findSubcommand, isCalculation } from '../../declarations/command.ts'
+import { findSubcommand, hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../declarations/parts.ts'
 import { nameOf } from '../../declarations/people.ts'
@@ -53,7 +53,7 @@ function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean
   const { act, call, message, wantsWorking } = request
   const { input, context, buttons } = turn
   if (reply.receipts?.length || wantsWorking) return reply
-  if (call.form === 'would' && call.raw.unsure && 'without' in reply.answer) {
+  if (hasTrait(context.commands, call, 'supposesOutage') && call.raw.unsure && 'without' in reply.answer) {
     const sure = withArguments(call, { unsure: '', alone: '' })
     return withParts(reply, ranked('extra', buttons.button('Other times', { act: 'edit', call: sure })))
   }
@@ -70,8 +70,10 @@ function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean
 }
 
 /** Marks a calculation as a what-if. Only the thread knows that its outage is imagined. */
-function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subject }: Thread): Reply {
-  const isBudgetSum = (call.command === 'budget' || call.form === 'balance') && reply.answer.type === 'error-budget'
+function asWhatIf(reply: Reply, { call, message }: CallRequest, { thread, commands }: Context): Reply {
+  const { scenario, subject } = thread
+  const isBudgetSum =
+    (call.command === 'budget' || hasTrait(commands, call, 'sumsBudget')) && reply.answer.type === 'error-budget'
   const followsWhatIf = message && scenario && subject?.review
   if (!isBudgetSum || !followsWhatIf) return reply
   return { ...asImagined(reply), answer: { ...reply.answer, hypothetical: true } }
@@ -140,7 +142,7 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
     dispatch(call, known, (notice) => turn.tell?.(asker.workspace, asker.place, notice)),
   )
   const kept = await withOutagesKept(made, request, { ...context, thread: before })
-  const answered = withReceiptsDrawn(asWhatIf(await afterChange(kept, request, turn), request, context.thread), context)
+  const answered = withReceiptsDrawn(asWhatIf(await afterChange(kept, request, turn), request, context), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const fitted = fitReplyToInput(answered, request, calculates, turn)

@@ -5,6 +5,7 @@
 
 import { hash, randomUUID } from 'node:crypto'
 import { homeCall } from '../../declarations/call.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import {
   alreadyRetried,
@@ -135,7 +136,9 @@ export async function withModelFailure(answered: TurnResult, turn: Turn): Promis
   if (!reason || isPersonal) return updated
   // The reply in place of a draft says so itself.
   const notice =
-    request.call.form === 'write' && reason !== 'limit' ? '' : (REASONS[reason] ?? (writes ? READ_ALONE : NO_ANSWER))
+    hasTrait(context.commands, request.call, 'drafts') && reason !== 'limit'
+      ? ''
+      : (REASONS[reason] ?? (writes ? READ_ALONE : NO_ANSWER))
   const failed = !writes && !LASTING.includes(reason) && (await holdMessage(outcome.reply, turn))
   if (!failed) return { ...updated, outcome: { ...outcome, reply: withNotice(outcome.reply, notice) } }
 

@@ -1,5 +1,6 @@
 // Once all calls of a message are made, lets the channel place the outage that they have reported: it may know that one already.
 
+import { hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { Thread } from '../../declarations/thread.ts'
@@ -24,7 +25,7 @@ export async function withReportPlaced(
   make: (request: Request, thread: Thread) => Promise<TurnResult>,
 ): Promise<TurnResult> {
   const results = progress?.results ?? []
-  const isPlacing = results.some(({ call }) => ['continue', 'separate', 'bring-back', 'go-back'].includes(call.form))
+  const isPlacing = results.some(({ call }) => hasTrait(context.commands, call, 'matchesIncident'))
   if (!context.mayReport || !answered.changes?.subject || isPlacing) return answered
   const thread = { ...context.thread, ...answered.changes }
   const text = progress?.message ?? ''
@@ -53,8 +54,9 @@ export async function withReportPlaced(
   }
   // The report's own receipt and its question are out of date, but an answer still stands.
   const hasAnswer =
-    results.some(({ call, reply }) => reply.restsOn && call.form !== 'would' && !reply.receipts) ||
-    'words' in answered.outcome.reply.answer
+    results.some(
+      ({ call, reply }) => reply.restsOn && !hasTrait(context.commands, call, 'supposesOutage') && !reply.receipts,
+    ) || 'words' in answered.outcome.reply.answer
   const answer = { ...answered, whole: undefined, awaits: undefined, changes: {} }
   const shown = hasAnswer ? joinReplies({ shown: [answer, placed] }, buttons, context) : placed
   const undo = isJoined ? changes.undo : answered.changes.undo

@@ -42,8 +42,8 @@ const isRepairable = ({ event: { code }, request }: TurnResult): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
 
 /** The model has written nothing, and its search words haven't found a document to quote either. */
-const isEmptyAsk = (made: TurnResult): boolean =>
-  isAsk(made) && !hasWords(made) && made.outcome.reply.answer.type !== 'documents'
+const isEmptyAsk = (made: TurnResult, context: Context): boolean =>
+  isAsk(made, context) && !hasWords(made) && made.outcome.reply.answer.type !== 'documents'
 
 const isQuestion = (made: TurnResult): boolean =>
   made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)
@@ -104,7 +104,7 @@ function resumeAfter(made: TurnResult, run: Run): void {
     return
   }
   const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
-  run.queue.push(...releaseHeldCalls(question, others))
+  run.queue.push(...releaseHeldCalls(question, others, run.context.commands))
   // Slow calls come last, because the thread's next messages don't wait for them.
   const takesLong = ({ call }: QueuedCall): number => Number(findSubcommand(run.context.commands, call)?.waits ?? false)
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
@@ -214,7 +214,9 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     else record(made, run)
   }
   const isUnanswered =
-    translation && context.model?.failure() && run.made.every((each) => isEmptyAsk(each) || isUnwritten(each))
+    translation &&
+    context.model?.failure() &&
+    run.made.every((each) => isEmptyAsk(each, context) || isUnwritten(each, context))
   // A model that has failed isn't asked again, so the built-in reader answers.
   if (isUnanswered) return withOtherCalls(await make(undefined, context.thread), context, make)
   const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)

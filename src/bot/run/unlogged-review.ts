@@ -1,6 +1,7 @@
 // Keeps a thread from losing its unlogged review, to which nothing else leads. The thread stays with it, or gets a way back.
 
 import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
@@ -11,19 +12,6 @@ import { FIELDS } from '../../values/review/kinds.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { isAnswerTo } from '../thread/answered-question.ts'
 import { addParts, type Turn, type TurnResult } from '../turn/turn.ts'
-
-/** These subcommands are meant to give the thread another review. */
-const CHANGE_THE_REVIEW = [
-  'start-over',
-  'bring-back',
-  'go-back',
-  'paste',
-  'move-on',
-  'same-incident',
-  'continue',
-  'separate',
-  'delete-review',
-]
 
 /** Makes a call. If it's the button of another review, the thread stays with its own. */
 export async function stayingWithReview(
@@ -37,7 +25,7 @@ export async function stayingWithReview(
   const isPressed = 'press' in input || 'fill' in input
   if (!isPressed || !isUnlogged) return make(turn)
   const calls = call.form === 'undo-all' ? callsIn(call.raw.calls ?? '') : [call]
-  if (calls.some(({ form }) => CHANGE_THE_REVIEW.includes(form))) return make(turn)
+  if (calls.some((each) => hasTrait(context.commands, each, 'switchesReview'))) return make(turn)
   // An answer completes a message, so it does what that message would have done.
   if (openQuestions(context).some((question) => isAnswerTo(question, call))) return make(turn)
 
@@ -60,7 +48,7 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
     // Another thread still has its lines.
     scope.isContinued ||
     answered.changes?.undo?.raw.review === review ||
-    (answered.changes?.earlier && answered.request?.call.form !== 'go-back')
+    (answered.changes?.earlier && !hasTrait(context.commands, answered.request?.call, 'returnsToReview'))
   )
     return answered
   const key = { workspace: asker.workspace, place: placeOf(asker), review }

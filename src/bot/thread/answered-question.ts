@@ -1,7 +1,8 @@
 // Works out which of a thread's open questions a call answers, whether it was typed, pressed, filled in or translated.
 
-import { type Call, HOME, partsOf, withArguments, withoutWording } from '../../declarations/call.ts'
+import { type Call, type ForeignCall, HOME, partsOf, withArguments, withoutWording } from '../../declarations/call.ts'
 import type { Commands } from '../../declarations/command.ts'
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { answersTo, type OpenQuestion, openQuestions, type QuestionBack } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
@@ -24,15 +25,13 @@ export function questionKeys(question: QuestionBack, commands: Commands): number
     .flatMap(writeKeys)
 }
 
-const LOGS = ['log', 'once', 'log-first']
-
 /**
  * Returns the `writeKeys` of new writes, which make an earlier offer with the same key needless. A call that logs an
  * outage includes its times, but it doesn't count against an offer to correct those times.
  */
-export function settlingKeys(writes: readonly Call[], offered: readonly { readonly form: string }[]): number[] {
-  const isCorrection = offered.length > 0 && offered.every(({ form }) => form !== 'tell' && !LOGS.includes(form))
-  return writes.filter(({ form }) => !(isCorrection && LOGS.includes(form))).flatMap(writeKeys)
+export function settlingKeys(writes: readonly Call[], offered: readonly ForeignCall[], commands: Commands): number[] {
+  const isCorrection = offered.length > 0 && offered.every((call) => !hasTrait(commands, call, 'addsOutage'))
+  return writes.filter((call) => !(isCorrection && hasTrait(commands, call, 'logsOutage'))).flatMap(writeKeys)
 }
 
 /** Whether the call is one that the question offers. It may have more options, such as the value that was asked for. */
@@ -76,7 +75,7 @@ export function questionAnsweredBy(made: TurnResult, context: Context): OpenQues
   const proposed = awaits ? offeredWrites(awaits, commands) : []
   function isAboutTheSame(question: OpenQuestion): boolean {
     const calls = [...written, ...(isOwn(question) ? proposed : [])].filter((call) => !isAboutAnother(question, call))
-    const keys = settlingKeys(calls, offeredWrites(question, commands))
+    const keys = settlingKeys(calls, offeredWrites(question, commands), commands)
     return questionKeys(question, commands).some((key) => keys.includes(key))
   }
   return open.find((question) => isAnswerTo(question, request.call)) ?? open.find(isAboutTheSame)

@@ -2,39 +2,30 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, isSeveral, partsOf } from '../../declarations/call.ts'
-import { type Candidate, findSubcommand } from '../../declarations/command.ts'
+import { type Candidate, type Commands, findSubcommand, hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { HeldCall, QuestionBack } from '../../declarations/question-back.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { pinSome } from '../../declarations/subcommand.ts'
-import { isReview, type Thread } from '../../declarations/thread.ts'
+import { isReview } from '../../declarations/thread.ts'
 import { writeKeys } from './offered-writes.ts'
 
 /** A call that's still to be made. It `wasHeld` if it comes from an earlier message. */
 export type QueuedCall = Candidate & { readonly wasHeld?: true }
 
-const isOneOf = ({ command, form }: Call, ...subcommands: string[]): boolean =>
-  command === 'slo' && subcommands.includes(form)
-
-const isAboutLines = (call: Call): boolean =>
-  isOneOf(call, 'note', 'line', 'keep-unsorted') || (isOneOf(call, 'paste') && 'stated' in call.raw)
-
-/** No other change needs these options of `slo edit`. */
-const DETAILS = ['detected', 'severity', 'lead', 'title']
-
 /** Whether a call decides which review the thread's later calls go to. */
-function picksReview(call: Call, thread: Thread): boolean {
+function picksReview(call: Call, { thread, commands }: Context): boolean {
   const { when, phases, incident } = call.raw
-  if (isOneOf(call, 'log', 'once', 'log-first', 'tell')) return (when ?? phases) !== undefined || !isReview(thread)
-  if (isOneOf(call, 'start-over', 'move-on', 'start-review', 'review')) return true
+  if (hasTrait(commands, call, 'addsOutage')) return (when ?? phases) !== undefined || !isReview(thread)
+  if (hasTrait(commands, call, 'picksReview')) return true
   const isOtherIncident = incident !== undefined && !thread.subject?.incidents.includes(Number(incident))
-  return isOtherIncident && call.command === 'slo' && !isOneOf(call, 'remove', 'line', 'ask')
+  return isOtherIncident && call.command === 'slo' && !hasTrait(commands, call, 'staysInReview')
 }
 
 /** The model reads the message itself, so its answer never waits for a doubt about the record. */
-export const answersAnyway = (call: Call, { model }: Context): boolean =>
-  isOneOf(call, 'ask') && model?.mayWrite === true
+export const answersAnyway = (call: Call, { model, commands }: Context): boolean =>
+  hasTrait(commands, call, 'asksModel') && model?.mayWrite === true
 
 /** Whether `later` could come out differently if it were made before `earlier`. */
 export function dependsOn(later: Call, earlier: Call, context: Context): boolean {
@@ -44,14 +35,15 @@ export function dependsOn(later: Call, earlier: Call, context: Context): boolean
   const writes = (call: Call): boolean => findSubcommand(context.commands, call)?.changes === true
   const standsApart = [later, earlier].some(({ command }) => command === 'concept' || command === 'quiz')
   if (standsApart && later.command !== earlier.command) return false
-  if (picksReview(earlier, context.thread)) return true
+  if (picksReview(earlier, context)) return true
   if (!writes(earlier)) return false
   // A review's lines and its figures don't affect each other, but an answer or a draft needs both.
-  if (isAboutLines(earlier)) return !writes(later) || isOneOf(later, 'line')
+  if (hasTrait(context.commands, earlier, 'changesOnlyLines'))
+    return !writes(later) || hasTrait(context.commands, later, 'editsLine')
   const details = Object.keys(earlier.raw)
-  const setsOnlyDetails = isOneOf(earlier, 'edit') && details.every((name) => DETAILS.includes(name))
-  if (setsOnlyDetails) return !writes(later) || details.some((name) => name in later.raw)
-  return !isAboutLines(later)
+  if (hasTrait(context.commands, earlier, 'setsOnlyDetails'))
+    return !writes(later) || details.some((name) => name in later.raw)
+  return !hasTrait(context.commands, later, 'changesOnlyLines')
 }
 
 /**
@@ -88,13 +80,18 @@ function toQueuedCall({ call, ask, isCommand, readings, unread }: HeldCall): Que
  * Returns the held calls that can be made now that their question is answered.
  * @param given the calls of the answer itself. A language model may repeat or correct a held call there.
  */
-export function releaseHeldCalls({ heldUp = [] }: QuestionBack, given: readonly Call[]): QueuedCall[] {
+export function releaseHeldCalls(
+  { heldUp = [] }: QuestionBack,
+  given: readonly Call[],
+  commands: Commands,
+): QueuedCall[] {
   const isReplaced = ({ call, writes }: HeldCall): boolean =>
     given.some((other) => {
       if (other.form !== call.form) return false
       if (!writes) return isDeepStrictEqual(other.raw, call.raw)
       const keys = writeKeys(other)
-      return !isOneOf(call, 'log', 'once', 'tell', 'set') && writeKeys(call).every((key) => keys.includes(key))
+      const mayBeAnother = hasTrait(commands, call, 'addsOutage') || hasTrait(commands, call, 'savesSlo')
+      return !mayBeAnother && writeKeys(call).every((key) => keys.includes(key))
     })
   return heldUp.filter((each) => !isReplaced(each)).map(toQueuedCall)
 }

@@ -1,6 +1,7 @@
 // Works out what a thread keeps of a turn, and says so if the thread couldn't be loaded or saved.
 
-import type { Asker } from '../../declarations/context.ts'
+import { hasTrait } from '../../declarations/command.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
 import { isJoinedLate } from '../../declarations/history.ts'
 import { caveat } from '../../declarations/parts.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
@@ -36,16 +37,14 @@ export function isAside({ outcome, writes }: TurnResult, input: Input, asker: As
   return isPressed && outcome.to === 'asker' && !asker.direct && !writes && before.question !== undefined
 }
 
-const OF_A_BUDGET = ['deploy', 'freeze', 'show', 'would', 'balance', 'measure', 'what-if']
-
 /** The call that "why?" would be about. A thread keeps nobody's words, so a what-if that names a step is left out. */
-function verdictOf({ request, outcome, writes, whole }: TurnResult, before: Thread): Thread['verdict'] {
+function verdictOf({ request, outcome, writes, whole }: TurnResult, { thread, commands }: Context): Thread['verdict'] {
   const call = request?.call
-  if (call?.command !== 'slo' || writes || outcome.reply.answer.type === 'refusal') return undefined
-  if (call.form === 'why') return before.verdict
-  const hasBudget = call.form !== 'measure' || whole?.restsOn?.status !== undefined
+  if (!call || writes || outcome.reply.answer.type === 'refusal') return undefined
+  if (hasTrait(commands, call, 'explainsVerdict')) return thread.verdict
+  const hasBudget = !hasTrait(commands, call, 'measuresOutage') || whole?.restsOn?.status !== undefined
   const { step, unsure, count, again } = call.raw
-  return OF_A_BUDGET.includes(call.form) && hasBudget && !(step ?? unsure ?? count ?? again) ? call : undefined
+  return hasTrait(commands, call, 'givesVerdict') && hasBudget && !(step ?? unsure ?? count ?? again) ? call : undefined
 }
 
 /** Notes that Nines was called into the thread late. One that stays empty needs no note, since it's taken for such a thread anyway. */
@@ -55,7 +54,8 @@ export function withLateJoin(kept: Thread, thread: Thread, asker: Asker): Thread
 }
 
 /** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
-export function keptByThread(answered: TurnResult, input: Input, asker: Asker, before: Thread): Thread {
+export function keptByThread(answered: TurnResult, input: Input, context: Context): Thread {
+  const { asker, thread: before } = context
   const { outcome, changes = {}, calculates } = answered
   const { type } = outcome.reply.answer
   if (isAside(answered, input, asker, before)) {
@@ -73,7 +73,7 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
   return {
     shown: undefined,
-    verdict: verdictOf(answered, before),
+    verdict: verdictOf(answered, context),
     answered: type,
     ...(leavesDocument && { document: undefined }),
     ...(leavesAlert && { alert: undefined }),

@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
-import { type Commands, findSubcommand } from '../../declarations/command.ts'
+import { type Commands, findSubcommand, hasTrait } from '../../declarations/command.ts'
 import { answersTo, type QuestionBack } from '../../declarations/question-back.ts'
 
 /**
@@ -18,6 +18,10 @@ export function writeKeys({
   const subjects = text && !line ? [text] : options.map((option) => `${line} ${option}`)
   return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
 }
+
+/** Whether a call logs an outage on an SLO that is saved already. */
+export const logsOnSavedSlo = (call: Call, commands: Commands): boolean =>
+  hasTrait(commands, call, 'logsOutage') && !hasTrait(commands, call, 'savesSlo')
 
 /** What the likeliest answer to a question would write. A value that it asks for stands as "?". */
 export function offeredWrites(question: QuestionBack, commands: Commands): Call[] {

@@ -1,5 +1,6 @@
 // Saves what an input has done to its thread: at its end, and before a call that may take minutes, so that the thread can go on meanwhile.
 
+import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { messagesKey } from '../../declarations/kept-messages.ts'
 import type { Result } from '../../declarations/model.ts'
@@ -34,8 +35,6 @@ function publicReply({ to, reply }: Outcome, results: readonly Result[]): string
   return unnamedReply(withoutOffer)
 }
 
-const startsOver = ({ call, reply }: Result): boolean => call.form === 'start-over' && reply.answer.type !== 'refusal'
-
 /**
  * Tracks one input's calls, and saves their changes to the thread.
  * @param context has the thread as it was loaded
@@ -60,6 +59,9 @@ export function createProgress(
     await saveThread(store, keeper, saved, all, hasWaited)
     saved = { ...saved, ...all }
   }
+
+  const startsOver = ({ call, reply }: Result): boolean =>
+    hasTrait(context.commands, call, 'forgetsMessages') && reply.answer.type !== 'refusal'
 
   const useMessages = (use: (messages: Store['messages']) => Promise<void>): Promise<void> =>
     within(

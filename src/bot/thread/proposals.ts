@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../declarations/call.ts'
-import { type Candidate, findSubcommand, isCalculation, type Proposals } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand, hasTrait, isCalculation, type Proposals } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
@@ -25,6 +25,7 @@ import { withoutEach } from '../../values/review/unlogged.ts'
 import { isTimed } from '../../values/values.ts'
 import type { Request } from '../turn/input.ts'
 import { type CallRequest, type Turn, type TurnResult, unlessBug } from '../turn/turn.ts'
+import { logsOnSavedSlo } from './offered-writes.ts'
 
 const proposalsOf = ({ commands }: Context): Proposals | undefined =>
   commands.find(({ proposals }) => proposals)?.proposals
@@ -79,8 +80,7 @@ export async function readWithPendingChanges(
     const built = await builtOn(request)
     if (built) return built
     const isAboutPending =
-      request.act !== 'take-back' &&
-      (contextForCall(request, turn, copy) === copy || logsProposed(request, copy.thread))
+      request.act !== 'take-back' && (contextForCall(request, turn, copy) === copy || logsProposed(request, copy))
     if (isAboutPending) return request
   }
   const request = given ?? (await read(context))
@@ -88,11 +88,12 @@ export async function readWithPendingChanges(
 }
 
 /** A guess that was read without the proposals comes on top of them, unless it corrects them. */
-function keepingProposed(request: Request, { thread: { subject }, asker }: Context): Request {
+function keepingProposed(request: Request, { thread: { subject }, asker, commands }: Context): Request {
   if (request.act === 'take-back' || request.act === 'edit') return request
   const { call, message } = request
   const { unsure, outages, name = subject?.slo } = call.raw
-  if (call.form !== 'would' || !unsure || !outages || !message || CORRECTS.test(message.masked)) return request
+  if (!hasTrait(commands, call, 'supposesOutage') || !unsure || !outages || !message || CORRECTS.test(message.masked))
+    return request
   const guessed = unlessRefused(() => readOutages(outages, { now: asker.now, zone: 'UTC' })) ?? []
   const earlier = (subject?.slo === name ? (subject?.told ?? []) : []).filter(
     (told) => told.proposed?.instead.length === 0 && !guessed.some((each) => isAboutSame(each, told)),
@@ -123,8 +124,8 @@ export async function runWithPendingChanges(
 }
 
 /** "Log it" names the outages of the copy, which is right unless one of them is only a correction. */
-const logsProposed = ({ call }: Candidate, copy: Thread): boolean =>
-  ['log', 'once'].includes(call.form) && toldIn(copy).every(({ proposed }) => !proposed?.instead[0])
+const logsProposed = ({ call }: Candidate, copy: Context): boolean =>
+  logsOnSavedSlo(call, copy.commands) && toldIn(copy.thread).every(({ proposed }) => !proposed?.instead[0])
 
 /** Removes the pending outages from a call's changes, which were worked out on the copy and will be stored in the real thread. */
 export function withoutProposed(changes: Thread, { subject: real }: Thread, { subject: copy }: Thread): Thread {
@@ -218,6 +219,8 @@ export async function withPendingChange(answered: TurnResult, copy: Context): Pr
   // The copy has the guessed outages from now on.
   const { outages, isGuess, ...scenario } = changes?.scenario ?? {}
   const counted = proposal &&
-    request?.call.form === 'would' && { scenario: Object.keys(scenario)[0] ? scenario : undefined }
+    hasTrait(copy.commands, request?.call, 'supposesOutage') && {
+      scenario: Object.keys(scenario)[0] ? scenario : undefined,
+    }
   return { ...answered, awaits: { ...awaits, proposal }, changes: { ...changes, ...counted } }
 }

@@ -9,18 +9,10 @@ import { offeredWrites } from './offered-writes.ts'
 
 type Calls = readonly { readonly call: Call }[]
 
-/** What to call the subcommands that only read, if it isn't "your question". */
-const DOCUMENTS: Readonly<Record<string, string>> = {
-  postmortem: 'the postmortem',
-  write: 'the draft',
-  report: 'the report',
-  export: 'the export',
-}
-
 function callText(call: Call, commands: Commands): string {
   const subcommand = findSubcommand(commands, call)
   if (!subcommand) return "a part that I couldn't read"
-  return subcommand.changes ? changeText(outline(call)) : (DOCUMENTS[call.form] ?? 'your question')
+  return subcommand.changes ? changeText(outline(call)) : (subcommand.noun ?? 'your question')
 }
 
 /** Names calls in a short list, such as "the cause and an action (3 in all)". */

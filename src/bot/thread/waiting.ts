@@ -3,8 +3,8 @@
 // A typed yes must never confirm something that its writer has stopped thinking about. So a question only stays open while it's the last
 // thing that they were asked, while it stands behind a newer question, or while each reply reminds them of it.
 
-import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
-import { findSubcommand, isCalculation } from '../../declarations/command.ts'
+import { type Call, type ForeignCall, partsOf, sloCall } from '../../declarations/call.ts'
+import { findSubcommand, hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { question } from '../../declarations/parts.ts'
@@ -28,7 +28,7 @@ import { withoutEach } from '../../values/review/unlogged.ts'
 import { addParts, type Turn, type TurnResult } from '../turn/turn.ts'
 import { isAboutAnother, isInterrupted, isNo, questionKeys, settlingKeys } from './answered-question.ts'
 import { isAside } from './kept.ts'
-import { offeredWrites } from './offered-writes.ts'
+import { logsOnSavedSlo, offeredWrites } from './offered-writes.ts'
 import { leftOutText, reminderText } from './waiting-text.ts'
 
 /** How long somebody can confirm a write by typing. */
@@ -37,9 +37,9 @@ export const WAIT_MS = 10 * 60_000
 const MOST_WAITING = 10
 const MOST_PROPOSALS = 40
 
-const CORRECTIONS: readonly Call['form'][] = ['edit', 'end', 'line', 'note']
-
-const isReport = ({ form }: CallOutline): boolean => ['would', 'log', 'once', 'tell', 'reading'].includes(form)
+/** An entry only stores its subcommands' names. Those that concern a review or a budget all belong to /slo. */
+const outlinedCalls = ({ calls }: WaitingEntry): ForeignCall[] =>
+  calls.map(({ form }) => ({ command: 'slo', form, raw: {} }))
 
 /** The effects of a turn that matter to the waiting list. */
 interface Effects {
@@ -60,7 +60,7 @@ interface Effects {
 /** Logging an outage that the thread counts already changes no figure. */
 function logsKnown(call: Call, context: Context): boolean {
   const { share = '?', phases } = call.raw
-  if (!['log', 'once'].includes(call.form) || share !== '?' || phases) return false
+  if (!logsOnSavedSlo(call, context.commands) || share !== '?' || phases) return false
   const { known, given } = knownAmong(call, { ...context, thread: { subject: context.thread.subject } })
   return given > 0 && known.length === given
 }
@@ -77,8 +77,10 @@ function entryFor({ proposal, leavesOut, ...asked }: QuestionBack, context: Cont
   const outlineOf = (call: Call): CallOutline =>
     outline(!proposal && logsKnown(call, context) ? sloCall('log-review', call.raw) : call)
   // "Should I log this?" leaves nothing out of the figures, since the review counts its outage already.
-  const logsReview = ({ form, raw }: Call): boolean =>
-    asked.kind !== 'value' && form === 'log' && Object.keys(raw).every((option) => option === 'name')
+  const logsReview = (call: Call): boolean =>
+    asked.kind !== 'value' &&
+    logsOnSavedSlo(call, commands) &&
+    Object.keys(call.raw).every((option) => option === 'name')
   if (answersTo(asked).slice(0, 1).some(logsReview)) return { question, calls: [], keys: questionKeys(asked, commands) }
   const writes = offeredWrites(asked, commands).map(outlineOf)
   const ofBudget = (writes[0] ? writes : answersTo(asked).slice(0, 1).map(outlineOf)).filter(changesBudget)
@@ -108,13 +110,18 @@ function settlesReport({ question }: WaitingEntry, outages: readonly Outage[], e
 /** Whether a write or a newer question has made an entry needless. */
 function isSettled(entry: WaitingEntry, effects: Effects): boolean {
   const { context, answered, asked, written, recorded } = effects
-  const { question, keys, proposal, calls } = entry
+  const { question, keys, proposal } = entry
   if (proposal?.outages) return settlesReport(entry, proposal.outages, effects)
+  const { commands } = context
+  const calls = outlinedCalls(entry)
+  const isReport = (call: ForeignCall): boolean => hasTrait(commands, call, 'reportsOutage')
   // Whoever was asked about an outage mostly answers by telling it again.
   // But a correction of the review's outage doesn't log another one.
   const onlyCorrects =
-    calls[0]?.form === 'log' && written.length > 0 && written.every(({ form }) => CORRECTIONS.includes(form))
-  const isRetold = (recorded.length > 0 && !onlyCorrects) || asked.some((each) => each.calls.some(isReport))
+    hasTrait(commands, calls[0], 'outlastsCorrections') &&
+    written.length > 0 &&
+    written.every((call) => hasTrait(commands, call, 'correctsReview'))
+  const isRetold = (recorded.length > 0 && !onlyCorrects) || asked.flatMap(outlinedCalls).some(isReport)
   if (calls[0] && calls.every(isReport) && isRetold && !question?.heldUp) return true
   if (question && answered.includes(question)) return true
   if (question?.heldUp) return false
@@ -125,9 +132,10 @@ function isSettled(entry: WaitingEntry, effects: Effects): boolean {
   const newKeys = question
     ? settlingKeys(
         written.filter((call) => !isAboutAnother(question, call)),
-        offeredWrites(question, context.commands),
+        offeredWrites(question, commands),
+        commands,
       )
-    : settlingKeys([...written, ...proposed], entry.calls)
+    : settlingKeys([...written, ...proposed], calls, commands)
   return keys.some((key) => newKeys.includes(key))
 }
 

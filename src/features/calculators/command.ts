@@ -76,6 +76,7 @@ export const calc = command({
   subcommands: {
     list: subcommand({
       about: 'All calculators, each with an example',
+      traits: { ignoresReview: true },
       options: {},
       timeless: true,
       run: (_, context): Reply => ({

@@ -43,6 +43,7 @@ interface Measured extends Summary {
 export const incidents = calculator({
   name: 'incidents',
   about: 'MTTD, MTTA, MTTR as mean and median, from durations or times of incidents',
+  traits: { ignoresReview: true },
   explains: 'mttr',
   options: {
     list: needed(

@@ -58,6 +58,7 @@ export const concept = command({
     show: subcommand({
       timeless: true,
       about: 'A term, two with "vs" between, or a symptom. Lists the topics by default',
+      traits: { isOverview: true, mayLackOutage: true },
       forModel: 'never',
       options: {
         term: { ...optional(term, 'A term, "a vs b", or what you are seeing'), none: 'topics' },

@@ -149,6 +149,7 @@ const lossText = ({ added, replaced }: Undone): string =>
 
 export const undoUpload = subcommand({
   about: 'Take an upload back',
+  traits: { undoes: true },
   hidden: 'plumbing',
   changes: true,
   options: UNDO_OPTIONS,

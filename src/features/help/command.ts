@@ -76,6 +76,7 @@ export const nines = command({
     }),
     undo: subcommand({
       about: 'Take back the last change that was made in this thread',
+      traits: { usesReview: true, undoes: true },
       options: {},
       hidden: 'askable',
       changes: true,

@@ -18,6 +18,8 @@ const EXAMPLE = '/nines help'
 
 export const report = subcommand({
   about: 'Says what is wrong with an entry or a question',
+  noun: 'the report',
+  traits: { ignoresReview: true },
   hidden: 'askable',
   stakes: 'adds',
   options: {

@@ -18,6 +18,7 @@ const { rest: _, ...word } = passage
 /** The bot makes its calls in its place, so it only runs if they can't be read. */
 export const several = subcommand({
   about: 'Makes several calls, one after the other',
+  traits: { usesReview: true },
   hidden: 'plumbing',
   changes: true,
   options: {
@@ -58,6 +59,7 @@ const withSureArgument = (call: Call, sure: string | undefined, { commands }: Co
 
 export const undoAll = subcommand({
   about: 'Takes back several changes, the last one first',
+  traits: { undoes: true },
   hidden: 'plumbing',
   changes: true,
   options: {

@@ -219,6 +219,7 @@ export const level = scheduleSubcommand(
 
 export const show = subcommand({
   about: 'Shows when the next daily questions come',
+  traits: { isOverview: true, mayLackOutage: true },
   options: {},
   example: '/quiz show',
   async run(_, context) {

@@ -68,6 +68,7 @@ const value = plainText('value', 4000, '/quiz')
 
 export const undo = subcommand({
   about: 'Takes back a change of the daily question',
+  traits: { usesReview: true, undoes: true },
   hidden: 'plumbing',
   changes: true,
   options: {

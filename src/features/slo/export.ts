@@ -228,6 +228,7 @@ function csvPage(rows: readonly Cells[], skip: number, raw: Raw, context: Contex
 
 export const exported = subcommand({
   about: 'SLOs as OpenSLO, incidents as CSV, or alert rules for Prometheus',
+  noun: 'the export',
   offers: true,
   options: {
     as: optional(fileFormat, 'Which format'),

@@ -140,6 +140,7 @@ function reviewedText(status: SloStatus, { thread: { subject } }: Context): stri
 
 export const show = subcommand({
   about: "What's left of a budget, or of all",
+  traits: { isOverview: true, mayLackOutage: true, givesVerdict: true },
   forModel: 'lookup',
   inThread: 'uses-outage',
   options: {
@@ -249,6 +250,7 @@ const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
 const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS> =>
   subcommand({
     about: `Whether the budgets ${isFreeze ? 'call for a freeze' : 'allow a deploy'}, by your policy`,
+    traits: { ignoresReview: true, givesVerdict: true },
     ...(isFreeze ? { hidden: 'askable' } : { forModel: 'lookup' }),
     inThread: 'uses-outage',
     options: VERDICT_OPTIONS,

@@ -232,6 +232,7 @@ async function savedTarget(name: string, context: Context, raw: Raw): Promise<Ta
 
 export const set = subcommand({
   about: 'Save an SLO for this channel',
+  traits: { savesSlo: true },
   forModel: 'proposal',
   changes: true,
   stakes: 'corrects',

@@ -26,6 +26,7 @@ import { buildSloAnswer, loggedWork, promiseText, unitText, WITH_INCIDENTS } fro
 
 export const undo = subcommand({
   about: 'Take back a change',
+  traits: { usesReview: true, undoes: true },
   hidden: 'plumbing',
   changes: true,
   options: {

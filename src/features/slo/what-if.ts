@@ -238,6 +238,7 @@ function threadChanges(whatIf: WhatIf, change: OutageChange, unlogged: readonly 
 
 export const would = subcommand({
   about: "What's left with an outage that isn't logged yet, or with another target",
+  traits: { identifiesOutage: true, reportsOutage: true, supposesOutage: true, givesVerdict: true },
   inThread: 'uses-outage',
   hidden: 'plumbing',
   fields: ['name', 'outages', 'target', 'period'],

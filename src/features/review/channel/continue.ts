@@ -187,6 +187,7 @@ function listAsJoined(own: Review, joined: NonNullable<Listing['joined']>, conte
 
 export const continueIncident = subcommand({
   about: "Make this thread continue one of the channel's incidents",
+  traits: { switchesReview: true, matchesIncident: true },
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
@@ -303,6 +304,7 @@ async function partListed(review: string, context: Context): Promise<boolean> {
 
 export const separate = subcommand({
   about: "Count a review as an incident of its own, although it looks like one of the channel's",
+  traits: { switchesReview: true, matchesIncident: true },
   hidden: 'plumbing',
   changes: true,
   options: {

@@ -110,6 +110,7 @@ export const asItHappened = (review: Review): WhatIf => ({
 
 export const balanceSubcommand = subcommand({
   about: "What's left of a target that isn't saved, after a review's outages",
+  traits: { givesVerdict: true, sumsBudget: true },
   inThread: 'uses-outage',
   hidden: 'plumbing',
   options: {

@@ -93,6 +93,7 @@ function subjectToRestore(
 
 export const goBack = subcommand({
   about: 'Take a thread back to a review that it has left',
+  traits: { switchesReview: true, matchesIncident: true, returnsToReview: true },
   hidden: 'plumbing',
   changes: true,
   options: { review: OPTIONS.review, subject: needed(freeText, "The thread's subject as JSON") },
@@ -117,6 +118,7 @@ export const goBack = subcommand({
 
 export const bringBack = subcommand({
   about: 'Bring back what was removed of a review',
+  traits: { switchesReview: true, matchesIncident: true },
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
@@ -167,6 +169,7 @@ export const copiedLines = ({ lines }: Review): Edit[] =>
 
 export const sameIncident = subcommand({
   about: "Make this thread's review a part of the one before it",
+  traits: { switchesReview: true },
   hidden: 'plumbing',
   changes: true,
   options: goBack.options,

@@ -29,6 +29,7 @@ async function loadToDelete(context: Context): Promise<{ review: Review; what: s
 
 export const deleteReview = subcommand({
   about: "Delete this thread's review, with its outages and its lines",
+  traits: { switchesReview: true },
   hidden: 'askable',
   changes: true,
   options: {},

@@ -257,6 +257,7 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
 
 export const editLine: Subcommand<typeof OPTIONS> = subcommand({
   about: "Reword, move, split or drop a line of a review, or set an action's owner, day, ticket or state",
+  traits: { staysInReview: true, correctsReview: true, changesOnlyLines: true, editsLine: true },
   forModel: 'proposal',
   inThread: 'needs-review',
   changes: true,

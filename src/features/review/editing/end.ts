@@ -145,6 +145,7 @@ export async function planEnd(raw: Raw, context: Context): Promise<{ review: Rev
 
 export const end = subcommand({
   about: 'End an incident that is running',
+  traits: { setsTimes: true, correctsReview: true },
   forModel: 'proposal',
   changes: true,
   stakes: 'corrects',

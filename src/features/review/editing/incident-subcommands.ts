@@ -216,6 +216,12 @@ async function moveIncident(
 
 export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
+  traits: {
+    setsTimes: true,
+    setsOnlyDetails: (raw) =>
+      Object.keys(raw).every((name) => ['detected', 'severity', 'lead', 'title'].includes(name)),
+    correctsReview: true,
+  },
   forModel: 'proposal',
   changes: true,
   stakes: 'corrects',
@@ -277,6 +283,7 @@ async function planRemoval(args: Args<typeof REMOVE>, context: Context, raw: Raw
 
 export const removeOutage: Subcommand<typeof REMOVE> = subcommand({
   about: 'Remove an incident, logged or not',
+  traits: { staysInReview: true },
   changes: true,
   options: REMOVE,
   example: '/slo remove last',

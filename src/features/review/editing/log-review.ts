@@ -83,6 +83,7 @@ const log = subcommand({
 /** Handles the "Log it" button. However many people press it, the incident is logged once. */
 const once = subcommand({
   about: 'Log an incident unless somebody just did',
+  traits: { addsOutage: true, logsOutage: true, reportsOutage: true },
   hidden: 'plumbing',
   fields: Object.keys(VALUES),
   changes: true,
@@ -104,6 +105,7 @@ const { name: _, ...OUTAGE } = log.options
 
 export const logFirst = subcommand({
   about: 'Save an SLO, and log the outage under it',
+  traits: { addsOutage: true, logsOutage: true, savesSlo: true },
   hidden: 'plumbing',
   changes: true,
   fields: ['name', 'target', 'window'],
@@ -216,6 +218,15 @@ const noSlo = (review: Review, context: Context): Refusal =>
 export const logOutage: typeof log = {
   ...log,
   about: "Log an incident. Without a time, the outage of this thread's review",
+  traits: {
+    beginsReview: ({ when, phases }) => (when ?? phases) !== undefined,
+    identifiesOutage: ({ when }) => when !== undefined,
+    addsOutage: true,
+    logsOutage: true,
+    reportsOutage: true,
+    outlastsCorrections: true,
+    setsTimes: true,
+  },
   forModel: 'proposal',
   inThread: 'needs-review',
   async call(raw, context) {

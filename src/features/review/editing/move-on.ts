@@ -48,6 +48,7 @@ export function withEarlier(review: Review, { earlier = [] }: Thread): Thread['e
 
 export const moveOn = subcommand({
   about: 'Begin a new conversation, and keep the review of this one',
+  traits: { picksReview: true, switchesReview: true },
   hidden: 'plumbing',
   changes: true,
   stakes: 'adds',

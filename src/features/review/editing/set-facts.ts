@@ -287,6 +287,7 @@ class Overtaken extends Error {}
 
 export const setFacts = subcommand({
   about: "Set what's known so far of this thread's outage",
+  traits: { identifiesOutage: true, setsTimes: true, setsFacts: true },
   hidden: 'plumbing',
   changes: true,
   stakes: 'adds',

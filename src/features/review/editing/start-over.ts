@@ -126,6 +126,7 @@ export async function clearThread(context: Context, reach?: Reach): Promise<Repl
 
 export const startOver = subcommand({
   about: "Forget this thread's numbers and its review. What's logged stays",
+  traits: { picksReview: true, switchesReview: true, forgetsMessages: true },
   hidden: 'askable',
   changes: true,
   stakes: 'corrects',

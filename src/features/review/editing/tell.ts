@@ -103,6 +103,13 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
 
 export const tell = subcommand({
   about: "Add an outage that happened to this thread's review without logging it, or the SLO to count against",
+  traits: {
+    beginsReview: ({ when, phases }) => (when ?? phases) !== undefined,
+    submitsNewReview: true,
+    addsOutage: true,
+    reportsOutage: true,
+    setsTimes: true,
+  },
   forModel: 'proposal',
   hidden: 'askable',
   changes: true,

@@ -196,6 +196,7 @@ function redoLines(lines: readonly ReviewLine[], unlogged: readonly UnloggedInci
 
 export const undoLines = subcommand({
   about: 'Take back a change to a review',
+  traits: { undoes: true },
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,

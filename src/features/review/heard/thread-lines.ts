@@ -52,6 +52,7 @@ async function readLines(context: Context) {
 
 export const offerLines = subcommand({
   about: 'Read the thread, and offer its lines for the review, with its outage if the review has none',
+  traits: { offersLines: true },
   hidden: 'plumbing',
   waits: true,
   options: {},

@@ -343,6 +343,7 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
 
 export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
+  traits: { ignoresReview: true },
   forModel: 'lookup',
   options: OPTIONS,
   example: '/slo incidents this month',

@@ -8,6 +8,7 @@ import { incidents } from './incidents.ts'
 
 export const listAll = subcommand({
   about: 'The SLOs and their incidents',
+  traits: { ignoresReview: true },
   hidden: 'plumbing',
   options: {},
   async run(_, context): Promise<Reply> {

@@ -176,6 +176,8 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
 
 export const report = subcommand({
   about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
+  noun: 'the report',
+  traits: { ignoresReview: true, reportsPeriod: true },
   options: {
     name: optional(sloName, 'Which SLO. All by default'),
     period: optional(

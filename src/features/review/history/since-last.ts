@@ -31,6 +31,7 @@ function sinceUnlogged(outage: PastOutage, clock: Clock, context: Context): Repl
 
 export const sinceLast = subcommand({
   about: 'Days since the last incident',
+  traits: { ignoresReview: true },
   hidden: 'askable',
   options: { name: optional(sloName, 'Which SLO') },
   async run({ name }, context): Promise<Reply<z.infer<typeof sinceLastAnswer>>> {

@@ -205,6 +205,7 @@ async function modelOffer(review: Review, context: Context): Promise<Block[]> {
 
 export const catchUpSubcommand = subcommand({
   about: 'Read this thread, and propose lines for its review',
+  traits: { usesReview: true, readsTranscript: true },
   options: { from: optional(oneOf('start', ['start']), '"start" also proposes what was left out before') },
   example: '/slo catch-up',
   readsFiles: true,

@@ -87,6 +87,7 @@ function statesOutage(layout: Layout, clock: Clock): boolean {
 
 export const importDocuments = subcommand({
   about: 'Keep uploaded documents',
+  traits: { imports: true },
   hidden: 'plumbing',
   changes: true,
   readsFiles: true,

@@ -66,6 +66,7 @@ async function readPaste(args: Args<typeof OPTIONS>, context: Context): Promise<
 
 export const pickedPaste = subcommand({
   about: 'Keeps a timeline with the lines that were picked',
+  traits: { beginsReview: true, switchesReview: true, changesOnlyLines: (raw) => 'stated' in raw },
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,

@@ -12,6 +12,7 @@ import { keepPostmortem } from './paste.ts'
 
 export const postmortemFile = subcommand({
   about: 'Keep an uploaded postmortem as a review',
+  traits: { beginsReview: true },
   hidden: 'plumbing',
   changes: true,
   readsFiles: true,

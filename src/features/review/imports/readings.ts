@@ -189,6 +189,7 @@ export function offerReadings(
 
 export const pickedReading = subcommand({
   about: 'Count the reading of a paste that was picked',
+  traits: { reportsOutage: true },
   hidden: 'plumbing',
   changes: true,
   options: {

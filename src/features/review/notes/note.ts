@@ -78,6 +78,7 @@ const LONGEST_QUOTE = 600
 
 export const noteSubcommand = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
+  traits: { correctsReview: true, changesOnlyLines: true, addsLine: true },
   forModel: 'proposal',
   changes: true,
   stakes: 'adds',
@@ -267,6 +268,7 @@ function receiptForLines(saved: SavedReview, remark: string, context: Context): 
 
 export const keepUnsorted = subcommand({
   about: "Keep a statement whose kind isn't clear, for this thread only",
+  traits: { changesOnlyLines: true, addsUnsortedLine: true },
   hidden: 'plumbing',
   changes: true,
   stakes: 'adds',

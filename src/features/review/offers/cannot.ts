@@ -34,6 +34,7 @@ export const cannotAnswer = z.strictObject({ type: z.literal('cannot') })
 
 export const cannot = subcommand({
   about: "Says that a request in a review can't be met",
+  traits: { usesReview: true, isGeneric: true },
   inThread: 'uses-outage',
   hidden: 'fixed',
   options: {

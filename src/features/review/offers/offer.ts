@@ -70,6 +70,7 @@ function offerChanges(remark: Remark, hasHint: boolean, context: Context): Reply
 
 export const offerLine = subcommand({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
+  traits: { usesReview: true },
   forModel: 'never',
   inThread: 'uses-outage',
   hidden: 'askable',

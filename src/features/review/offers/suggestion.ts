@@ -22,6 +22,7 @@ export type Suggestion = z.infer<typeof schema>
 
 export const suggestion = subcommand({
   about: 'Offers what a message may have meant',
+  traits: { usesReview: true },
   inThread: 'uses-outage',
   hidden: 'plumbing',
   options: { offer: needed(prose, 'The question and its choices, as JSON') },

@@ -165,6 +165,8 @@ async function offerPrivately({ name, wishes, record, which }: Order, context: C
 
 export const writeSubcommand = subcommand({
   about: 'Draft the postmortem, or a short update or status text for some reader',
+  noun: 'the draft',
+  traits: { drafts: true },
   forModel: 'proposal',
   inThread: 'assumes-outage',
   hidden: 'askable',

@@ -252,6 +252,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
 
 export const measureSubcommand = subcommand({
   about: "A number of this thread's incident, logged or not",
+  traits: { usesReview: true, givesVerdict: true, measuresOutage: true },
   forModel: 'lookup',
   inThread: 'assumes-outage',
   hidden: 'askable',

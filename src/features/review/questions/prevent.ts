@@ -51,6 +51,7 @@ async function guessedReply(
 
 export const prevent = subcommand({
   about: "How to prevent this review's incident",
+  traits: { usesReview: true, isGeneric: true },
   forModel: 'never',
   inThread: 'uses-outage',
   hidden: 'askable',

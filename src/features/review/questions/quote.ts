@@ -144,6 +144,7 @@ const afterFailure = (reply: Reply): Reply => ({ ...reply, blocks: [text(MODEL_F
 
 export const askSubcommand = subcommand({
   about: 'Answer a question in words, from the review, the thread and the other incidents',
+  traits: { staysInReview: true, asksModel: true },
   inThread: 'uses-outage',
   hidden: 'askable',
   waits: true,

@@ -216,6 +216,7 @@ function followUp(supposed: Supposed, whole: FoundOutage, reply: Reply, context:
 
 export const whatIf = subcommand({
   about: 'The budget with one more outage, if an incident had gone differently, or the SLO were another',
+  traits: { givesVerdict: true },
   forModel: 'lookup',
   inThread: 'assumes-outage',
   hidden: 'askable',

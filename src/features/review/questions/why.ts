@@ -19,6 +19,7 @@ const MOST_NAMED = 3
 
 export const why = subcommand({
   about: 'Why the last answer about the budget came out that way',
+  traits: { explainsVerdict: true },
   inThread: 'uses-outage',
   hidden: 'plumbing',
   options: {},

@@ -167,6 +167,7 @@ const nothingSimilar = (review: Review, { slos, within, corpus }: Scope & { read
 
 export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
+  traits: { usesReview: true, findsSimilar: true },
   forModel: 'lookup',
   inThread: 'uses-outage',
   options: {

@@ -116,6 +116,7 @@ export async function loadPostmortem(
 
 export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
+  noun: 'the postmortem',
   forModel: 'never',
   inThread: 'assumes-outage',
   options: WHICH,

@@ -9,6 +9,7 @@ import { loadSlos } from '../../slo/command-context.ts'
 
 export const startReview = subcommand({
   about: 'A form to start an incident review',
+  traits: { picksReview: true },
   offers: true,
   hidden: 'askable',
   options: {},

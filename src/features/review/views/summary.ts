@@ -253,6 +253,7 @@ export const buildReviewAnswer = (
 
 export const reviewSubcommand = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
+  traits: { identifiesOutage: true, picksReview: true, mayLackOutage: true },
   forModel: 'lookup',
   inThread: 'assumes-outage',
   options: { part: optional(oneOf('part', PARTS), 'What to show'), ...WHICH },

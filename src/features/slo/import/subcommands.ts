@@ -44,6 +44,7 @@ const NOTHING = { type: 'slo-import', added: 0, known: 0 } as const
 
 export const imported = subcommand({
   about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
+  traits: { imports: true },
   changes: true,
   readsFiles: true,
   options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
@@ -64,6 +65,7 @@ export const imported = subcommand({
 /** Continues an import when somebody presses one of its buttons. */
 export const importing = subcommand({
   about: 'Go on with an import',
+  traits: { imports: true },
   hidden: 'plumbing',
   changes: true,
   readsFiles: true,
