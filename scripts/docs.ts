@@ -22,7 +22,6 @@ import {
   settingsPage,
 } from './pages.ts'
 import { playThread } from './readme-thread.ts'
-import { threadStatePage } from './thread-page.ts'
 import { threadPicture } from './thread-picture.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -48,7 +47,6 @@ export async function derivedPages(): Promise<ReadonlyMap<string, string>> {
     ['.env.example', envExample(VARIABLES)],
     ['docs/reference/answers.md', answersPage(commands)],
     ['docs/reference/calculators.md', calculatorsPage(commands)],
-    ['docs/reference/thread-state.md', threadStatePage(ROOT)],
     [
       'docs/reference/licences.md',
       licencesPage(JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')).packages),

@@ -1,9 +1,9 @@
-// All commands, in the order in which help lists them. The compiler checks our own calls against them.
+// All commands, in the order in which help lists them. The compiler checks known-names.ts against them.
 
 import { z } from 'zod'
-import type { CommandName, DeclaredCommands } from './declarations/call.ts'
+import type { CommandName } from './declarations/call.ts'
 import { type Command, type Commands, command } from './declarations/command.ts'
-import type { AnySubcommandName } from './declarations/known-names.ts'
+import type { KnownCalls } from './declarations/known-names.ts'
 import { availability } from './features/availability/command.ts'
 import { budget } from './features/budget/command.ts'
 import { calc } from './features/calculators/command.ts'
@@ -49,21 +49,21 @@ const home = command({
   ]),
 })
 
-declare module './declarations/call.ts' {
-  interface DeclaredCommands {
-    readonly concept: typeof concept
-    readonly availability: typeof availability
-    readonly budget: typeof budget
-    readonly slo: typeof sloWithReviews
-    readonly calc: typeof calc
-    readonly quiz: typeof quiz
-    readonly nines: typeof home
-  }
+type Declared = {
+  concept: typeof concept
+  availability: typeof availability
+  budget: typeof budget
+  slo: typeof sloWithReviews
+  calc: typeof calc
+  quiz: typeof quiz
+  nines: typeof home
 }
-
-type Declared = { [C in CommandName]: keyof DeclaredCommands[C]['subcommands'] }[CommandName]
+type OptionsOf<S> = { [F in keyof S]: S[F] extends { readonly options: infer O } ? keyof O : never }
+/** Each name with those above it: "slo", "slo log", "slo log name". */
+type Paths<T> = T extends string ? T : { [K in keyof T & string]: K | `${K} ${Paths<T[K]>}` }[keyof T & string]
+type DeclaredPath = Paths<{ [C in CommandName]: OptionsOf<Declared[C]['subcommands']> }>
 type None<Names extends never> = Names
-/** If this doesn't compile, a subcommand has to be added to declarations/known-names.ts, or removed from it. */
-export type Unlisted = None<Exclude<Declared, AnySubcommandName> | Exclude<AnySubcommandName, Declared>>
+/** If this doesn't compile, the name in the error has to be added to declarations/known-names.ts, or removed from it. */
+export type Unlisted = None<Exclude<DeclaredPath, Paths<KnownCalls>> | Exclude<Paths<KnownCalls>, DeclaredPath>>
 
 export const commands: Commands = [concept, availability, budget, sloWithReviews, calc, quiz, home]

@@ -1,16 +1,9 @@
 // Puts an entry together from the keys and sections that its file gives.
 
 import type { z } from 'zod'
+import type { Comparison, WrittenAnswer } from '../declarations/domain/entry.ts'
 import type { Text } from '../declarations/reply.ts'
-import {
-  type Comparison,
-  type Concept,
-  type Elsewhere,
-  splitQuestion,
-  type Topic,
-  unmarkedText,
-  type WrittenAnswer,
-} from './entry.ts'
+import { type Concept, type Elsewhere, splitQuestion, type Topic, unmarkedText } from './entry.ts'
 import type { comparisonFront, conceptFront, elsewhereFront, topicFront } from './front-matter.ts'
 import type { Sections } from './sections.ts'
 

@@ -1,6 +1,7 @@
 // Checks ids, names, links and relations across all content files.
 
-import { type Comparison, type Concept, type Elsewhere, nameKey, type Topic } from './entry.ts'
+import type { Comparison } from '../declarations/domain/entry.ts'
+import { type Concept, type Elsewhere, nameKey, type Topic } from './entry.ts'
 import type { ReportFault } from './faults.ts'
 import type { Sections } from './sections.ts'
 import type { Yaml } from './yaml.ts'

@@ -1,10 +1,8 @@
 // What is wrong with content files, and where. Faults are collected, so that one run names them all.
 
-export interface Fault {
-  readonly file: string
-  readonly line: number
-  readonly problem: string
-}
+import type { Fault } from '../declarations/domain/entry.ts'
+
+export type { Fault } from '../declarations/domain/entry.ts'
 
 export type ReportFault = (line: number, problem: string) => void
 

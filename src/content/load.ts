@@ -1,19 +1,11 @@
 // Parses and checks all content. A fault in ours is an error, while a fault in a team's is left out and reported.
 
 import type { z } from 'zod'
+import type { Comparison } from '../declarations/domain/entry.ts'
 import type { Text } from '../declarations/reply.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
 import { crossCheck, type EntryDraft } from './cross-check.ts'
-import {
-  type Comparison,
-  type Concept,
-  type Content,
-  type Elsewhere,
-  type Entries,
-  nameKey,
-  type Topic,
-  wordCount,
-} from './entry.ts'
+import { type Concept, type Content, type Elsewhere, type Entries, nameKey, type Topic, wordCount } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import { ContentError, type Fault, type ReportFault } from './faults.ts'
 import type { ContentFile } from './files.ts'

@@ -1,8 +1,9 @@
 // The sections of one content file, checked against their rules and turned into spans.
 
 import type { Paragraph, RootContent, Table as TableNode } from 'mdast'
+import type { Table } from '../declarations/domain/entry.ts'
 import type { Text } from '../declarations/reply.ts'
-import { splitQuestion, type Table, unmarkedText, wordCount } from './entry.ts'
+import { splitQuestion, unmarkedText, wordCount } from './entry.ts'
 import type { ReportFault } from './faults.ts'
 import { drawingProblems, readFigure } from './figure.ts'
 import { ANSWER_WORDS, BANNED, LONGEST_PHRASE, LONGEST_QUESTION, type SectionRule, type Shape } from './front-matter.ts'

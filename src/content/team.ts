@@ -2,10 +2,11 @@
 
 import type { RootContent } from 'mdast'
 import { z } from 'zod'
+import type { Table } from '../declarations/domain/entry.ts'
 import { plain, type Text } from '../declarations/reply.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
 import type { EntryDraft } from './cross-check.ts'
-import { splitQuestion, type Table, unmarkedText } from './entry.ts'
+import { splitQuestion, unmarkedText } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import type { ReportFault } from './faults.ts'
 import { readFigure } from './figure.ts'

@@ -1,6 +1,6 @@
 // The interface between an adapter and the rest of the program. Everything else about a platform stays inside its folder.
 
-import type { Asker } from './context.ts'
+import type { Asker } from './asker.ts'
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 

@@ -1,13 +1,13 @@
 // An alias: another way to type a line of one command, such as "action done 1" for "line action 1 done".
 
 import type { Call } from './call.ts'
-import type { Context } from './context.ts'
+import type { Library } from './domain/library.ts'
 
 /** What a line is matched against. Our own examples are read without a library. */
 export interface Known {
   /** The `names` of the command. */
   readonly names: readonly string[]
-  readonly library?: Context['library']
+  readonly library?: Library
 }
 
 /** A place for a value. It takes as many words as fit. */

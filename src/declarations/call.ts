@@ -1,10 +1,9 @@
 // The call: a command, a subcommand and its arguments. Typed commands, buttons and plain English all become one.
 //
-// `sloCall` and its siblings only take declared subcommands and options. A subcommand's function that uses them needs its return type
-// written out, or the compiler reports that the subcommand "implicitly has type 'any'".
+// `sloCall` and its siblings only take the subcommands and options in known-names.ts.
 
 import { z } from 'zod'
-import type { AnySubcommandName } from './known-names.ts'
+import type { AnySubcommandName, KnownCalls } from './known-names.ts'
 
 /** A call's arguments by option name, as unparsed text. Several values of one option are separated by ";". */
 export type Raw = Readonly<Record<string, string>>
@@ -36,18 +35,9 @@ export interface Choice {
 export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw =>
   Object.fromEntries(Object.entries(raw).filter((entry): entry is [string, string] => !!entry[1]))
 
-/** The commands by name. src/commands.ts adds them, so that any file can make a typed call without importing a feature. */
-// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be added to from another file.
-export interface DeclaredCommands {}
-
-export type CommandName = keyof DeclaredCommands
-export type SubcommandName<C extends CommandName> = keyof DeclaredCommands[C]['subcommands'] & AnySubcommandName
-
-export type OptionName<C extends CommandName, F extends SubcommandName<C>> = F extends unknown
-  ? DeclaredCommands[C]['subcommands'][F] extends { readonly options: infer O }
-    ? keyof O & string
-    : never
-  : never
+export type CommandName = keyof KnownCalls
+export type SubcommandName<C extends CommandName> = keyof KnownCalls[C] & AnySubcommandName
+type OptionName<C extends CommandName, F extends SubcommandName<C>> = KnownCalls[C][F] & string
 
 /** The arguments of a subcommand. An empty one is left out of the call. */
 export type Arguments<C extends CommandName, F extends SubcommandName<C>> = {

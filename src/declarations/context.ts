@@ -1,112 +1,29 @@
-// Who asks, and what a command may use besides its arguments.
+// The context: what a command may use besides its arguments.
 
-import type { SloRow } from '../store/schema.ts'
-import type { Store } from '../store/store.ts'
+import type { StoreBreaker } from '../store/lazy-store.ts'
+import type { Ms } from '../store/schema.ts'
+import type { OpenStore } from '../store/store.ts'
 import type { TermCache } from '../store/terms.ts'
 import type { ThreadWrite } from '../store/threads.ts'
+import type { Asker } from './asker.ts'
 import type { Call } from './call.ts'
-import type { History, InChannel, Recent, ThreadMessage } from './history.ts'
+import type { Folder, IndexOfRows } from './domain/documents.ts'
+import type { Heard, Item, Statement } from './domain/heard.ts'
+import type { Library } from './domain/library.ts'
+import type { Counted, PendingImpact } from './domain/pending.ts'
+import type { Prometheus } from './domain/prometheus.ts'
+import type { Quiz } from './domain/quiz.ts'
+import type { Review } from './domain/review.ts'
+import type { Command } from './generic/command.ts'
+import type { Model, Result } from './generic/model.ts'
+import type * as generic from './generic/option.ts'
+import type { ThreadMessage } from './history.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
 import type { ExportReader } from './transcript.ts'
 import type { Clock } from './values.ts'
 
-/** A thread, a chain of replies, or a direct chat. Its ids are the platform's, and are unique within a channel. */
-interface Conversation {
-  readonly id: string
-  /** The id of the previous message's conversation, if it differs. In a chain of replies, each message has its own id. */
-  readonly before?: string
-  /** Makes this message a part of the conversation before it, for good. */
-  readonly join?: () => Promise<void>
-  /** Somebody has just said that it isn't about any review that the channel has. */
-  readonly isNewReview?: true
-  /** It's in a channel or in one of its open threads, so it may belong to a review that goes on there. */
-  readonly inChannel?: {
-    /** It's in a thread that was there before, which may be about anything. */
-    readonly isInThread?: boolean
-    /** The reference of the message that it replies to, or that began its thread, if that may be the bot's. */
-    readonly repliesTo?: string | undefined
-    /** Makes it a part of another conversation, for good. */
-    join(conversation: string): Promise<void>
-  }
-}
-
-/**
- * How commands are typed on a platform: with `plain` values in any order, or each after its `named` option. With
- * `named`, a command that has several subcommands can't be sent without picking one.
- */
-export type Notation = 'plain' | 'named'
-
-/** Who asks, where and when. `zone` gives the IANA name in the person's profile, where there is one; it may have to be fetched. */
-export interface Asker extends InChannel {
-  readonly workspace: string
-  readonly person: string
-  readonly name: string
-  readonly place: string
-  /** The parent channel, if the place is a thread that the platform treats as a channel. */
-  readonly channel?: string | undefined
-  /** The place is a thread that not everybody in its channel can read. */
-  readonly isPrivateThread: boolean
-  /** The platform's id of the thread, if the platform doesn't treat threads as channels. */
-  readonly thread?: string
-  readonly direct: boolean
-  /** How many fields a form can have there, if that's few. */
-  readonly mostFields?: number
-  /** How commands are typed there. */
-  readonly notation?: Notation
-  /** False for a message that can't be answered to its author alone. */
-  readonly canWhisper?: false
-  /** The bot isn't a member of the place, so it can answer but can't post on its own. */
-  readonly isGuest: boolean
-  /** The workspace is the asker's alone, as in direct messages on some platforms. */
-  readonly isAlone?: boolean
-  readonly conversation?: Conversation
-  /** Why the person may not change anything here, if that's so. */
-  readonly readOnly?: string | undefined
-  /** Another company's user in a shared channel, who may only read what belongs to that channel. */
-  readonly isOutsider: boolean
-  /** The person is known to have the right to manage the channel. */
-  readonly manager: boolean
-  readonly zone?: () => Promise<string | undefined>
-  /** Asks the platform whether the person manages the workspace. */
-  readonly manages?: () => Promise<boolean>
-  /** Looks up people's names by their ids. Unknown ones are left out. */
-  readonly names?: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>
-  /** Whether the asker, or another person, can read a channel or a private thread. Undefined if there's no way to know. Rejects if the platform fails. */
-  readonly isIn?: (place: string, person?: string) => Promise<boolean | undefined>
-  /**
-   * Whether a place that the person has used is their direct messages with the bot. Rejects if the platform fails. It's missing where
-   * direct messages are stored apart from the workspace.
-   */
-  readonly isDirect?: (place: string) => Promise<boolean>
-  /** The address of the message that is being answered. */
-  readonly link?: () => Promise<string | undefined>
-  /** Reads the thread, or what came after a time in epoch milliseconds. Rejects with a Refusal that says why it can't. */
-  readonly history?: (after?: number) => Promise<History>
-  /** Reads the latest messages of the thread, if there is one. Never rejects, and gives up after two seconds with what it has. */
-  readonly recent?: () => Promise<Recent>
-  /** The platform's id of the message that is being answered. An edit keeps it. */
-  readonly messageId?: string
-  /** That message has a picture. */
-  readonly hasPicture?: true
-  /** The part of its text that it forwards. Somebody else may have written that. */
-  readonly forwarded?: string
-  /** The message that it replies to, if the platform sent that along and it isn't the bot's. */
-  readonly repliedTo?: ThreadMessage
-  /** Fetches the message that it replies to, or that began its thread. Undefined if that's the bot's or for the bot. Rejects if it can't be read. */
-  readonly parent?: () => Promise<ThreadMessage | undefined>
-  /** That message, if the question is about it. Its text is empty if it couldn't be read. */
-  readonly above?: { readonly text: string; readonly isApp?: boolean | undefined }
-  /** Whether people of another company can read the place. True if that's unknown. */
-  readonly hasOutsiders: () => Promise<boolean>
-  /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
-  readonly isRestricted: (person?: string) => Promise<boolean>
-  /** Says what keeps the bot from posting here, and how to fix it. Undefined if nothing is known to. */
-  readonly barred?: () => Promise<string | undefined>
-  /** Shows that an answer is on its way, until the function that it returns is called. Never throws. */
-  readonly showWorking?: () => () => void
-  readonly now: Temporal.Instant
-}
+export type { Asker, Notation } from './asker.ts'
 
 /** For a platform that has no guests and shares no place with another company. Every adapter has to say so, or else look it up. */
 export const INSIDER = {
@@ -117,13 +34,29 @@ export const INSIDER = {
   isRestricted: async () => false,
 } satisfies Partial<Asker>
 
-/**
- * The services that commands use. Each feature adds its own with `declare module`, as in concepts/library.ts and
- * quiz/quiz.ts, so this file and the bot import no feature.
- */
+/** What outlives a message. The features implement these, and src/cli/open.ts passes them in. */
 export interface Services {
-  /** The database, which is opened when it's first needed. If it `isEmpty`, opening it just to read isn't worth the time. */
-  readonly store: { (): Promise<Store>; isEmpty?(): boolean }
+  /** The database. */
+  readonly store: OpenStore
+  /** The concepts and topics. In a context, it also has the terms that the asker's workspace has defined. */
+  readonly library: Library
+  /** Opens the quiz, which asks questions and remembers the answers. */
+  quiz(): Promise<Quiz>
+  /** Measures SLOs, if the operator has named a server. Throws NoData for a workspace that may not query it. */
+  readonly prometheus?: ((workspace: string) => Prometheus) | undefined
+  /** The team's runbooks, postmortems and other documents. */
+  readonly documents?:
+    | {
+        /** The operator's folder, if one is set. */
+        readonly folder: Folder | undefined
+        /** Indexes the documents that people have uploaded. */
+        readonly indexOfRows: IndexOfRows
+        /** Whether these versions of documents may still be read by the asker. */
+        areReadable(versions: readonly string[], context: Context): Promise<boolean>
+        /** The id and version of the stored document that has this file's text. */
+        keptVersion(file: TextFile, asker: Asker, breaker: StoreBreaker): Promise<string | undefined>
+      }
+    | undefined
 }
 
 export interface TextFile {
@@ -135,26 +68,73 @@ export interface TextFile {
 
 /** What a command may use besides its arguments. */
 export interface Context extends Services {
+  // The input
+
+  /** Who asks, where and when. */
   readonly asker: Asker
-  /** What the thread knows, with the changes of this message. Empty outside a thread. */
-  readonly thread: Thread
-  /** The call comes from a sentence or a button, and not from a typed command. */
-  readonly isInWords?: boolean
-  /** A verdict on releases goes without its yes or no, which could be taken either way. */
-  readonly omitsYesOrNo?: boolean | undefined
-  /** The message asks whether to deploy, whichever call answers it. */
-  readonly asksDeploy?: boolean | undefined
-  /** For a change after which the thread's old subject would be wrong, so that both are stored or neither. */
-  subjectWrite(subject: Subject): ThreadWrite | undefined
+  /** Gets and sets the asker's time zone. */
+  readonly zones: Zones
   /** The files that came with the input, for a subcommand that has `readsFiles`. */
   readonly files: readonly TextFile[]
+  /** The call comes from a sentence or a button, and not from a typed command. */
+  readonly isInWords?: boolean
+  /** The message asks whether to deploy, whichever call answers it. */
+  readonly asksDeploy?: boolean | undefined
+  /** A verdict on releases leaves out its "Yes" or "No", because either could be misread as an answer to this question. */
+  readonly omitsYesOrNo?: boolean | undefined
+  /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */
+  readonly mayReport?: boolean | undefined
+
+  // The thread and its review
+
+  /** What the thread knows, with the changes of this message. Empty outside a thread. */
+  readonly thread: Thread
+  /** Returns the write that changes the thread's subject, to be stored in one transaction with the rows that it depends on. */
+  subjectWrite(subject: Subject): ThreadWrite | undefined
+  /** A copy of the review with what people said to each other. It takes the stored one's place while one question is answered. */
+  readonly heardReview?: Review
+  /** The doubt that the thread's later messages cast on a verdict, such as a relapse. False if they've just been read and cast none. */
+  readonly talkDoubt?: PendingImpact | false
+  /** Leaves out the channel's other reviews, because a draft for outsiders may only use the one that it's about. */
+  readonly hidesOtherReviews?: boolean | undefined
+
+  // The language model
+
+  /** Translates messages and writes answers. Undefined if this workspace has none. */
+  readonly model?: Model<Context> | undefined
+  /** The message that is being answered, and what its earlier calls replied. Only there with a model. */
+  readonly exchange?: { readonly message: string | undefined; readonly results: readonly Result[] } | undefined
+  /** For the model's lookups: the thread's messages that it has read, with the new one. */
+  readonly talk?: readonly ThreadMessage[]
+  /** The outage that the model's earlier lookups for this answer have counted, which the next lookup builds on. */
+  readonly counted?: Counted | undefined
+  /** The thread's review as the built-in reader takes it. A model doesn't see that, and it only gives a draft its JSON fields. */
+  readonly guessedReview?: Review | undefined
+
+  // Readers, which the bot passes in because no feature may import them
+
+  /** Finds an outage's times, share and lines in people's messages. `start` is when it began, if that's known. */
+  readonly pick: (items: readonly Item[], clock: Clock, start?: Ms) => Promise<Heard>
+  /** Finds statements such as a cause or a fix in one line of a paste. */
+  readonly statementsIn?: (line: string) => readonly Statement[]
+  /** Parses a chat platform's export of messages. */
   readonly readExport?: ExportReader | undefined
+
+  // Settings and caches
+
+  /** All commands, to look up the declaration behind a call. */
+  readonly commands: readonly Command<Context>[]
   /** Whether the operator lets people ask for their thread to be read. */
   readonly readsThreads: boolean
   /** Whether the operator also lets a question read its thread. */
   readonly overhears: boolean
-  readonly zones: Zones
+  /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */
   readonly termCache: TermCache
+  /** The same object in all copies of one turn's context. A feature keys a WeakMap with it to cache something for that turn. */
+  readonly turnKey: object
+
+  // Building a reply
+
   /** A line such as "/concept cap" as it is typed here, where commands may have been renamed. */
   typed(line: string): string
   /** Lists the calculations for a concept, each with a call that shows an example. */
@@ -163,17 +143,10 @@ export interface Context extends Services {
   button(label: string, call: Call): Button | undefined
   /** A button that answers a question back. The whole thread sees its reply. */
   answerButton(label: string, call: Call): Button | undefined
+  /** A button that shows this call's reply to everybody, for a private reply that may be shared. */
+  shareButton(call: Call): Button | undefined
   /** A form whose texts are added to the call's arguments. `reopen` shows it again, if `call` without the texts doesn't. */
   form(title: string, about: string, fields: readonly Field[], call: Call, reopen?: Call): Reply['blocks'][number]
-}
-
-/** The background for reading a sentence: the thread so far, the channel's SLOs and the asker's clock. */
-export interface ReaderContext {
-  readonly context: Context
-  readonly thread: Thread
-  /** The SLOs that the channel may read. Empty if the store is slow, or the message only names a term. */
-  readonly slos: readonly SloRow[]
-  readonly clock: Clock
 }
 
 /** The asker's time zone. */
@@ -182,3 +155,6 @@ export interface Zones {
   get(): Promise<string | undefined>
   set(zone: string): Promise<void>
 }
+
+/** The background for reading a sentence. */
+export type ReaderContext = generic.ReaderContext<Context>

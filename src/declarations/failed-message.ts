@@ -2,25 +2,9 @@
 
 import type { Asker, Context } from './context.ts'
 import { Refusal } from './refusal.ts'
+import type { FailedMessage } from './thread.ts'
 
-export interface FailedMessage {
-  readonly id: string
-  readonly messageId: string
-  /** A hash of its text. */
-  readonly words: string
-  /** When it was sent, in epoch milliseconds. */
-  readonly at: number
-  /** Hashes of the buttons that the built-in reader offered in its place. */
-  readonly offers: readonly string[]
-  readonly isRetried?: true
-}
-
-declare module './thread.ts' {
-  interface Thread {
-    /** The messages that the language model has failed on, for Try again. */
-    readonly failed?: readonly FailedMessage[] | undefined
-  }
-}
+export type { FailedMessage } from './thread.ts'
 
 /** A retried message is read as of its own time, so it mustn't be old. */
 export const RETRY_MS = 3_600_000

@@ -4,15 +4,6 @@ import { within } from '../runtime/timeout.ts'
 import { Refusal } from './refusal.ts'
 import type { Thread } from './thread.ts'
 
-declare module './thread.ts' {
-  interface Thread {
-    /** Nines was called into it after its first message, so people may well talk to each other there. */
-    readonly isJoinedLate?: true | undefined
-    /** The review that it continues, and the platform's id of the thread in which that outage was handled. */
-    readonly looksBackOn?: { readonly review: string; readonly room: string } | undefined
-  }
-}
-
 interface InThread {
   readonly thread: Thread
   readonly asker: { readonly recent?: unknown; readonly parent?: unknown; readonly isPrivateThread: boolean }

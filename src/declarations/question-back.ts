@@ -22,15 +22,6 @@ export interface AskedAbout {
   readonly proposal?: PendingChange | undefined
 }
 
-declare module './command.ts' {
-  interface Candidate {
-    /** For the question back, if the call leads to one. */
-    readonly askedAbout?: AskedAbout
-    /** It's the typed answer to the thread's open question. */
-    readonly isAnswer?: true
-  }
-}
-
 /**
  * A reported outage, or a correction of an outage's times or share, that waits for a yes. Until then the thread's answers count it
  * and say so. It has only values, so it outlasts its question.

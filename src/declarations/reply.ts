@@ -3,8 +3,12 @@
 // A closed union of blocks and spans, so that a renderer which forgets a kind does not compile, and so that text from
 // people is data all the way: there is no markup in a span that could turn into a mention or into formatting.
 
+import type { Incident } from '../store/slos.ts'
 import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
+import type { BudgetStatus, SloStatus } from './domain/budget.ts'
+import type { Counted } from './domain/pending.ts'
+import type { Snapshot } from './domain/review.ts'
 import type { QuestionBack } from './question-back.ts'
 import type { Thread } from './thread.ts'
 
@@ -125,42 +129,97 @@ interface Blocks {
 export type BlockOf<K extends keyof Blocks> = { readonly [P in K]: { readonly kind: P } & Blocks[P] }[K]
 export type Block = BlockOf<keyof Blocks>
 
-/** What a write has changed, as data. The feature that draws it adds its records with `declare module`. */
+/**
+ * - `premise`: what the answer supposes, as a question. It opens the first line.
+ * - `answer`: what was asked for.
+ * - `caveat`: something that changes the answer, such as a number that wasn't used. No shortening drops it.
+ * - `change`: what was stored.
+ * - `question`: a question back, and what goes with it.
+ * - `note`: small print, such as a source.
+ * - `aside`: another matter, which keeps its own buttons.
+ */
+export type Role = 'premise' | 'answer' | 'caveat' | 'change' | 'question' | 'note' | 'aside'
+
+/**
+ * Where a button stands in the row, from left to right.
+ * - `retry` and `answer`: it tries again, or answers the question back, and is never cut.
+ * - `first` and `last`: it takes the place of a usual one.
+ * - `spare`: it only gets the room that is left.
+ * - `extra`: it needs no room, like Share.
+ */
+export type Rank = 'retry' | 'answer' | 'first' | 'usual' | 'spare' | 'last' | 'extra'
+
+export interface TextPart {
+  readonly role: Role
+  readonly blocks: readonly Block[]
+}
+
+export interface ButtonPart {
+  readonly rank: Rank
+  readonly buttons: readonly Button[]
+  /** They're never cut, because nothing else shows what they do. */
+  readonly isKept?: true
+  /** They're shown as a drop-down list with this label. */
+  readonly menu?: string | undefined
+}
+
+export type Part = (TextPart | ButtonPart) & {
+  /** It was drawn from receipts. Joining replies draws those again, as one. */
+  readonly isReceipt?: true
+}
+
+/** What a write has changed, as data, so that all writes of a message can be described together. */
 export interface Receipt {
+  /** The review before the write. */
+  readonly before: Snapshot
+  /** The review after the write. */
+  readonly after: Snapshot
   /** What's left of each budget that it has changed, by the name of its service. It's empty for one without a target. */
   readonly balances: ReadonlyMap<string, Text>
   /** What the records don't show, such as the zone that a time was read in. */
   readonly remarks: readonly string[]
+  /** The thread wasn't about these incidents, so the reply has to say which they are. */
+  readonly isDetour: boolean
+  /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
+  readonly lead?: string | undefined
+  /** It stands under a model's answer, so a correction only gives the new figures. */
+  readonly isBrief?: boolean
+  /** What a call has set of the review's facts. These sentences take the place of the incidents' figures. */
+  readonly slots?:
+    | { readonly news: string; readonly cost: string; readonly question: string; readonly buttons?: Part | undefined }
+    | undefined
 }
 
-/**
- * With `private`, only the asker sees the reply and can't share it. `again` is a shorter call that gives the same
- * reply, for when the original wouldn't fit a button.
- */
+/** What a subcommand returns. Most replies only have `blocks` and `answer`. */
 export interface Reply<A extends Answer = Answer> {
+  // What is shown
+
+  /** What people read. */
+  readonly blocks: readonly Block[]
+  /** The same as data, for JSON output and other programs. */
+  readonly answer: A
+  /** Caveats, notes and buttons that were added on the way. The layout merges them into `blocks`. */
+  readonly parts?: readonly Part[] | undefined
+  /** A chat draws a card apart from other messages, and replaces a question by its outcome. */
+  readonly look?: Look
+
+  // Who sees it
+
+  /** Only the asker sees it, and can't share it. */
   readonly private?: true
   /** It tells of a change to what the team shares, so the channel sees it however it was asked for. */
   readonly public?: true
-  /** It tells of unlogged reviews beyond its thread, so its words aren't kept for a language model. */
-  readonly hasOtherReviews?: boolean
-  /** It says itself what other channels see of its change. */
+  /** It already says what other channels see of its change, so no note on that is added. */
   readonly saysWhoSees?: boolean
-  /** Calls to make after the input's others, now that this one has worked. They share its reply and its Undo. */
-  readonly nextCalls?: readonly Call[]
-  /** It's about the review of another thread, so nothing that this thread assumes applies. */
-  readonly isOfOtherThread?: true
-  /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
-  readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
-  /** The bot draws these as one text for all writes of a message. */
-  readonly receipts?: readonly Receipt[]
-  /** For an Undo that affects a budget: what it did, to be said in place of its text if a later Undo outdates its figures. */
-  readonly withoutFigures?: string | undefined
-  /** For an Undo: the calls that bring back what it has removed. */
-  readonly redo?: readonly Call[]
-  readonly blocks: readonly Block[]
-  readonly answer: A
-  /** The parts of the thread that change with this reply. Names and numbers only. */
+  /** A shorter call that gives the same reply, for when the original wouldn't fit a button. */
+  readonly again?: Call
+
+  // What has changed
+
+  /** The fields of the thread that change with this reply. */
   readonly thread?: Thread
+  /** What its writes have changed. The bot draws one text for all receipts of a message. */
+  readonly receipts?: readonly Receipt[]
   /** The review that this reply has changed or shows. It gets a card if it has none. */
   readonly card?: Card
   /** Who changed what of a review, without anybody's words. It's major if it changed what was spent, or removed something. */
@@ -172,13 +231,50 @@ export interface Reply<A extends Answer = Answer> {
         readonly undo: Call | undefined
       }
     | undefined
+  /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
+  readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
+  /** For an Undo that affects a budget: what it did, to be said in place of its text if a later Undo outdates its figures. */
+  readonly withoutFigures?: string | undefined
+  /** For an Undo: the calls that bring back what it has removed. */
+  readonly redo?: readonly Call[]
+
+  // What comes next
+
   /** It asks something, which the asker's next message may answer. */
   readonly awaits?: QuestionBack
+  /** Calls to make after the input's others, now that this one has worked. They share its reply and its Undo. */
+  readonly nextCalls?: readonly Call[]
   /** Words that came with a paste. They're answered as the next message, under this reply's first block. */
   readonly rest?: string
-  readonly again?: Call
-  /** A chat draws a card apart from other messages, and replaces a question by its outcome. */
-  readonly look?: Look
+
+  // What its figures assume
+
+  /** What its figures come from, so that their assumptions can be said. */
+  readonly restsOn?: {
+    readonly incidents: readonly Incident[]
+    readonly status?: SloStatus | undefined
+    /** No share changes its figures, or its own words say how. */
+    readonly needsNoShare?: boolean
+  }
+  /** The budgets that it states, if that's not just `restsOn.status`. A sentence then says what they leave out. */
+  readonly budgets?: readonly BudgetStatus[] | undefined
+  /** It's about the review of another thread, so nothing that this thread assumes applies. */
+  readonly isOfOtherThread?: true
+
+  // For the language model
+
+  /** What the model gets of a lookup, in place of its blocks and fields. */
+  readonly forModel?: string
+  /** The outage that the model's lookups have counted, from which Nines makes its own verdict and the Log button. */
+  readonly counted?: Counted | undefined
+  /** The `answer` of the lookup behind the model's words. It only replaces `answer` at the end, or the words would be laid out as a figure. */
+  readonly lookedUp?: Reply['answer'] | undefined
+  /** The model's words in it, as its thread keeps them: people are still mentions, and unchecked figures are taken out. */
+  readonly remembered?: string
+  /** It tells of unlogged reviews beyond its thread, so its words aren't kept for a language model. */
+  readonly hasOtherReviews?: boolean
+  /** It may quote what people wrote to each other, so its words aren't kept. */
+  readonly mayQuoteTalk?: true
 }
 
 export type Look = 'card' | 'question'

@@ -6,20 +6,6 @@ import type { ThreadMessage } from './history.ts'
 import type { Reply } from './reply.ts'
 import { isReview } from './thread.ts'
 
-declare module './thread.ts' {
-  interface Thread {
-    /** The time of the last message whose values people have settled, by Keep or a form. In epoch milliseconds. */
-    readonly settledAt?: number | undefined
-  }
-}
-
-declare module './reply.ts' {
-  interface Reply {
-    /** It may quote what people wrote to each other, so its words aren't kept. */
-    readonly mayQuoteTalk?: true
-  }
-}
-
 type InThread = Pick<Context, 'asker' | 'overhears' | 'thread'>
 
 /** What people wrote to each other here, the oldest first. Empty if Nines may not read it, or couldn't. */

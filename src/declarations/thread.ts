@@ -1,10 +1,11 @@
 // What a thread remembers between messages. Each part changes on its own, so a detour leaves the others alone.
 //
-// It holds numbers, names and ids, never what somebody typed. The exceptions are an open question back, which keeps the words of its
-// write and of the calls that it holds up, and the values in the last reply's buttons.
+// It mostly holds numbers, names and ids. People's words can be in its calls, such as those that wait for an answer, and in `buttons`,
+// `drafted` and `alert`. docs/reference/stored-data.md has to list whatever is added.
 
+import type { Ms } from '../store/schema.ts'
 import type { Incident } from '../store/slos.ts'
-import type { Call } from './call.ts'
+import type { Arguments, Call } from './call.ts'
 import type { Outage, OutageChange } from './outage.ts'
 import type { Question } from './question.ts'
 import type { WaitingEntry } from './question-back.ts'
@@ -99,13 +100,88 @@ export type ListedItem = {
   readonly id?: string
 }
 
-/** A feature may add a part of its own with `declare module`. In an update, `undefined` clears a part. */
+export interface FailedMessage {
+  readonly id: string
+  readonly messageId: string
+  /** A hash of its text. */
+  readonly words: string
+  /** When it was sent, in epoch milliseconds. */
+  readonly at: number
+  /** Hashes of the buttons that the built-in reader offered in its place. */
+  readonly offers: readonly string[]
+  readonly isRetried?: true
+}
+
+export interface ShownButtons {
+  /** Tokens by the hash of their label, because a label may quote somebody. */
+  readonly tokens: Readonly<Record<string, string>>
+  /** Who got the reply. The store blanks this field by name when that person's data is deleted. */
+  readonly waitsFor: string
+  /** Until this time, in epoch milliseconds, that person may also type the label of a button that decides something. */
+  readonly waitsUntil: number
+}
+
+/** The last practice question of a thread. It doesn't say what was picked. */
+export interface Practice extends ShownQuestion, Sitting {
+  readonly isAnswered: boolean
+  /** The last one that was answered before it. */
+  readonly before?: ShownQuestion | undefined
+  /** In epoch milliseconds. */
+  readonly at: number
+  /** Whose it is. The store blanks this field by name when that person's data is deleted. */
+  readonly waitsFor: string
+}
+
+export interface ShownQuestion {
+  readonly question: string
+  readonly seed: string
+}
+
+/** The options that go from one practice question to the next. */
+export type Sitting = Arguments<'quiz', 'next'>
+
+export interface LastDraft {
+  readonly reader: string
+  readonly wishes: readonly string[]
+  readonly words: number
+}
+
+/** Stored as JSON, so a field keeps its name. In an update, `undefined` clears a field. */
 export interface Thread {
-  /** What it reviews: the SLO, the incidents and the outages. */
+  // The review
+
+  /** What the thread is reviewing: the SLO, the incidents and the outages. */
   readonly subject?: Subject | undefined
-  /** The values of the last what-if. */
+  /** The values of the last what-if, which the next one builds on. */
   readonly scenario?: Scenario | undefined
-  /** The entry that was shown last, or the two compared, and keys of the sentences said. It's a guess if it comes from a noted cause. */
+  /** The reviews that the thread has moved on from, each with its day and the call that leads back. */
+  readonly earlier?: readonly { readonly day: string; readonly call: Call }[] | undefined
+  /** For a retro: the review that it continues, and the platform's id of the thread in which that outage was handled. */
+  readonly looksBackOn?: { readonly review: string; readonly room: string } | undefined
+  /** When a direct chat's review last changed, in epoch milliseconds, to tell a new incident from more of the old one. */
+  readonly changedAt?: number | undefined
+  /** @deprecated The name of its service, in threads from before `subject.service`. */
+  readonly service?: string | undefined
+
+  // What a follow-up may refer to
+
+  /** The `type` of the last answer, which says what "that" is. */
+  readonly answered?: string | undefined
+  /** The last question about numbers, which a follow-up changes. */
+  readonly question?: Question | undefined
+  /** The last call of a calculator, so that a follow-up can change one value. */
+  readonly calculation?: Calculation | undefined
+  /** The availability that the last sum came to, for "how much downtime is that?". */
+  readonly result?: LastResult | undefined
+  /** The last answer from the ledger, for "and last month?". */
+  readonly about?: Call | undefined
+  /** The call of the last answer, if that was about a budget, for "why?". Any other answer clears it. */
+  readonly verdict?: Call | undefined
+  /** What the last list showed, in its order, for "the second one". */
+  readonly listed?: readonly ListedItem[] | undefined
+  /** The incident that the last answer found or singled out, for "it". Any other answer clears it. */
+  readonly shown?: ListedItem | undefined
+  /** The library's entry that was shown last, or the two compared, and keys of the sentences shown. A noted cause only gives a guess. */
   readonly term?:
     | {
         readonly ids: readonly string[]
@@ -115,28 +191,66 @@ export interface Thread {
         readonly before?: string | undefined
       }
     | undefined
+  /** The id of the document that was just quoted, for "how did we fix it?". */
+  readonly document?: string | undefined
+  /** The first names and runbook links of the alert that was looked up, for "seen this before?". They're untrusted, so no translation gets them. */
+  readonly alert?: string | undefined
+  /** The last draft, for a follow-up such as "shorter". */
+  readonly drafted?: LastDraft | undefined
+  /** The last practice question of the quiz, for "why?" and "next". */
+  readonly practice?: Practice | undefined
+
+  // What the next message may answer or press
+
   /** The questions back that nobody has answered, the oldest first. */
   readonly waiting?: readonly WaitingEntry[] | undefined
-  /** The last question about numbers, which a follow-up changes. */
-  readonly question?: Question | undefined
-  /** The last call of a calculator. */
-  readonly calculation?: Calculation | undefined
-  /** The availability that the last sum came to. */
-  readonly result?: LastResult | undefined
-  /** The last answer from the ledger, for "and last month?". */
-  readonly about?: Call | undefined
-
-  /** What the last list showed, in its order, for "the second one". */
-  readonly listed?: readonly ListedItem[] | undefined
-  /** The incident that the last answer found or singled out, for "it". Any other answer clears it. */
-  readonly shown?: ListedItem | undefined
-
-  /** @deprecated The name of its service, in threads from before `subject.service`. */
-  readonly service?: string | undefined
   /** Takes back the last write. Any other answer clears it, except in an unlogged review. */
   readonly undo?: Call | undefined
-  /** The `type` of the last answer, which says what "that" is. */
-  readonly answered?: string | undefined
+  /** The call that "keep this review" makes. */
+  readonly keep?: Call | undefined
+  /** The buttons of the last reply that everybody saw, so that typing a label presses one. */
+  readonly buttons?: ShownButtons | undefined
+  /** The buttons of a later reply that only one person saw. */
+  readonly privateButtons?: ShownButtons | undefined
+
+  // What people wrote to each other. Times are in epoch milliseconds.
+
+  /** Nines was called in after the thread's first message, so there may be messages that it hasn't seen. */
+  readonly isJoinedLate?: true | undefined
+  /** An answer here has rested on what people said to each other, so the thread is known to be about an outage. */
+  readonly wasHeard?: true | undefined
+  /** The times of the messages quoted under the last figure, or of their edits, so that the next verdict doesn't repeat them. */
+  readonly quoted?: readonly number[] | undefined
+  /** People have confirmed the outage's values up to this message's time, by Keep or a form. Only later ones raise a doubt. */
+  readonly settledAt?: number | undefined
+  /** People have kept or declined the lines proposed up to this message's time, so those aren't proposed again. */
+  readonly caughtUp?: Ms | undefined
+  /** The time of the last message that a language model had read when it counted the outage. Later ones may outdate the count. */
+  readonly countedAt?: number | undefined
+  /** Where catching up goes on, if the thread was too long or the platform too slow to read it at once. */
+  readonly readUntil?: Ms | undefined
+  /** Where the language model stopped reading an attached transcript. */
+  readonly modelUntil?: Ms | undefined
+
+  // For the language model
+
+  /** The last two calls without anybody's words, from which the model goes on in a follow-up. */
+  readonly calls?: readonly string[] | undefined
+  /** The ids of the documents that the model's answers have cited, the latest first, so that it gets them again for a follow-up. */
+  readonly cited?: readonly string[] | undefined
+  /** In a chain of replies, each reply has its own conversation id. The chain's kept messages are all stored under this first one. */
+  readonly firstConversation?: string | undefined
+  /** The messages that the language model has failed on, for Try again. */
+  readonly failed?: readonly FailedMessage[] | undefined
+
+  // Hints that a thread only gets once
+
+  /** A question back here has said that its answer needs a mention. */
+  readonly knowsToMention?: true | undefined
+  /** An answer here has said that Nines doesn't see what people write to each other. */
+  readonly knowsUnseen?: true | undefined
+  /** An answer here has said that a language model could answer open questions. */
+  readonly knowsOfModel?: true | undefined
 }
 
 /** How many of the reviews that it has left a thread remembers. */

@@ -1,8 +1,8 @@
 // Finds the burns in a list of steps: the times when the error budget went much faster than it may.
 
+import type { Counts, Step, TimeSpan } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
-import type { TimeSpan } from './chunks.ts'
-import { type Counts, type Step, sumOf } from './steps.ts'
+import { sumOf } from './steps.ts'
 
 export interface Burn extends TimeSpan, Counts {
   /** It happened at some time in this span, during which nothing was scraped. */

@@ -1,13 +1,12 @@
 // Tries an indicator's selectors on the server before they're saved.
 
+import type { Counts, TimeSpan } from '../declarations/domain/prometheus.ts'
 import { quoted } from '../declarations/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
-import type { TimeSpan } from './chunks.ts'
 import type { Client } from './client.ts'
 import { type Indicator, inBothSpellings, isBucket, metricOf } from './indicator.ts'
 import { badSelector } from './promql.ts'
-import type { Counts } from './steps.ts'
 
 /** A pod that crashes in a loop resets its counters about 12 times an hour. */
 const MOST_RESETS = 15

@@ -2,15 +2,11 @@
 
 import { hash } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
+import type { TimeSpan } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../values/time.ts'
 import type { Client, Series } from './client.ts'
 import { averageQuery, differenceQueries, increaseQuery, STEP_MS } from './indicator.ts'
-
-export interface TimeSpan {
-  readonly from: Ms
-  readonly to: Ms
-}
 
 /** A series that ended or began, with its last or first value. `at` is the end of that step. */
 export interface Edge {

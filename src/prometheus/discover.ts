@@ -1,15 +1,10 @@
 // Finds the SLOs that Sloth and Pyrra record, and takes the counters out of their rules.
 
+import type { DiscoveredSlos, Origin } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
 import { type Client, type Labels, NoData, type Rule } from './client.ts'
-import type { Indicator, Origin } from './indicator.ts'
+import type { Indicator } from './indicator.ts'
 import { callOf, type Node, parse, selectorOf, withoutBrackets } from './promql.ts'
-
-export interface DiscoveredSlos {
-  readonly slos: readonly (Indicator & { readonly origin: Origin })[]
-  /** The names of those whose target or window isn't recorded. */
-  readonly incomplete: readonly string[]
-}
 
 /** A rule, or a series that one has recorded. */
 interface Recorded {

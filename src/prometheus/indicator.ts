@@ -1,21 +1,9 @@
 // What measures an SLO, and the PromQL that reads it. docs/decisions/reviews-and-figures.md explains the queries.
 
+import type { Indicator, Origin } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
 
-/** The Sloth or Pyrra SLO that an indicator was taken from. */
-export interface Origin {
-  readonly tool: 'Sloth' | 'Pyrra'
-  readonly name: string
-  /** Percent, such as '99.9'. */
-  readonly target: string
-  readonly days: number
-}
-
-/** Selectors are as `readSelector` writes them. `ratio` is a recorded error ratio, for a tool's rule whose counters aren't known. */
-export type Indicator = { readonly selector: string; readonly origin?: Origin } & (
-  | { readonly kind: 'errors' | 'good'; readonly total: string }
-  | { readonly kind: 'up' | 'ratio'; readonly total?: undefined }
-)
+export type { Indicator } from '../declarations/domain/prometheus.ts'
 
 export const STEP_MS = 300_000
 

@@ -2,35 +2,18 @@
 
 import { LRUCache } from 'lru-cache'
 import type { Services } from '../declarations/context.ts'
+import type { DiscoveredSlos, Prometheus, TimeSpan } from '../declarations/domain/prometheus.ts'
 import { isListed } from '../runtime/config.ts'
 import { TimeoutError, within } from '../runtime/timeout.ts'
 import type { Ms } from '../store/schema.ts'
 import { checkSelectors, impossibleText } from './check.ts'
-import { createChunks, FRESH_MS, floorTo, type TimeSpan } from './chunks.ts'
+import { createChunks, FRESH_MS, floorTo } from './chunks.ts'
 import { createClient, LIMITS, type Limits, NoData } from './client.ts'
 import type { PrometheusConfig } from './config.ts'
-import { type DiscoveredSlos, discover } from './discover.ts'
-import { type Indicator, type Origin, recordedFigureQuery } from './indicator.ts'
+import { discover } from './discover.ts'
+import { type Indicator, recordedFigureQuery } from './indicator.ts'
 import { badSelector } from './promql.ts'
-import { readSteps, type Step, sumOf } from './steps.ts'
-
-declare module '../declarations/context.ts' {
-  interface Services {
-    /** Undefined unless the operator has named a server. Throws NoData for a workspace that may not query it. */
-    readonly prometheus?: ((workspace: string) => Prometheus) | undefined
-  }
-}
-
-/** Methods reject with NoData if the server fails or takes too long. */
-export interface Prometheus {
-  /** If it takes longer than `waitMs`, it goes on filling the cache for the next question. */
-  steps(indicator: Indicator, span: TimeSpan, now: Ms, waitMs?: number): Promise<readonly Step[]>
-  /** Throws a Refusal for selectors that can't be right. Resolves to false if no series of errors exists yet. */
-  check(indicator: Indicator, window: TimeSpan): Promise<boolean>
-  discover(now: Ms): Promise<DiscoveredSlos>
-  /** The share of the budget that Sloth or Pyrra says is spent, if it records that and the server answers soon. Never rejects. */
-  recordedFigure(origin: Origin, now: Ms): Promise<number | undefined>
-}
+import { readSteps, sumOf } from './steps.ts'
 
 export interface Connection {
   forWorkspace(workspace: string): Prometheus

@@ -1,21 +1,10 @@
 // Turns fetched chunks into failed and total counts for every five minutes, through restarts, new pods and gaps.
 
+import type { Counts, Step, TimeSpan } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
-import { type Chunk, type Chunks, type Edge, type Method, spansOf, type TimeSpan, unpackEdges } from './chunks.ts'
+import { type Chunk, type Chunks, type Edge, type Method, spansOf, unpackEdges } from './chunks.ts'
 import { NoData } from './client.ts'
 import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
-
-/** Requests, or seconds for a gauge. */
-export interface Counts {
-  readonly bad: number
-  readonly total: number
-}
-
-/** Steps without samples are left out of every list of steps. */
-export interface Step extends TimeSpan, Counts {
-  /** Set after a gap that the counters ran on through: this step has everything that they counted since then. */
-  readonly since?: Ms | undefined
-}
 
 export function sumOf(steps: readonly Counts[]): Counts {
   let [bad, total] = [0, 0]

@@ -4,7 +4,7 @@ import type { Answer } from '../declarations/answer.ts'
 import type { Raw } from '../declarations/call.ts'
 import type { ClaimedFigure, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { optional, type ValueKind } from '../declarations/option.ts'
+import { type Option, optional, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Reply, text } from '../declarations/reply.ts'
 import { readArgs } from '../declarations/subcommand.ts'
@@ -80,7 +80,10 @@ export function roundingOf(text: string): number {
  * The same subcommand with an option `check`, for a figure that's held against its answer.
  * @param fields the field of the answer for each kind of quantity. If several are of one kind, a word follows the kind: "duration left".
  */
-export function checkable<F extends Subcommand>(calculation: F, fields: Readonly<Record<string, string>>): F {
+export function checkable<F extends Subcommand>(
+  calculation: F,
+  fields: Readonly<Record<string, string>>,
+): F & { readonly options: { readonly check: Option<ClaimedFigure | undefined> } } {
   const figure: ValueKind<ClaimedFigure> = {
     name: 'figure to check',
     expects: 'a figure to check, such as 43m or 99.9%',

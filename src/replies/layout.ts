@@ -3,7 +3,8 @@
 // Only this file orders parts and cuts buttons. Everybody else adds parts, so no feature can bury another's answer.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { ButtonPart, Part, Rank, Role, TextPart } from '../declarations/parts.ts'
+import type { Part, Role } from '../declarations/parts.ts'
+import type { ButtonPart, Rank, TextPart } from '../declarations/reply.ts'
 import {
   type Block,
   type BlockOf,

@@ -10,24 +10,10 @@ import type { Model, Written } from '../declarations/model.ts'
 import { needed, type ValueKind } from '../declarations/option.ts'
 import { caveat, note, withParts } from '../declarations/parts.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { type Block, type Button, bold, type Reply, text } from '../declarations/reply.ts'
+import { type Block, bold, type Reply, text } from '../declarations/reply.ts'
 import { subcommand } from '../declarations/subcommand.ts'
 import { maskSecrets } from '../format/secrets.ts'
 import { listText } from '../format/text.ts'
-
-declare module '../declarations/context.ts' {
-  interface Context {
-    /** A button that shows this call's reply to everybody, for a private reply that may be shared. */
-    shareButton(call: Call): Button | undefined
-  }
-}
-
-declare module '../declarations/reply.ts' {
-  interface Reply {
-    /** The model's words in it, as its thread keeps them: people are still mentions, and unchecked figures are taken out. */
-    readonly remembered?: string
-  }
-}
 
 export const MARKS = {
   draft: 'A language model wrote this, so somebody has to read it before it goes out.',

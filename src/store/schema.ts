@@ -46,10 +46,13 @@ interface CallRow extends InWorkspace {
   readonly at: Ms
 }
 
-/** The last question of a thread, so that the next message can change it. */
+/** What a thread remembers between messages. */
 interface ThreadRow extends InPlace {
   readonly thread: string
-  /** JSON of numbers, units and names; never what somebody typed. */
+  /**
+   * JSON of the whole `Thread` of declarations/thread.ts, despite the column's name. Besides numbers, names and people's ids, it can hold
+   * people's words: calls that wait for an answer, the values in buttons, the wishes for a draft and the names in an alert.
+   */
   readonly question: string
   readonly at: Ms
 }

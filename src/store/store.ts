@@ -164,3 +164,6 @@ const kyselyOver = (dialect: Dialect): Db => new Kysely<Tables>({ dialect, plugi
 
 const waitsForAChange = (config: StoreConfig): boolean =>
   config.engine === 'sqlite' && config.whenWritten === true && !existsSync(config.file)
+
+/** Opens the store when it's first needed. If it `isEmpty`, opening it just to read isn't worth the time. */
+export type OpenStore = { (): Promise<Store>; isEmpty?(): boolean }

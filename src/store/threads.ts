@@ -1,4 +1,4 @@
-// What a thread is talking about: its last question, as numbers and names, so that the next message can change it.
+// Stores what each thread remembers between messages, as one row of JSON.
 
 import { type RawBuilder, sql } from 'kysely'
 import { prepared } from './prepared.ts'

@@ -1,10 +1,10 @@
 // The period that a question means: "this month", "October", "yesterday", "the last 30 days", "since Monday".
 
 import type { Context } from '../declarations/context.ts'
+import type { Period } from '../declarations/domain/budget.ts'
 import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
-import type { Ms } from '../store/schema.ts'
 import { calendarName, WHOLE_UNITS } from './calendar-names.ts'
 import { pastDayText, readDay, todayOf } from './day.ts'
 import { scan } from './scan/scan.ts'
@@ -12,15 +12,7 @@ import { readSpan, splitSpan } from './span.ts'
 import { isTimed, valuesIn } from './values.ts'
 import { window as windowKind } from './window.ts'
 
-export interface Period {
-  readonly from: Ms
-  readonly to: Ms
-  readonly kind: 'rolling' | 'calendar'
-  /** "over 30 days", "in November 2026" */
-  readonly text: string
-  /** "November 2026", if it's one or more named periods of the calendar. */
-  readonly name?: string
-}
+export type { Period } from '../declarations/domain/budget.ts'
 
 /** A month has 30 days, but twelve are a year. */
 export const daysInMonths = (months: number): number => (months % 12 === 0 ? (months / 12) * 365 : months * 30)

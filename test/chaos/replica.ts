@@ -2,7 +2,8 @@
 
 import { flushCompileCache } from 'node:module'
 import { type Adapter, createPoster, type Poster } from '../../src/declarations/adapter.ts'
-import { createScheduler, type Scheduler } from '../../src/features/quiz/scheduler.ts'
+import type { Scheduler } from '../../src/declarations/domain/quiz.ts'
+import { createScheduler } from '../../src/features/quiz/scheduler.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
 import { bankOf } from '../quiz/small.ts'

@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'
-import type { FolderConfig } from '../../src/features/documents/config.ts'
+import type { FolderConfig } from '../../src/declarations/domain/documents.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'

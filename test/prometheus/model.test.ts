@@ -1,7 +1,7 @@
 // In a team's thread, a language model's words don't replace the SLOs that Prometheus offers.
 
 import { afterAll, expect, test } from 'vitest'
-import type { Prometheus } from '../../src/prometheus/prometheus.ts'
+import type { Prometheus } from '../../src/declarations/domain/prometheus.ts'
 import { OUTAGE, openThread } from '../review/heard/thread.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
 import { remembering } from '../support/world.ts'

@@ -1,8 +1,9 @@
 // A place to post to for the tests of posting: a platform in memory that answers as it is told, and replicas on one store.
 
 import type { EditOutcome, Poster, PostOutcome } from '../../src/declarations/adapter.ts'
+import type { Scheduler } from '../../src/declarations/domain/quiz.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
-import { createScheduler, type Scheduler } from '../../src/features/quiz/scheduler.ts'
+import { createScheduler } from '../../src/features/quiz/scheduler.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import type { ScheduleRow } from '../../src/store/schema.ts'
 import type { Store } from '../../src/store/store.ts'

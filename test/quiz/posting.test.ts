@@ -2,9 +2,9 @@
 // @module-tag slow
 
 import { beforeEach, describe, expect, test } from 'vitest'
+import type { Scheduler } from '../../src/declarations/domain/quiz.ts'
 import type { BlockOf } from '../../src/declarations/reply.ts'
 import { shuffleOptions } from '../../src/features/quiz/questions.ts'
-import type { Scheduler } from '../../src/features/quiz/scheduler.ts'
 import type { Post } from '../../src/store/schema.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
 import { ENGINES } from '../support/stores.ts'

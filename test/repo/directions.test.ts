@@ -291,6 +291,12 @@ test('an adapter alone knows the library of its platform', () => {
   }
 })
 
+test('no file adds to a type that another declares, which would hide an import from these checks', () => {
+  const adding = [...textOf].filter(([, text]) => /\bdeclare (?:module ['"]\.|global\b)/.test(text))
+
+  expect(adding.map(([file]) => file)).toEqual([])
+})
+
 test('nothing has a cast to any, an enum or a default export', () => {
   for (const [file, text] of textOf)
     expect([file, text.match(/\bas any\b|^\s*(?:export )?enum |export default/gm)]).toEqual([file, null])

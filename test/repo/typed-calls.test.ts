@@ -8,13 +8,10 @@ import type { Answer } from '../../src/declarations/answer.ts'
 import {
   availabilityCall,
   budgetCall,
-  type CommandName,
   calcCall,
   conceptCall,
   homeCall,
-  type OptionName,
   quizCall,
-  type SubcommandName,
   sloCall,
   withArguments,
 } from '../../src/declarations/call.ts'
@@ -76,14 +73,6 @@ test('no call is written as a literal, which the compiler would let through', ()
 
   expect(literals).toEqual([])
 })
-
-type OpenSubcommands = {
-  [C in CommandName]: {
-    [F in SubcommandName<C>]: string extends OptionName<C, F> ? `${C} ${F}` : never
-  }[SubcommandName<C>]
-}[CommandName]
-// A subcommand that is annotated as a plain `Subcommand` would take any option. The compiler names it here.
-const _noneIsOpen: Record<OpenSubcommands, never> = {}
 
 test("a comparison with a misspelt name doesn't compile", () => {
   const call = sloCall('log')

@@ -79,7 +79,7 @@ export function createTurn(input: Input, asker: Asker, thread: Thread, core: Cor
     thread,
     library: core.libraryFor(asker),
     termCache,
-    searches: new Map(),
+    turnKey: {},
     statementsIn,
     pick,
     readExport,

@@ -7,6 +7,7 @@ import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Button } from '../../declarations/reply.ts'
+import type { ShownButtons } from '../../declarations/thread.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { hasQuestionMark } from '../../format/text.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
@@ -17,24 +18,6 @@ import type { Input } from '../turn/input.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
 import { findStoredCall } from '../turn/stored-calls.ts'
 import type { Turn, TurnResult } from '../turn/turn.ts'
-
-interface ShownButtons {
-  /** Tokens by the hash of their label, because a label may quote somebody. */
-  readonly tokens: Readonly<Record<string, string>>
-  /** Who got the reply. The store blanks this field by name when that person's data is deleted. */
-  readonly waitsFor: string
-  /** Until this time, in epoch milliseconds, that person may also type the label of a button that decides something. */
-  readonly waitsUntil: number
-}
-
-declare module '../../declarations/thread.ts' {
-  interface Thread {
-    /** The buttons of the last reply that everybody saw. */
-    readonly buttons?: ShownButtons | undefined
-    /** The buttons of a later reply that only one person saw. */
-    readonly privateButtons?: ShownButtons | undefined
-  }
-}
 
 const LONGEST_LABEL = 100
 

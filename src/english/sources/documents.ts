@@ -20,7 +20,7 @@ import { STILL_READING } from '../../features/documents/search-index.ts'
 import { answerButton } from '../../features/documents/show.ts'
 import { isNear } from '../../features/documents/sure.ts'
 import { termsOf } from '../../features/documents/terms.ts'
-import { isIncident, type Match, searchInThread } from '../../features/review/lookup.ts'
+import { cacheSearch, isIncident, type Match, searchInThread } from '../../features/review/lookup.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { partsOf } from '../tagger/parts.ts'
 import { asksAboutUse, asksHow, asksOfPast, hasAny, isTechnical, namesTeam } from '../topic/about.ts'
@@ -112,7 +112,7 @@ export async function documentsOffer(
   context: Context,
 ): Promise<SourceOffer | undefined> {
   const found = await searchInThread(message.text, corpus, context)
-  context.searches.set(message.text, found)
+  cacheSearch(message.text, found, context)
   const { documents, matches, query } = found
   const isInReview = isReview(context.thread)
   const hits = documents

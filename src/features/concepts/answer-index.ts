@@ -2,31 +2,13 @@
 
 import MiniSearch from 'minisearch'
 import { type Concept, type Entry, isShort, type Topic, unmarkedText } from '../../content/entry.ts'
+import type { AnswerIndex } from '../../declarations/domain/library.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { createSpeller } from '../../values/scan/words.ts'
 import { cueIn } from './aspects.ts'
 import { stemsOf } from './question.ts'
 import { joinTexts } from './sentences.ts'
 import { createTermSearch } from './term-search.ts'
-
-export interface AnswerIndex {
-  /** The entries whose written questions or signs are most like a text, each with its score as a share of the best. */
-  entriesFor(text: string): ReadonlyMap<Entry, number>
-  /** A short entry and its nearest entry answer each other's questions: Raft and Consensus. In the library's order. */
-  familyOf(entries: readonly Entry[]): readonly Concept[]
-  /** Whether some entry's text has this stem. */
-  knows(stem: string): boolean
-  /** Whether people ask about it: it's in a name or a written question. Other words are mostly chat, such as "folks" and "hassle". */
-  isTopical(stem: string): boolean
-  /** Whether some written question has all of these figures. */
-  asksAbout(figures: readonly string[]): boolean
-  /** The word that this one is a single slip away from, if there is one. */
-  respell(word: string): string | undefined
-  /** How much a stem says: the rarer, the more. */
-  weigh(stem: string): number
-  /** The products that a text names, as it spells them. */
-  productsIn(text: string): readonly string[]
-}
 
 const MOST_FOUND = 12
 /** A word with a capital that doesn't start a sentence, and isn't an acronym. */

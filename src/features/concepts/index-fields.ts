@@ -1,6 +1,7 @@
 // The fields of an entry that search indexes and learns from: its names, example questions and text.
 
-import { type Comparison, type Elsewhere, type Entry, unmarkedText } from '../../content/entry.ts'
+import { type Elsewhere, type Entry, unmarkedText } from '../../content/entry.ts'
+import type { Comparison } from '../../declarations/domain/entry.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Lesson } from './learned-weights.ts'
 

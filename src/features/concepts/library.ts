@@ -1,64 +1,21 @@
 // The library: entries by id and by what people type. Built from content that has been checked, or from its snapshot.
 
-import { type Comparison, type Concept, type Content, type Entry, nameKey, type Topic } from '../../content/entry.ts'
-import type { Fault } from '../../content/faults.ts'
+import { type Concept, type Content, type Entry, nameKey } from '../../content/entry.ts'
+import type { AnswerIndex, Hit, Library, Search } from '../../declarations/domain/library.ts'
 import { distance } from '../../format/distance.ts'
 import { oneLine } from '../../format/text.ts'
 import { cachePerObject, cacheRecent } from '../../runtime/recent.ts'
 import type { TermRow } from '../../store/schema.ts'
 import { isStop, words } from '../../values/scan/words.ts'
-import { type AnswerIndex, createAnswerIndex } from './answer-index.ts'
+import { createAnswerIndex } from './answer-index.ts'
 import { askedName } from './asked-name.ts'
 import { isName, isNearName, type LookupResult, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
-import { mentionedIds, type NameInText, namesIn } from './mentions.ts'
+import { mentionedIds, namesIn } from './mentions.ts'
 import { createNames, type Names } from './names.ts'
-import { buildSearch, type Hit, openSearch, type SavedSearch, type Search } from './search.ts'
+import { buildSearch, openSearch, type SavedSearch } from './search.ts'
 import { isTermName, joinNames, matchingTeamTerms, teamEntry, teamId } from './team-entries.ts'
 
-declare module '../../declarations/context.ts' {
-  interface Services {
-    readonly library: Library
-  }
-}
-
-export interface Library {
-  readonly topics: readonly Topic[]
-  readonly concepts: readonly Concept[]
-  concept(id: string): Concept | undefined
-  topic(id: string): Topic | undefined
-  /** What was left out of a team's folders, and where. */
-  readonly faults: readonly Fault[]
-  /** A line for each name of ours that a team's entry has taken. */
-  readonly taken: readonly string[]
-  /** The concept with this id, else the topic. */
-  entry(id: string): Entry | undefined
-  comparison(a: string, b: string): Comparison | undefined
-  look(text: string): LookupResult
-  /** Whether a text is just the name of an entry or a neighbouring term, "what is" apart. */
-  isName(text: string): boolean
-  /** Whether a text asks what a name means. "Error budget?" may ask for a value too. */
-  asksMeaning(text: string): boolean
-  /** Whether a short text is the name of an entry with a slip in it. */
-  isNearName(text: string): boolean
-  /** Ids of the concepts that running text mentions, in order of appearance. */
-  mentioned(text: string): readonly string[]
-  /** Entries whose name begins with, contains or resembles what was typed; the topics where nothing was. At most `count`. */
-  complete(typed: string, count: number): readonly Entry[]
-  readonly search: Search
-  /** The entry that a hit of the search stands for, or the two that it compares. */
-  entriesOfHit(hit: Hit): readonly Entry[]
-  /** Built by the first question that needs it. */
-  answers(): AnswerIndex
-  /** Every name of a concept in a text, whatever it means there. */
-  namesIn(text: string): readonly NameInText[]
-  /** The library as one workspace sees it, with the terms it has defined in chat. */
-  withTerms(rows: readonly TermRow[]): Library
-  readonly teamTerms: readonly TermRow[]
-  /** The workspace's term with exactly this name or id, "what is" apart. */
-  teamTerm(text: string): TermRow | undefined
-  /** The name that a question asks for, if a team could define it. */
-  newName(text: string): string | undefined
-}
+export type { Library } from '../../declarations/domain/library.ts'
 
 /** Everything that takes time to make, as plain data. Of the fields elsewhere only the index is kept: nobody is shown them. */
 export interface Snapshot {

@@ -1,30 +1,14 @@
 // Looks up a text in the library: as a name, a mistyped name, a comparison, or else by search.
 
 import { type Entry, nameKey } from '../../content/entry.ts'
+import type { Hit, Hits, LookupResult, Search } from '../../declarations/domain/library.ts'
 import { oneLine } from '../../format/text.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
 import { askedName } from './asked-name.ts'
 import type { Names } from './names.ts'
-import type { Hit, Hits, Search } from './search.ts'
 
-type Matched = 'title' | 'alias' | 'search'
-
-/** What a text was found to mean. */
-export type LookupResult =
-  | {
-      readonly type: 'entry'
-      readonly entry: Entry
-      readonly matched: Matched
-      readonly others: readonly Entry[]
-      /** The term that was asked for, if it's only related to the entry. */
-      readonly neighbour?: string
-    }
-  | { readonly type: 'pair'; readonly pair: readonly [Entry, Entry] }
-  /** A comparison of which one side is not in the library. */
-  | { readonly type: 'half'; readonly known: Entry; readonly matched: Matched; readonly unknown: string }
-  | { readonly type: 'choice'; readonly entries: readonly Entry[] }
-  | { readonly type: 'unknown'; readonly asked: string; readonly suggestions: readonly Entry[] }
+export type { LookupResult } from '../../declarations/domain/library.ts'
 
 export interface Tools {
   readonly names: Names

@@ -1,9 +1,9 @@
 // Finds the entries that a message mentions, skipping names that mean something else there.
 
 import type { Concept } from '../../content/entry.ts'
+import type { Hits, Mention, NameInText, Search } from '../../declarations/domain/library.ts'
 import { stem, words } from '../../values/scan/words.ts'
-import type { Mention, Names } from './names.ts'
-import type { Hits, Search } from './search.ts'
+import type { Names } from './names.ts'
 
 /** From these shares on a message is of another field: one with a name of ours in it, and what stands beside an ordinary word. */
 const FOREIGN_NAMED = 0.35
@@ -11,13 +11,6 @@ const FOREIGN = 0.15
 /** Words beside it that make an ordinary word mean its entry: about three of those that only some entries have, or some that speak for it. */
 const LEAST_COMPANY = 6
 const LEAST_SHARE = 0.05
-
-export interface NameInText extends Mention {
-  readonly entry: Concept
-  readonly name: string
-  /** The name is an ordinary word too. */
-  readonly isEveryday: boolean
-}
 
 export const namesIn = (list: readonly string[], concepts: ReadonlyMap<string, Concept>, names: Names): NameInText[] =>
   names.mentions(list).flatMap((mention) => {

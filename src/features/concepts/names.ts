@@ -1,16 +1,10 @@
 // Indexes the titles, aliases and ids of entries, to match a name exactly, inside a text, or despite a typo.
 
 import { type Concept, type Entry, nameKey } from '../../content/entry.ts'
+import type { Mention } from '../../declarations/domain/library.ts'
 import { distance } from '../../format/distance.ts'
 import { cachePerObject, cacheRecent } from '../../runtime/recent.ts'
 import { createSpeller, type Speller, stem, words } from '../../values/scan/words.ts'
-
-/** A name found in a text: offsets count its words. */
-export interface Mention {
-  readonly id: string
-  readonly from: number
-  readonly to: number
-}
 
 /** A term without an entry of its own, and the entry that it leads to. */
 interface Neighbour {

@@ -1,6 +1,7 @@
 // Says how two entries differ, and which of them to choose.
 
-import type { Entry, WrittenAnswer } from '../../content/entry.ts'
+import type { Entry } from '../../content/entry.ts'
+import type { WrittenAnswer } from '../../declarations/domain/entry.ts'
 import { plain, type Text } from '../../declarations/reply.ts'
 import type { Library } from './library.ts'
 import { firstOf, nameOf, type Passage, passagesOf, type Section, useWhen } from './passages.ts'

@@ -6,41 +6,13 @@
 import { deflateSync, inflateSync } from 'node:zlib'
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
 import type { Entry } from '../../content/entry.ts'
+import type { Hits, Search } from '../../declarations/domain/library.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
 import { describe, entryKey, type Fields, type SearchItem } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
 import { createTermSearch, type Found } from './term-search.ts'
-
-export interface Hit {
-  /** `concept:<id>`, `topic:<id>` or `comparison:<id> <id>`. */
-  readonly key: string
-  /** Share of what the query says, by the weight of its words, that this document speaks of: 0 to 1. */
-  readonly coverage: number
-  /** How likely it is what was meant, among entries, comparisons and fields elsewhere: 0 to 1. */
-  readonly share: number
-  /** Whether the query holds one of its names. */
-  readonly named: boolean
-}
-
-/** What a text may mean. */
-export interface Hits {
-  /** At most 16 entries and comparisons, best first. */
-  readonly entries: readonly Hit[]
-  /** How likely it is about something that no entry explains: 0 to 1. */
-  readonly elsewhere: number
-  /** The share of what it says, by weight, in words that no entry has: 0 to 1. */
-  readonly strange: number
-}
-
-export interface Search {
-  hits(text: string): Hits
-  /** Whether an entry or a field elsewhere says this word, and it carries meaning. */
-  knows(word: string): boolean
-  /** The weight of the words, names apart, that a text shares with an entry: how far it is about it. */
-  company(text: string, entry: Entry, name: readonly string[]): number
-}
 
 /** The index and what was learned, as plain data. */
 export interface SavedSearch {

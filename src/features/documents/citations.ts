@@ -3,6 +3,7 @@
 import type { z } from 'zod'
 import { homeCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { Citation } from '../../declarations/domain/documents.ts'
 import type { Written } from '../../declarations/model.ts'
 import { needed } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -16,31 +17,10 @@ import { RESTS_ON } from '../../store/document-copies.ts'
 import { plainText } from '../../values/literals.ts'
 import { type Document, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from './document.ts'
 import type { listAnswer } from './list.ts'
-import type { Passage } from './passages.ts'
 import { readButton } from './read.ts'
 import { type Corpus, documentIn, loadCorpus, readableFolder, readableRows } from './readable.ts'
 
-export interface Citation {
-  readonly document: Document
-  /** The passage that the model's text is closest to. */
-  readonly passage: Passage
-}
-
-declare module '../../declarations/model.ts' {
-  interface Written {
-    /** The documents that it rests on, the best first. */
-    readonly citations: readonly Citation[]
-    /** Of all documents whose text it was shown or whose title it names, because a model may use one without citing it. */
-    readonly versions: string[]
-  }
-}
-
-declare module '../../declarations/thread.ts' {
-  interface Thread {
-    /** The ids of the documents that the model's answers have cited, the latest first. They stay in its sight. */
-    readonly cited?: readonly string[] | undefined
-  }
-}
+export type { Citation } from '../../declarations/domain/documents.ts'
 
 const MOST = { named: 3, inSight: 4, title: 80, listed: 100, inMenu: 25 }
 

@@ -2,17 +2,8 @@
 
 import { resolve } from 'node:path'
 import { z } from 'zod'
+import type { FolderConfig } from '../../declarations/domain/documents.ts'
 import { part, workspaceList } from '../../runtime/config.ts'
-
-export interface FolderConfig {
-  readonly dir: string
-  /** Put before a path to make its link. */
-  readonly url: string | undefined
-  /** In the format that `isListed` reads. */
-  readonly workspaces: readonly string[]
-  /** Empty for all channels. */
-  readonly channels: readonly string[]
-}
 
 export const folderConfig = part(
   {

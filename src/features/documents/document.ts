@@ -1,38 +1,13 @@
-// What a document is, wherever it comes from, and how a reply names it.
+// Helpers for a document, wherever it comes from, such as how a reply names it.
 
 import { z } from 'zod'
+import type { Document } from '../../declarations/domain/documents.ts'
 import { bold, compact, link, spans, type Text } from '../../declarations/reply.ts'
 import { cut } from '../../format/text.ts'
 import { MONTHS } from '../../values/day.ts'
-import type { FrontMatter } from './front-matter.ts'
 import { retirementOf } from './retired.ts'
 
-export interface Document {
-  /** Short enough for a button, and the same after a change to the text. */
-  readonly id: string
-  /** Changes with the text. */
-  readonly digest: string
-  /** Relative to the folder, or the name of an uploaded file. */
-  readonly path: string
-  readonly title: string
-  /** An ISO day. */
-  readonly date: string | undefined
-  readonly link: string | undefined
-  /** Markdown without front matter, template tags or images. */
-  readonly text: string
-  /** With its secrets masked. `frontMatterText` prints it. */
-  readonly frontMatter: FrontMatter
-  /** The key of the review that it's the postmortem of, and its logged incident as "channel number". */
-  readonly review?: string | undefined
-  readonly incident?: string | undefined
-}
-
-declare module '../../declarations/thread.ts' {
-  interface Thread {
-    /** The id of the document that was just quoted, for "how did we fix it?". */
-    readonly document?: string | undefined
-  }
-}
+export type { Document } from '../../declarations/domain/documents.ts'
 
 export const SEARCH_EXAMPLE = '/nines search too many open cursors'
 

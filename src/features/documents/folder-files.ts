@@ -2,25 +2,9 @@
 
 import { readdir, realpath, stat } from 'node:fs/promises'
 import { isAbsolute, join, relative, sep } from 'node:path'
+import type { Listing } from '../../declarations/domain/documents.ts'
 import { UnreadableDocument } from './document.ts'
 import { formatOf } from './formats.ts'
-
-export interface FolderFile {
-  /** Relative to the folder, with "/" on every system. */
-  readonly path: string
-  readonly realPath: string
-  readonly size: number
-  /** Changes whenever the file may have. */
-  readonly version: string
-}
-
-export interface Listing {
-  readonly files: FolderFile[]
-  /** Why each path was skipped. */
-  readonly skipped: Map<string, string>
-  /** The files of other formats, such as pictures. */
-  readonly ignored: string[]
-}
 
 const MOST = { documents: 20_000, entries: 200_000 }
 export const TOO_MANY =

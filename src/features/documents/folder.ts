@@ -6,19 +6,14 @@ import { hash } from 'node:crypto'
 import { readFile, realpath } from 'node:fs/promises'
 import { setImmediate } from 'node:timers/promises'
 import pLimit from 'p-limit'
-import type { FolderConfig } from './config.ts'
-import { type Document, EMPTY, UNREAD_FONT, UnreadableDocument } from './document.ts'
-import { type FolderFile, type Listing, listFiles, TOO_MANY, whySkipped } from './folder-files.ts'
+import type { Folder, FolderConfig, FolderFile, Listing } from '../../declarations/domain/documents.ts'
+import { EMPTY, UNREAD_FONT, UnreadableDocument } from './document.ts'
+import { listFiles, TOO_MANY, whySkipped } from './folder-files.ts'
 import { ownAddress } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
-import {
-  createDocumentIndex,
-  heapShare,
-  NO_ROOM,
-  type SearchIndex,
-  SOME_SKIPPED,
-  STILL_READING,
-} from './search-index.ts'
+import { createDocumentIndex, heapShare, NO_ROOM, SOME_SKIPPED, STILL_READING } from './search-index.ts'
+
+export type { Folder } from '../../declarations/domain/documents.ts'
 
 const POLL_MS = 20_000
 const MOST_FILE_BYTES = 30e6
@@ -28,16 +23,6 @@ const MOST_WARNINGS = 20
 const FULL = {
   text: 'the folder has over 100 MB of text',
   heap: "there's no more memory for documents. Raise --max-old-space-size",
-}
-
-export interface Folder {
-  readonly config: FolderConfig
-  readonly index: SearchIndex<Document>
-  /** Why documents may be missing from the index, as a sentence for whoever searches. */
-  gap(): string | undefined
-  /** Reads what has changed, and then goes on polling. Never rejects. */
-  scan(): Promise<Listing>
-  close(): void
 }
 
 /** What became of a file when it was last read. */

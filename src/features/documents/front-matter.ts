@@ -1,9 +1,7 @@
 // Reads and writes a page's front matter: its title, aliases, tags, owner and own address.
 
+import type { FrontMatter } from '../../declarations/domain/documents.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-
-/** By their names in lower case. A list's items are joined by commas. A converter says in `unread` why a part of the text is missing. */
-export type FrontMatter = Readonly<Record<string, string>>
 
 /** Comments may stand above it and before its first field. A blank line before "# …" makes that a heading under a rule. */
 const BLOCK =

@@ -1,6 +1,7 @@
 // Takes the markup that no reader sees out of Markdown's prose: HTML tags, template tags, images and the definitions of links.
 
-import { isTableRule, type Paragraph, splitAtCode } from './paragraphs.ts'
+import type { Paragraph } from '../../declarations/domain/documents.ts'
+import { isTableRule, splitAtCode } from './paragraphs.ts'
 
 /** Google Docs puts whole images into the text. */
 export const IMAGE_DATA = /;base64,[\w+/=]+/g

@@ -1,16 +1,9 @@
 // Divides a document into sections and pieces, and knows which pieces mustn't be parted, such as a command and its warning.
 
 import { LRUCache } from 'lru-cache'
+import type { Paragraph } from '../../declarations/domain/documents.ts'
 import type { Document } from './document.ts'
-import {
-  headingText,
-  indentOf,
-  isTableRule,
-  LIST_ITEM,
-  levelOf,
-  type Paragraph,
-  parseParagraphs,
-} from './paragraphs.ts'
+import { headingText, indentOf, isTableRule, LIST_ITEM, levelOf, parseParagraphs } from './paragraphs.ts'
 import { splitProse, weightOf } from './passages.ts'
 import { hasAnyOf, wordsIn } from './terms.ts'
 

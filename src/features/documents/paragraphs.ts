@@ -2,11 +2,7 @@
 //
 // It goes by lines. A full parser is too slow for a whole folder, and would read the * and _ of a command in a plain text file as markup.
 
-export interface Paragraph {
-  readonly kind: 'heading' | 'prose' | 'code'
-  /** A heading keeps its # signs. Code has no fences, and not the indentation of its list. */
-  readonly text: string
-}
+import type { Paragraph } from '../../declarations/domain/documents.ts'
 
 export const FENCE = /^([ \t>]{0,24}(?:(?:[-*+]|\d{1,3}\.) {1,4})?)(`{3,}(?=[^`]*$)|~{3,})/
 const HEADING = /^ {0,3}#{1,6}[ \t]/

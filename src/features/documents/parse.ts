@@ -1,6 +1,7 @@
 // Turns a file into a document's title, date, front matter and text. The text is kept whole, but for its secrets and markup that no reader would see.
 
 import { basename } from 'node:path'
+import type { FrontMatter, Paragraph } from '../../declarations/domain/documents.ts'
 import { decodeText } from '../../format/decode.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { cut, withoutInvisible } from '../../format/text.ts'
@@ -9,9 +10,9 @@ import { convert } from './convert.ts'
 import { withoutDialects } from './dialects.ts'
 import { type Document, EMPTY, UnreadableDocument } from './document.ts'
 import { barePath, type Format, formatOf } from './formats.ts'
-import { type FrontMatter, fieldNames, maskedFields, splitFrontMatter } from './front-matter.ts'
+import { fieldNames, maskedFields, splitFrontMatter } from './front-matter.ts'
 import { IMAGE_DATA, withoutMarkup } from './markup.ts'
-import { headingText, levelOf, type Paragraph, parseParagraphs, printParagraphs } from './paragraphs.ts'
+import { headingText, levelOf, parseParagraphs, printParagraphs } from './paragraphs.ts'
 
 /** In bytes and characters. A document is indexed in one go, so its length decides how long that blocks the event loop. */
 const LONGEST = { text: 2_000_000, title: 120 }

@@ -1,30 +1,16 @@
 // Cuts a document into passages of about 1,500 characters, at its headings and between its paragraphs.
 
 import { LRUCache } from 'lru-cache'
+import type { Paragraph, Passage } from '../../declarations/domain/documents.ts'
 import { cut } from '../../format/text.ts'
 import { identifierTerms } from './identifiers.ts'
-import { headingText, type Paragraph, parseParagraphs, printParagraphs } from './paragraphs.ts'
+import { headingText, parseParagraphs, printParagraphs } from './paragraphs.ts'
 import { termsOf } from './terms.ts'
+
+export type { Passage } from '../../declarations/domain/documents.ts'
 
 /** In characters. Code is never cut, so that nobody copies half of a command. */
 const LENGTH = { passage: 1500, section: 500, prose: 700 }
-
-export interface Passage {
-  /** Its place in the document, from 1. */
-  readonly number: number
-  /** The weight of the text before it. */
-  readonly offset: number
-  /** The same with its own weight. */
-  readonly end: number
-  /** The heading that it starts under. */
-  readonly heading: string
-  readonly paragraphs: readonly Paragraph[]
-  /** Markdown. */
-  readonly text: string
-  /** Its terms in their order, with a space on both sides of each. */
-  readonly terms: string
-  readonly headingTerms: string
-}
 
 /** Where prose is best cut: after a sentence or before an item of a list, else after a line, a word, or before inline code. */
 const BREAKS = [/(?<=\D[.!?])\s|\n(?= *(?:[-*+|]|\d+\.) )/g, /\n/g, / /g, / (?=`)/g]

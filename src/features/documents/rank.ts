@@ -2,9 +2,9 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { cachePerObject } from '../../runtime/recent.ts'
+import type { Searchable, SearchIndex } from '../../runtime/search-index.ts'
 import { type Passage, passagesOf } from './passages.ts'
 import { type Query, type QueryTerm, rarity } from './query.ts'
-import type { Searchable, SearchIndex } from './search-index.ts'
 
 export interface Hit<T> {
   readonly item: T

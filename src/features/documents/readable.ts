@@ -4,6 +4,7 @@ import type { Asker, Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import { isListed } from '../../runtime/config.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
+import type { SearchIndex } from '../../runtime/search-index.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { audienceOf, type DocumentAudience, privateTo } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/documents.ts'
@@ -11,23 +12,8 @@ import { isStoreDown } from '../../store/errors.ts'
 import { withStore } from '../slo/command-context.ts'
 import type { Document } from './document.ts'
 import type { Folder } from './folder.ts'
-import { type SearchIndex, SOME_SKIPPED } from './search-index.ts'
-import { type IndexOfRows, storedDocument } from './stored-indexes.ts'
-import type { keptVersion } from './upload.ts'
-
-declare module '../../declarations/context.ts' {
-  interface Services {
-    readonly documents?:
-      | {
-          readonly folder: Folder | undefined
-          readonly indexOfRows: IndexOfRows
-          /** Whether these versions of documents may still be read by the asker. */
-          areReadable(versions: readonly string[], context: Context): Promise<boolean>
-          readonly keptVersion: typeof keptVersion
-        }
-      | undefined
-  }
-}
+import { SOME_SKIPPED } from './search-index.ts'
+import { storedDocument } from './stored-indexes.ts'
 
 /** An answer needs it several times, and it takes requests to the platform. */
 const checkInternal = cachePerObject(async (asker: Asker): Promise<boolean> => {

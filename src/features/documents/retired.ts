@@ -1,7 +1,8 @@
 // Finds out whether a page is archived, deprecated or a template, by its path, title or front matter.
 
+import type { FrontMatter } from '../../declarations/domain/documents.ts'
 import { barePath } from './formats.ts'
-import { type FrontMatter, fieldsOf } from './front-matter.ts'
+import { fieldsOf } from './front-matter.ts'
 import { hasAnyOf } from './terms.ts'
 
 export type Retirement = 'archived' | 'deprecated' | 'template'

@@ -5,15 +5,15 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
+import type { IndexOfRows } from '../../declarations/domain/documents.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { createQueue } from '../../runtime/queue.ts'
+import type { SearchIndex } from '../../runtime/search-index.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
-import type { DocumentAudience } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/documents.ts'
-import type { Store } from '../../store/store.ts'
 import type { Document } from './document.ts'
 import { splitFrontMatter } from './front-matter.ts'
-import { createDocumentIndex, heapShare, NO_ROOM, type SearchIndex, STILL_READING } from './search-index.ts'
+import { createDocumentIndex, heapShare, NO_ROOM, STILL_READING } from './search-index.ts'
 
 /** A search waits this long for new documents, and then goes on with those that are indexed. */
 const WAIT_MS = 1000
@@ -37,14 +37,6 @@ interface Cached {
   /** The digests of the texts that didn't fit. */
   readonly refused: Set<string>
 }
-
-/** Returns the index of these rows, which all have the same audience. It's missing while it holds a text that is gone. */
-export type IndexOfRows = (
-  key: string,
-  rows: readonly ListedDocument[],
-  audience: DocumentAudience,
-  store: Store,
-) => Promise<{ readonly index?: SearchIndex<Document>; readonly gap?: string }>
 
 const outdatedIds = ({ items }: SearchIndex<Document>, rows: readonly ListedDocument[]): string[] => {
   const digests = new Map(rows.map(({ id, digest }) => [id, digest]))

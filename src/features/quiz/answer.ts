@@ -1,6 +1,7 @@
 // Checks a person's answer to a posted or a practice question, and records it. Only the first answer counts.
 
-import { type QuizData, questionOf } from './bank.ts'
+import type { QuizData } from '../../declarations/domain/quiz.ts'
+import { questionOf } from './bank.ts'
 import type { PersonKey } from './practice.ts'
 import { type LetteredOption, letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
 import { gradeOfAnswer, updateCard } from './spaced-repetition.ts'

@@ -1,30 +1,10 @@
 // The question bank: finds questions by id and topic.
 
-import type { Fault } from '../../content/faults.ts'
 import type { LogProblem, Poster } from '../../declarations/adapter.ts'
 import type { Services } from '../../declarations/context.ts'
+import type { Bank, LoadedQuestions, QuizData } from '../../declarations/domain/quiz.ts'
 import type { Post } from '../../store/schema.ts'
-import type { Store } from '../../store/store.ts'
 import { type QuizQuestion, shuffleOptions } from './questions.ts'
-
-/** The questions, by file and then as they stand there. */
-export interface LoadedQuestions {
-  readonly questions: readonly QuizQuestion[]
-  /** What was left out of a team's files, and where. */
-  readonly faults: readonly Fault[]
-}
-
-export interface Bank extends LoadedQuestions {
-  /** Undefined if there is no such question: stored posts and cards may name one that has been removed. */
-  byId(id: string): QuizQuestion | undefined
-  byTopic(topic: string): readonly QuizQuestion[]
-}
-
-export interface QuizData {
-  readonly store: Store
-  /** Always the questions that were read last. */
-  readonly bank: Bank
-}
 
 /** What posts are sent and edited with. */
 export interface PostingServices extends QuizData {

@@ -3,26 +3,14 @@
 // The choice follows from what the channel was asked and how it answered; the date and a seed decide ties. So two replicas that see the
 // same history choose the same question.
 
+import type { Bank, QuestionRequest, QuizData, Wish } from '../../declarations/domain/quiz.ts'
 import { createRandom, hash } from '../../math/random.ts'
-import type { Post, ScheduleRow } from '../../store/schema.ts'
-import type { Bank, QuizData } from './bank.ts'
+import type { Post } from '../../store/schema.ts'
 import { topicsOf } from './daily-schedule.ts'
 import { isDaily } from './due.ts'
-import type { Wish } from './focus.ts'
-import { DIFFICULTIES, type Level } from './levels.ts'
+import { DIFFICULTIES } from './levels.ts'
 import type { QuizQuestion } from './questions.ts'
 import { getCards, type ReviewCard, recall } from './spaced-repetition.ts'
-
-export interface QuestionRequest {
-  readonly schedule?: ScheduleRow
-  /** Empty means all. */
-  readonly topics?: readonly string[]
-  /** Their questions may come too, whichever topic they're filed under. */
-  readonly terms?: readonly string[] | undefined
-  readonly level?: Level | undefined
-  /** Of whoever asked for this one question, the most important first. */
-  readonly wishes?: readonly Wish[] | undefined
-}
 
 /**
  * The question of a post: the one it has already, or the next one of its place. `history` are the posts of

@@ -9,6 +9,7 @@ import { needed, optional } from '../../declarations/option.ts'
 import { confirmation, quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import type { Sitting } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { reportCall, showCall } from '../../replies/calls.ts'
 import { ifAnswered, TimeoutError, within } from '../../runtime/timeout.ts'
@@ -16,15 +17,7 @@ import { plainText } from '../../values/literals.ts'
 import type { AnswerResult, CheckedAnswer } from './answer.ts'
 import { questionOf } from './bank.ts'
 import { postingProblem, withQuiz } from './command-context.ts'
-import {
-  answerCall,
-  nextCall,
-  ownPractice,
-  practiceThread,
-  SITTING,
-  type Sitting,
-  sittingIn,
-} from './command-practice.ts'
+import { answerCall, nextCall, ownPractice, practiceThread, SITTING, sittingIn } from './command-practice.ts'
 import { type WhyReply, why } from './command-why.ts'
 import { type Focus, focus, requestOf, shortfallOf } from './focus.ts'
 import { questionLevel } from './levels.ts'

@@ -1,11 +1,11 @@
 // What the /quiz subcommands share: access to the quiz with a timeout, who may change the schedule, and whether the bot can post.
 
 import type { Context } from '../../declarations/context.ts'
+import type { Quiz } from '../../declarations/domain/quiz.ts'
 import { checkOwner } from '../../declarations/people.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import { type DailySchedule, getSchedule } from './daily-schedule.ts'
-import type { Quiz } from './quiz.ts'
 
 /** Platforms wait three seconds for an answer. */
 const QUIZ_TIMEOUT_MS = 1800

@@ -9,7 +9,7 @@ import { type Args, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
 import { readArgs, subcommand } from '../../declarations/subcommand.ts'
-import type { Thread } from '../../declarations/thread.ts'
+import type { Practice, ShownQuestion, Sitting, Thread } from '../../declarations/thread.ts'
 import { reportCall } from '../../replies/calls.ts'
 import { choice } from '../../values/choice.ts'
 import { count } from '../../values/literals.ts'
@@ -37,7 +37,6 @@ export const SITTING = {
   answered: optional(count('number', 0, LONGEST_ROUND, EXAMPLE), 'How many of the round were answered'),
   right: optional(count('number', 0, LONGEST_ROUND, EXAMPLE), 'How many of those were right'),
 }
-export type Sitting = { readonly [K in keyof typeof SITTING]?: string | undefined }
 
 export const sittingIn = ({ topics, level, count, only, answered, right }: Sitting): Sitting => ({
   topics,
@@ -54,29 +53,6 @@ export const nextCall = (sitting: Sitting): Call =>
 
 export const answerCall = (practice: Practice, choice: string): Call =>
   quizCall('answer', { ...sittingIn(practice), question: practice.question, seed: practice.seed, choice })
-
-export interface ShownQuestion {
-  readonly question: string
-  readonly seed: string
-}
-
-/** The last practice question of a thread. It doesn't say what was picked. */
-export interface Practice extends ShownQuestion, Sitting {
-  readonly isAnswered: boolean
-  /** The last one that was answered before it. */
-  readonly before?: ShownQuestion | undefined
-  /** In epoch milliseconds. */
-  readonly at: number
-  /** Whose it is. The store blanks this field by name when that person's data is deleted. */
-  readonly waitsFor: string
-}
-
-declare module '../../declarations/thread.ts' {
-  interface Thread {
-    /** The last practice question. */
-    readonly practice?: Practice | undefined
-  }
-}
 
 export const practiceThread = (shown: Omit<Practice, 'at' | 'waitsFor'>, { asker }: Context): Thread => ({
   practice: { ...shown, at: asker.now.epochMilliseconds, waitsFor: asker.person },

@@ -2,8 +2,9 @@
 
 import type { Concept } from '../../content/entry.ts'
 import type { Services } from '../../declarations/context.ts'
+import type { Level, Wish } from '../../declarations/domain/quiz.ts'
 import type { ValueKind } from '../../declarations/option.ts'
-import { DIFFICULTIES, type Level, levelNamed } from './levels.ts'
+import { DIFFICULTIES, levelNamed } from './levels.ts'
 import type { QuizQuestion } from './questions.ts'
 import { type QuizSubject, readSubjects, subjectNamed, topics } from './topics.ts'
 
@@ -46,8 +47,6 @@ const termsOf = ({ subjects = [] }: Focus): Concept[] => subjects.flatMap(({ ter
 
 const isOnSubject = ({ subjects = [] }: Focus, { topic, concept }: QuizQuestion): boolean =>
   subjects.length === 0 || subjects.some((each) => (each.term ? each.term.id === concept : each.topic === topic))
-
-export type Wish = (question: QuizQuestion) => boolean
 
 /** What a question should be, the most important first. */
 function wishesOf(focus: Focus): Wish[] {

@@ -1,10 +1,8 @@
 // How hard questions should be: the levels, their words, and the difficulties that each one gets.
 
+import type { Level } from '../../declarations/domain/quiz.ts'
 import type { ValueKind } from '../../declarations/option.ts'
-import type { ScheduleRow } from '../../store/schema.ts'
 import { namedChoice } from '../../values/choice.ts'
-
-export type Level = ScheduleRow['level']
 
 export const LEVELS = [
   { name: 'easier', written: '(?:too|so|less) (?:hard|difficult|tough)|easier|simpler|(?<!(?:too|so|less) )easy' },

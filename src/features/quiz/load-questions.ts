@@ -7,7 +7,8 @@ import { checkEquation } from '../../content/equations.ts'
 import { ContentError, type Fault, type ReportFault } from '../../content/faults.ts'
 import type { ContentFile } from '../../content/files.ts'
 import { parseYaml, SAY_MISSING, type Yaml } from '../../content/yaml.ts'
-import type { EntryLookup, LoadedQuestions } from './bank.ts'
+import type { LoadedQuestions } from '../../declarations/domain/quiz.ts'
+import type { EntryLookup } from './bank.ts'
 import type { QuizQuestion } from './questions.ts'
 
 // The keys that a question file may have and what may stand in them: the rules of the format, as data.

@@ -3,9 +3,10 @@
 import { quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import type { Practice } from '../../declarations/thread.ts'
 import type { Post } from '../../store/schema.ts'
 import { withQuiz } from './command-context.ts'
-import { ownPractice, type Practice } from './command-practice.ts'
+import { ownPractice } from './command-practice.ts'
 import { recentPosts } from './recent-posts.ts'
 
 type OpenQuestion =

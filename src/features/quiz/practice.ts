@@ -3,10 +3,10 @@
 //
 // A person's card belongs to a question, so that the question they got wrong comes back.
 
+import type { Bank, QuizData, Wish } from '../../declarations/domain/quiz.ts'
 import { createRandom, hash } from '../../math/random.ts'
-import type { Bank, QuizData } from './bank.ts'
 import { narrow, ofWeakestTopic, type QuestionCandidate, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
-import { type Focus, requestOf, type Wish } from './focus.ts'
+import { type Focus, requestOf } from './focus.ts'
 import { type QuizQuestion, shuffleOptions } from './questions.ts'
 import { getCards, hardness, isDue, type ReviewCard, recall, wasMissed } from './spaced-repetition.ts'
 

@@ -1,47 +1,12 @@
-// A quiz question: four options, one of them right, each with the reason why it is right or wrong.
+// Shuffles the options of a quiz question, and gives them their letters.
 
+import type { QuizOption, QuizQuestion } from '../../declarations/domain/quiz.ts'
 import { createRandom } from '../../math/random.ts'
+
+export type { QuizQuestion } from '../../declarations/domain/quiz.ts'
 
 /** With fewer players, a result would tell who answered what, and a scoreboard would only name a winner and a loser. */
 export const MIN_PLAYERS = 3
-
-interface QuizOption {
-  readonly text: string
-  /** Why it is right, or which mistake leads to it. */
-  readonly why: string
-  readonly right: boolean
-}
-
-interface QuestionSource {
-  readonly who: string
-  readonly year: number
-  readonly title: string
-  readonly url: string
-}
-
-/** 1 uses the vocabulary, 2 applies it, 3 is a trap that seasoned engineers fall into. */
-type Difficulty = 1 | 2 | 3
-
-export interface QuizQuestion {
-  /** `<topic>/<slug>`, with the topic that it had first. */
-  readonly id: string
-  readonly topic: string
-  /** The title of the topic, if a bank has looked it up. */
-  readonly subject?: string
-  /** Id of the entry that explains it: a concept, or the topic itself. */
-  readonly concept: string
-  /** The title of that entry, if a bank has looked it up. */
-  readonly term?: string | undefined
-  readonly difficulty: Difficulty
-  readonly ask: string
-  /** A log, config or query to diagnose, shown under the question. */
-  readonly code?: string | undefined
-  /** Four, of which exactly one is right. Their order means nothing before `shuffleOptions`. */
-  readonly options: readonly QuizOption[]
-  readonly source: QuestionSource
-  /** The calculation behind the right answer: `expression = result`, with the numbers filled in. */
-  readonly working?: string | undefined
-}
 
 /**
  * The same question with its options in the order that this seed gives. The order depends on the seed and the id only, so two

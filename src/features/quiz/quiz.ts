@@ -3,20 +3,9 @@
 // This file itself imports only types and loads everything else when the quiz is opened.
 
 import type { Services } from '../../declarations/context.ts'
+import type { Bank, Quiz, QuizData } from '../../declarations/domain/quiz.ts'
 import type { Store } from '../../store/store.ts'
-import type { Bank, PostingServices, QuizData } from './bank.ts'
-import type { Scheduler } from './scheduler.ts'
-
-declare module '../../declarations/context.ts' {
-  interface Services {
-    /** Asks questions and remembers the answers; opened when it is first needed. */
-    quiz(): Promise<Quiz>
-  }
-}
-
-export interface Quiz extends QuizData {
-  readonly scheduler: Scheduler
-}
+import type { PostingServices } from './bank.ts'
 
 interface QuizOptions extends Omit<PostingServices, keyof QuizData> {
   readonly store: () => Promise<Store>

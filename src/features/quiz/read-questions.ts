@@ -2,8 +2,9 @@
 
 import { cached } from '../../content/cache.ts'
 import { readQuizFiles } from '../../content/files.ts'
+import type { Bank, LoadedQuestions } from '../../declarations/domain/quiz.ts'
 import { CACHES } from '../../runtime/paths.ts'
-import { type Bank, type EntryLookup, type LoadedQuestions, openBank } from './bank.ts'
+import { type EntryLookup, openBank } from './bank.ts'
 
 const CODE = ['src/features/quiz', 'src/content']
 

@@ -4,24 +4,13 @@
 // replicas may run this at once, and any of them may die at any point. Posting late is annoying, posting twice is worse.
 
 import pLimit from 'p-limit'
-import type { PostOutcome } from '../../declarations/adapter.ts'
-import type { InPlace, Ms, Post } from '../../store/schema.ts'
+import type { Scheduler } from '../../declarations/domain/quiz.ts'
+import type { Ms, Post } from '../../store/schema.ts'
 import type { PostingServices } from './bank.ts'
-import type { QuestionRequest } from './choose-question.ts'
 import { topicsOf } from './daily-schedule.ts'
 import { isDaily, isPaused, planDue } from './due.ts'
 import { createSender, resendWindow, type SendRequest } from './send.ts'
 import { createPostUpdater } from './update-posts.ts'
-
-export interface Scheduler {
-  /** Does everything that is due. Errors of the store are logged, and a later tick tries again. */
-  tick(now: Temporal.Instant): Promise<void>
-  /**
-   * Posts at once because somebody asked: by default on the topics and at the level of the place. It's refused with the reason
-   * `no-question` if the topics have none.
-   */
-  postNow(where: InPlace, wanted: QuestionRequest, person: string, now: Temporal.Instant): Promise<PostOutcome>
-}
 
 /** A claim that hasn't changed for so long belongs to a replica that died: no request takes as long. */
 const ABANDONED_MS = 60_000

@@ -1,9 +1,9 @@
 // The scoreboard of a channel, and one person's own results and streak.
 
+import type { Bank, QuizData } from '../../declarations/domain/quiz.ts'
 import type { Score } from '../../store/quiz-answers.ts'
 import type { InPlace } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import type { Bank, QuizData } from './bank.ts'
 import { isDaily } from './due.ts'
 import { dueCount, type PersonKey } from './practice.ts'
 import { MIN_PLAYERS } from './questions.ts'

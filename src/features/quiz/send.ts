@@ -5,12 +5,13 @@
 // does. Every step updates the row only if it is still exactly what this replica read, so a replica that has lost a post stops.
 
 import type { Poster, PostOutcome } from '../../declarations/adapter.ts'
+import type { QuestionRequest } from '../../declarations/domain/quiz.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { PostChange } from '../../store/quiz-posts.ts'
 import type { Ms, Post, ScheduleRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { PostingServices } from './bank.ts'
-import { chooseForPost, type QuestionRequest } from './choose-question.ts'
+import { chooseForPost } from './choose-question.ts'
 import { findSameDayPost, isDaily, isLate, reasonToSkip, revealTime } from './due.ts'
 import { pausedMessage, questionMessage } from './messages.ts'
 import { shuffleOptions } from './questions.ts'

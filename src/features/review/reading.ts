@@ -1,5 +1,7 @@
 // For the rest of the source: a review's record, and the facts, costs and timeline that follow from it.
 
+export type { ClockMoment } from '../../declarations/domain/review.ts'
+
 export { budgetLeftCall, budgetToday, costAnswers, costsOfReview } from './cost/cost.ts'
 export { untimedCostText } from './cost/event-budget.ts'
 export { totalDowntime } from './cost/impact.ts'
@@ -12,7 +14,6 @@ export { loadListed, loadUnloggedHistory, onePerReview, referenceTo, referredKey
 export { detectedAt } from './record/detection.ts'
 export { LONGEST_LINE } from './record/edits.ts'
 export {
-  type ClockMoment,
   dateOf,
   type Facts,
   missingSlots,

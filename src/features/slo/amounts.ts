@@ -4,6 +4,7 @@
 
 import { z } from 'zod'
 import type { Context } from '../../declarations/context.ts'
+import type { Spending } from '../../declarations/domain/budget.ts'
 import {
   type Amount,
   aboutBalance,
@@ -32,7 +33,7 @@ import {
 } from '../../math/rational.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { isUpperBound } from './assumptions.ts'
-import type { BudgetStatus, SloPeriod, SloStatus, Spending } from './ledger.ts'
+import type { BudgetStatus, SloPeriod, SloStatus } from './ledger.ts'
 import { countsRequests } from './measured.ts'
 
 export type Precision = 'chat' | 'document'

@@ -8,23 +8,9 @@ import type { SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { fractionOf } from '../../values/outage/share.ts'
-import type { BudgetStatus, SloStatus } from './ledger.ts'
+import type { SloStatus } from './ledger.ts'
 import { withIncidents } from './measured.ts'
 import { splitIntoPhases } from './phases.ts'
-
-declare module '../../declarations/reply.ts' {
-  interface Reply {
-    /** The budgets that it states, if that's not just `restsOn.status`. A sentence then says what they leave out. */
-    readonly budgets?: readonly BudgetStatus[] | undefined
-    /** What its figures come from, so that their assumptions can be said. */
-    readonly restsOn?: {
-      readonly incidents: readonly Incident[]
-      readonly status?: SloStatus | undefined
-      /** No share changes its figures, or its own words say how. */
-      readonly needsNoShare?: boolean
-    }
-  }
-}
 
 /** Whether an incident only counts as a full outage because nobody has given its share. */
 export const isShareOpen = (incident: Incident): boolean =>

@@ -5,12 +5,9 @@
 //
 // Every budget is held in seconds. For an SLO that counts events, a second stands for the events of one second of its usual traffic.
 
-import type { Clock } from '../../declarations/values.ts'
+import type { SloPeriod, Spending } from '../../declarations/domain/budget.ts'
 import { budgetOf } from '../../math/error-budget.ts'
 import { add, compare, decimal, div, mul, ONE, type Ratio, ratio, sign, sub, sum, ZERO } from '../../math/rational.ts'
-import type { TimeSpan } from '../../prometheus/chunks.ts'
-import type { Indicator } from '../../prometheus/indicator.ts'
-import type { Counts, Step } from '../../prometheus/steps.ts'
 import type { Ms, Phase, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readCalendar } from '../../values/calendar.ts'
@@ -20,6 +17,8 @@ import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { eventsPerSecond } from '../../values/traffic.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
+
+export type { BudgetStatus, SloPeriod, SloStatus, UnmeasuredStatus } from '../../declarations/domain/budget.ts'
 
 /** What an SLO promised at a time. */
 interface Objective {
@@ -188,64 +187,6 @@ export function secondsSpent(incidents: readonly Incident[], period: Period, now
 /** When an incident is out of a rolling window; undefined if it's running, or if the window doesn't roll. */
 export const leavesAt = ({ startsAt, endsAt, clocked }: Incident, { from, to, kind }: Period): Ms | undefined =>
   kind === 'calendar' || endsAt === null ? undefined : (clocked ? endsAt : startsAt) + to - from
-
-/** The balance of a budget. `budget`, `spent` and `left` are in seconds. */
-export interface Spending {
-  readonly budget: Ratio
-  readonly spent: Ratio
-  /** Below zero when overspent. */
-  readonly left: Ratio
-  /** Share of the window without trouble. */
-  readonly availability: Ratio
-  readonly met: boolean
-}
-
-/** An SLO in a period, before anything is added up. */
-export interface SloPeriod {
-  readonly slo: SloRow
-  /** The target that applied in that period, in percent. */
-  readonly target: string
-  readonly period: Period
-  /** Events a second, if its budget is in events. */
-  readonly traffic?: Ratio | undefined
-  /** The incidents, sorted by their starts. An incident that isn't logged has the number 0. */
-  readonly incidents: readonly Incident[]
-  readonly clock: Clock
-}
-
-/** What Prometheus has for a period. */
-export interface PrometheusSeries {
-  readonly indicator: Indicator
-  readonly steps: readonly Step[]
-  /** The share of the budget that Sloth or Pyrra says is spent. */
-  readonly recordedFigure?: number | undefined
-}
-
-export interface MeasuredEvents extends PrometheusSeries, Counts {
-  /** The steps without planned work, which `bad` and `total` add up. */
-  readonly counted: readonly Step[]
-  /** The seconds of budget that one failed request spends, or one second of downtime for a gauge. */
-  readonly secondsEach: Ratio
-  /** The gaps in the data, where logged incidents count instead. `estimated` is the seconds that they spent there. */
-  readonly blind: readonly TimeSpan[]
-  readonly estimated: Ratio
-  /** The seconds of budget that a what-if adds or takes off, for incidents without a time of day. */
-  readonly supposed: Ratio
-  readonly coveredRatio: number
-}
-
-export interface SloStatus extends SloPeriod, Spending {
-  /** What Prometheus measured. Only an SLO that is connected has this. */
-  readonly measured?: MeasuredEvents
-}
-
-/** A connected SLO for which Prometheus gave no numbers. */
-export interface UnmeasuredStatus extends SloPeriod {
-  /** Why there are no numbers, as a sentence. */
-  readonly problem: string
-}
-
-export type BudgetStatus = SloStatus | UnmeasuredStatus
 
 /**
  * Works out the balance of a budget.

@@ -1,5 +1,6 @@
 // The words for a measured budget: its numbers, where they come from, what's missing from them, and the working.
 
+import type { TimeSpan } from '../../declarations/domain/prometheus.ts'
 import type { Block } from '../../declarations/reply.ts'
 import {
   aboutShare,
@@ -12,7 +13,6 @@ import {
 } from '../../format/numbers.ts'
 import { div, fromNumber, ratio, sign, toNumber } from '../../math/rational.ts'
 import { isFastBurn } from '../../prometheus/burns.ts'
-import type { TimeSpan } from '../../prometheus/chunks.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { workingBlocks } from '../../replies/working.ts'

@@ -2,6 +2,8 @@
 //
 // Each moment has one source. Where there's data the counters decide, and in a gap a logged incident counts as an estimate.
 
+import type { MeasuredEvents, PrometheusSeries } from '../../declarations/domain/budget.ts'
+import type { Step, TimeSpan } from '../../declarations/domain/prometheus.ts'
 import {
   add,
   complement,
@@ -18,17 +20,14 @@ import {
   ZERO,
 } from '../../math/rational.ts'
 import { type Burn, findBurns } from '../../prometheus/burns.ts'
-import type { TimeSpan } from '../../prometheus/chunks.ts'
 import { NoData } from '../../prometheus/client.ts'
 import type { Indicator } from '../../prometheus/indicator.ts'
-import { overlapOf, type Step, sumOf } from '../../prometheus/steps.ts'
+import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import {
   budgetBalance,
   computeSpending,
-  type MeasuredEvents,
-  type PrometheusSeries,
   type SloPeriod,
   type SloStatus,
   secondsSpent,

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { Spending } from '../../declarations/domain/budget.ts'
 import {
   type Block,
   type Button,
@@ -35,7 +36,6 @@ import {
   periodAt,
   type SloPeriod,
   type SloStatus,
-  type Spending,
   savedAt,
   secondsSpent,
   targetAsRatio,

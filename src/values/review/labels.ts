@@ -1,22 +1,12 @@
 // Finds the lines that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
 
+import type { LineToKeep } from '../../declarations/domain/heard.ts'
 import { matchesInAnyScript, oneLine } from '../../format/text.ts'
 import { withoutTypos } from '../scan/slips.ts'
 import { keywords } from './keywords.ts'
-import { BARE_LABELS, KINDS, kindOfLabel, LABEL, type LineKind } from './kinds.ts'
+import { BARE_LABELS, KINDS, kindOfLabel, LABEL } from './kinds.ts'
 
-export interface LineToKeep {
-  readonly kind: LineKind
-  readonly text: string
-  readonly done?: 0 | 1
-  /** Whom an action is for, and its due day as it was written. */
-  readonly owner?: string | undefined
-  readonly due?: string | undefined
-  /** It's said as a correction, so it takes the place of the last line of its kind. */
-  readonly replaces?: boolean
-  /** Its label is an everyday word or stands among others, so it only counts in a review. */
-  readonly isLoose?: true
-}
+export type { LineToKeep } from '../../declarations/domain/heard.ts'
 
 const KEEP =
   'add(?:ing)?|put|capture|record|log|note|keep|save|write|jot|stick|create|make|take|track|include|mark|file|pop|set|raise'

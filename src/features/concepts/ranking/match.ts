@@ -1,10 +1,10 @@
 // Works out how a query relates to one candidate: which of its words name the entry, and which are left to choose a passage.
 
 import { isShort, unmarkedText } from '../../../content/entry.ts'
+import type { NameInText } from '../../../declarations/domain/library.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { words } from '../../../values/scan/words.ts'
 import { type EntryCandidate, nameStems } from '../candidates.ts'
-import type { NameInText } from '../mentions.ts'
 import { passagesAbout } from '../pairs.ts'
 import type { Passage, Section } from '../passages.ts'
 import { parseQuestion, stemsOf } from '../question.ts'

@@ -1,6 +1,6 @@
 // Begins another review in a direct chat, which is one endless thread. The earlier one is kept, and the two can be joined.
 
-import type { Call, Raw } from '../../../declarations/call.ts'
+import type { Raw } from '../../../declarations/call.ts'
 import { defined, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -18,15 +18,6 @@ import { NO_SUBJECT } from '../record/review.ts'
 import { uncountedLabels } from '../record/waiting.ts'
 import { linesReply } from './save-and-reply.ts'
 import { clearedThread } from './start-over.ts'
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The reviews that the thread has moved on from, each with its day and the call that leads back. */
-    readonly earlier?: readonly { readonly day: string; readonly call: Call }[] | undefined
-    /** When its review was last changed, in epoch milliseconds. Only a direct chat has it. */
-    readonly changedAt?: number | undefined
-  }
-}
 
 /** A subject whose review can't find the rows of an earlier one. */
 export const freshSubject = ({ thread, asker }: Context): Subject => ({

@@ -9,26 +9,9 @@ import { type Button, compact, type Receipt, type Span, text } from '../../../de
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { dayText } from '../../slo/incident-time.ts'
 import { changesBetween, pairedIncidents, type ReviewChange } from '../record/changes.ts'
-import { affectedService, byService, incidentKeys, loggedIncidents, type Snapshot } from '../record/review.ts'
+import { affectedService, byService, incidentKeys, loggedIncidents } from '../record/review.ts'
 import { detectionChange, figureLines, sentences, tagText } from './figure-lines.ts'
 import { isWeighty, linesText, showLinesButton, wordedLines } from './kept-lines.ts'
-
-declare module '../../../declarations/reply.ts' {
-  interface Receipt {
-    readonly before: Snapshot
-    readonly after: Snapshot
-    /** The thread wasn't about these incidents, so the reply has to say which they are. */
-    readonly isDetour: boolean
-    /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
-    readonly lead?: string | undefined
-    /** It stands under a model's answer, so a correction only gives the new figures. */
-    readonly isBrief?: boolean
-    /** What a call has set of the review's facts. These sentences take the place of the incidents' figures. */
-    readonly slots?:
-      | { readonly news: string; readonly cost: string; readonly question: string; readonly buttons?: Part | undefined }
-      | undefined
-  }
-}
 
 /** The first outage of a review has no budget until somebody names a target. */
 function lacksTarget({ before, after }: Receipt): boolean {

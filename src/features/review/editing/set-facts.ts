@@ -51,13 +51,6 @@ import { checkWindow } from './own-window.ts'
 import { editReply } from './save-and-reply.ts'
 import { type ChosenZone, clockForOptions } from './zones.ts'
 
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** A question back here has said that its answer needs a mention. */
-    readonly knowsToMention?: true | undefined
-  }
-}
-
 const OPTIONS = {
   ...SLOT_OPTIONS,
   name: optional(sloName, 'The saved SLO, or else the service. Another name adds one'),

@@ -2,6 +2,7 @@
 
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { HeardTime } from '../../../declarations/domain/heard.ts'
 import { talkText } from '../../../declarations/history.ts'
 import { caveat, note, premise, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply, text } from '../../../declarations/reply.ts'
@@ -15,7 +16,6 @@ import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { RUNNING } from '../facts/slots.ts'
-import type { HeardTime } from '../imports/heard.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import { OF_TIMES, opened } from '../offers/conditions.ts'
@@ -34,13 +34,6 @@ import {
   timeText,
 } from './quotes.ts'
 import { ADD_LINES } from './thread-lines.ts'
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** When the messages were written or last edited that the last figure was given with. */
-    readonly quoted?: readonly number[] | undefined
-  }
-}
 
 /** What `answer.doubts` has for a figure that rests on the thread. */
 const CONDITION = "That's if I've read this thread right."

@@ -2,6 +2,7 @@
 
 import { type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { HeardTime } from '../../../declarations/domain/heard.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { hasExample, quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
@@ -20,7 +21,6 @@ import { targetToPercent } from '../../slo/set.ts'
 import { checkMember } from '../channel/rows.ts'
 import { recordFormSubcommand } from '../editing/record-form.ts'
 import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
-import type { HeardTime } from '../imports/heard.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import { heldOffer, holdOffer, type ImportPreview, keepOffer, reviewHere } from '../imports/preview.ts'
@@ -32,13 +32,6 @@ import type { Copy } from './copy.ts'
 import { destinationOf, findLoggable, logLabel } from './log-buttons.ts'
 import { LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT } from './log-outage.ts'
 import { quotedWords, timeText } from './quotes.ts'
-
-declare module '../imports/preview.ts' {
-  interface ImportPreview {
-    /** The fields of the form behind **Change**. */
-    readonly fields?: readonly Field[]
-  }
-}
 
 /** A menu's label and its description each have this many characters. */
 const LONGEST_OPTION = 75

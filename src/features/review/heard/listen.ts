@@ -1,7 +1,7 @@
 // Reads the thread that a question was asked in, and makes an offer of what its people said. Nothing is stored here.
 
-import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Heard } from '../../../declarations/domain/heard.ts'
 import type { Recent } from '../../../declarations/history.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Phase } from '../../../store/schema.ts'
@@ -11,24 +11,12 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { isUnderReview } from '../facts/plan.ts'
 import type { SlotTexts } from '../facts/slots.ts'
-import type { Heard } from '../imports/heard.ts'
 import { type Item, itemsOf } from '../imports/message-quotes.ts'
 import { readWithModel, roomForItems, sizeForModel } from '../imports/model-reading.ts'
 import { instantText, likeliestOutage, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
 import type { ImportPreview } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** An answer here has rested on what people said to each other, so the thread is known to be about an outage. */
-    readonly wasHeard?: true | undefined
-    /** The call that "keep this review" makes. */
-    readonly keep?: Call | undefined
-    /** The time of the last message that a language model had read when it had the outage counted. */
-    readonly countedAt?: number | undefined
-  }
-}
 
 export interface Findings {
   readonly items: readonly Item[]

@@ -1,5 +1,6 @@
 // Words what an answer from the thread rests on: the times and the share as a question, and who said so.
 
+import type { HeardTime } from '../../../declarations/domain/heard.ts'
 import { compact, link, spans, type Text } from '../../../declarations/reply.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
 import { oneLine, shortened } from '../../../format/text.ts'
@@ -9,7 +10,6 @@ import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { basisText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import type { HeardTime } from '../imports/heard.ts'
 import { type Item, saidAt } from '../imports/message-quotes.ts'
 import { placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'

@@ -19,13 +19,6 @@ import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 import { loadRecentIncidents } from './retro.ts'
 
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** An answer here has said that Nines doesn't see what people write to each other. */
-    readonly knowsUnseen?: true | undefined
-  }
-}
-
 export type Unseen = 'off' | 'top' | 'slow' | 'refused' | 'part' | 'none'
 
 function whyText(why: Unseen, { asker }: Context): string {

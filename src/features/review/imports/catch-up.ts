@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Heard } from '../../../declarations/domain/heard.ts'
 import { cannotRead, type History, MOST_MESSAGES, type ThreadMessage } from '../../../declarations/history.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { needed, optional } from '../../../declarations/option.ts'
@@ -20,7 +21,6 @@ import { withStore } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import type { Heard } from './heard.ts'
 import { itemsOf, splitIntoItems } from './message-quotes.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
@@ -34,15 +34,6 @@ import {
   reviewHere,
 } from './preview.ts'
 import { loadUploadForModel, modelFailed } from './read-file.ts'
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The time at which reading stopped, if the thread was too long or the platform too slow to read it at once. */
-    readonly readUntil?: Ms | undefined
-    /** Where the language model stopped reading an attached transcript. */
-    readonly modelUntil?: Ms | undefined
-  }
-}
 
 /**
  * Loads the messages to read, from a transcript or else from the thread. Throws a Refusal if neither is available.

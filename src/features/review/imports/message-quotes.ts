@@ -1,15 +1,18 @@
 // Splits a thread's messages into quotes that a review could keep, and finds those that need no guess.
 
+import type { Item } from '../../../declarations/domain/heard.ts'
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import { cut } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/review/alert.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
-import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
+import { BULLET, linesToKeep } from '../../../values/review/labels.ts'
 import { LOGGED } from '../../../values/timeline/find.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
+
+export type { Item } from '../../../declarations/domain/heard.ts'
 
 /** Three letters, or one of a script without case, in which a whole word may be shorter. */
 const WORD = /\p{L}{3}|\p{Lo}/u
@@ -26,15 +29,8 @@ export interface SuggestedLine extends ThreadMessage {
   /** An action's owner, day, ticket and state, if they were read already. Without this, they're read from the text. */
   readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
   readonly isTicked: boolean
-}
-
-/** A message, or one of its lines if it has several that stand by themselves. A part of a document has no author. */
-export interface Item extends ThreadMessage {
-  readonly label?: LineToKeep | undefined
-  /** A program wrote it, or it has too many lines for a person's list. */
-  readonly isLog?: true
-  /** All of an app's message, of which `text` has the gist. */
-  readonly body?: string
+  /** A language model has worded it, so it's no quote of its author. */
+  readonly isWorded?: boolean
 }
 
 const LONGEST_QUOTE = 900

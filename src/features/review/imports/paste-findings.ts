@@ -1,9 +1,10 @@
 // Picks the cause, the fix and the actions out of a paste whose lines have no labels.
 
 import type { Context } from '../../../declarations/context.ts'
+import type { Statement } from '../../../declarations/domain/heard.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { type LineKind, SUSPECTS } from '../../../values/review/kinds.ts'
-import { type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
+import { linesToKeep } from '../../../values/review/labels.ts'
 import { words } from '../../../values/scan/words.ts'
 import { cuesOf } from '../../../values/timeline/cues.ts'
 import { readLines } from '../../../values/timeline/lines.ts'
@@ -11,17 +12,6 @@ import { lineToDrafts } from '../editing/timed-line.ts'
 import type { LineDraft } from '../record/edits.ts'
 import { sharedWords } from '../timeline/events.ts'
 import type { Paste, Plan } from './paste-times.ts'
-
-export interface Statement extends LineToKeep {
-  readonly isSure: boolean
-}
-
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** What the tagger finds in one line of a paste. The bot hands it in, since no feature imports the reader. */
-    readonly statementsIn?: (line: string) => readonly Statement[]
-  }
-}
 
 interface Finding extends Statement {
   readonly line: string

@@ -1,6 +1,7 @@
 // Turns what the picker has found in a thread into an offer: the outage for the review's gaps, its lines, and the SLO that it's on.
 
 import type { Context } from '../../../declarations/context.ts'
+import type { Heard, HeardLine } from '../../../declarations/domain/heard.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
@@ -11,7 +12,6 @@ import { toldOutageOf } from '../facts/plan.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
-import type { Heard, HeardLine } from './heard.ts'
 import { exactProposals, type Item, itemToProposal, type SuggestedLine } from './message-quotes.ts'
 import type { IncidentFact } from './stated-facts.ts'
 

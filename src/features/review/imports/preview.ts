@@ -46,20 +46,6 @@ import type { SuggestedLine } from './message-quotes.ts'
 import type { Scope } from './picked.ts'
 import { factsToSteps, type IncidentFact } from './stated-facts.ts'
 
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The time of the last message whose proposals people have decided on, in epoch milliseconds. */
-    readonly caughtUp?: Ms | undefined
-  }
-}
-
-declare module './message-quotes.ts' {
-  interface SuggestedLine {
-    /** A language model has worded it, so it's no quote of its author. */
-    readonly isWorded?: boolean
-  }
-}
-
 export const catchUpAnswer = z.strictObject({
   type: z.literal('catch-up'),
   read: z.number(),
@@ -94,6 +80,8 @@ export interface ImportPreview {
   /** The stored document that it's from, so that it's deleted with it. */
   readonly kept?: string | undefined
   readonly scope?: Scope
+  /** The fields of the form behind **Change**. */
+  readonly fields?: readonly Field[]
 }
 
 /** The names of the form's groups of checkboxes. The smallest platform's form fits five groups of ten. */

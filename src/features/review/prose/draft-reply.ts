@@ -7,6 +7,7 @@ import type { Written } from '../../../declarations/model.ts'
 import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { namesOf } from '../../../declarations/people.ts'
 import { type Block, type Button, buttons, compact, heading, type Reply, text } from '../../../declarations/reply.ts'
+import type { LastDraft } from '../../../declarations/thread.ts'
 import { mentionsIn, replaceMentions } from '../../../format/mentions.ts'
 import { listText } from '../../../format/text.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
@@ -26,19 +27,6 @@ import { buildReviewAnswer } from '../views/summary.ts'
 import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { shorterWish } from './wishes.ts'
-
-export interface LastDraft {
-  readonly reader: string
-  readonly wishes: readonly string[]
-  readonly words: number
-}
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The last draft, for a follow-up such as "shorter". */
-    readonly drafted?: LastDraft | undefined
-  }
-}
 
 const BLOG = 'blog'
 

@@ -8,6 +8,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { opensConversation } from '../../../declarations/team-thread.ts'
+import type { LastDraft } from '../../../declarations/thread.ts'
 import { mentionsIn } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -36,15 +37,8 @@ import { loadPostmortem } from '../views/postmortem.ts'
 import { costSection } from '../views/postmortem-parts.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
 import { assumedText } from '../wording/caveats.ts'
-import { answerFor, asDraft, draftReply, isPrivateFor, type LastDraft, type Order, wantsStory } from './draft-reply.ts'
+import { answerFor, asDraft, draftReply, isPrivateFor, type Order, wantsStory } from './draft-reply.ts'
 import { LONGEST_WISH, printWishes, wishKind, withWish, wordsOf } from './wishes.ts'
-
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** The thread's review as the built-in reader takes it. A model doesn't see that, and it only gives a draft its JSON fields. */
-    readonly guessedReview?: Review | undefined
-  }
-}
 
 const readerName = plainText('reader', 80, SET_EXAMPLE)
 const reader: ValueKind<string> = {

@@ -3,6 +3,7 @@
 import type { Entry } from '../../../content/entry.ts'
 import { allOf, type Call, conceptCall, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Counted } from '../../../declarations/domain/pending.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { quoted } from '../../../declarations/refusal.ts'
@@ -20,35 +21,10 @@ import {
   threadAfterCiting,
   withVersions,
 } from '../../documents/citations.ts'
-import type { Count } from '../../slo/pending/impact.ts'
 import type { Which } from '../record/find.ts'
-import type { Review } from '../record/review.ts'
 import { proposalBlocks } from './proposal-text.ts'
 
-/** The thread's review as it's stored, and with the outage that a lookup has counted. */
-export interface Counted {
-  readonly record: Review
-  readonly review: Review
-  /** The two differ. */
-  readonly hasNews: boolean
-  /** The lookup has put a stored outage on an SLO or a target, which `record` has already. */
-  readonly isMoved: boolean
-  /** What each lookup gave, as far as it has a day or a time. */
-  readonly counts: readonly Count[]
-}
-
-declare module '../../../declarations/reply.ts' {
-  interface Reply {
-    readonly counted?: Counted | undefined
-  }
-}
-
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** What the model's earlier lookups for this text have counted. */
-    readonly counted?: Counted | undefined
-  }
-}
+export type { Counted } from '../../../declarations/domain/pending.ts'
 
 export const countedFor = ({ lookups }: Written): Counted | undefined =>
   lookups.findLast(({ counted }) => counted)?.counted

@@ -1,19 +1,11 @@
 // slo why: gives the reason for the thread's last verdict, which is the budget and what has spent it.
 
-import type { Call } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { incidentText } from '../../slo/incident.ts'
-
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The call of the last answer, if that was about a budget. Any other answer clears it. */
-    readonly verdict?: Call | undefined
-  }
-}
 
 const MOST_NAMED = 3
 

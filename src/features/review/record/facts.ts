@@ -3,7 +3,7 @@
 // Facts are kept as they were told: "4:10" has no day and no half of the day until `placeFacts` works them out. So the order in which
 // they arrive doesn't matter, and a corrected day moves everything.
 
-import type { Raw } from '../../../declarations/call.ts'
+import type { ClockMoment, Facts, Moment, Share, Slot, Spell } from '../../../declarations/domain/review.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -17,62 +17,14 @@ import { isShareOpen } from '../../slo/assumptions.ts'
 import { incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { splitIntoPhases, withPhases } from '../../slo/phases.ts'
 
-/** An instant, a time on the clock in minutes since midnight, or so many seconds after the start. */
-export type Moment = { readonly at: Ms } | ClockMoment | { readonly after: number }
-
-export interface ClockMoment {
-  readonly minutes: number
-  readonly mayBePm?: boolean | undefined
-  readonly zone?: string | undefined
-  /** 'YYYY-MM-DD', if it was told with a day of its own. */
-  readonly day?: string | undefined
-}
-
-export type Share = Pick<Outage, 'percent' | 'of'>
-
-/** A time without a recovery in it. Any two of its values give the third. */
-export interface Spell {
-  readonly start?: Moment | undefined
-  readonly end?: Moment | undefined
-  readonly seconds?: number | undefined
-}
-
-export const SLOTS = ['day', 'start', 'end', 'length', 'share', 'detected', 'relapse', 'since', 'name'] as const
-export type Slot = (typeof SLOTS)[number]
-
-export interface Facts extends Spell {
-  /** When the first time was told. Without a day, the outage is the latest that fits before then. */
-  readonly toldAt: Ms
-  /** When the outage first had both its ends, unless it was followed live. It was over by then. */
-  readonly overBy?: Ms | undefined
-  /** The zone of the times that name none. */
-  readonly zone: string
-  readonly day?: string | undefined
-  readonly part?: DayPart | undefined
-  readonly share?: Share | undefined
-  readonly detected?: Moment | undefined
-  /** The last spell hasn't ended. Without this, a missing end is only unknown. */
-  readonly isRunning?: boolean | undefined
-  readonly relapses?: readonly Spell[] | undefined
-  /** Changes of the share. Each lasts until the next one, or until its spell ends. */
-  readonly shifts?: readonly { readonly since?: Moment | undefined; readonly share: Share }[] | undefined
-  /** The slots whose value nobody has stated. A `derived` one follows from words such as "it's back", and an `assumed` one is a guess. */
-  readonly origins?: Partial<Record<Slot, 'derived' | 'assumed' | undefined>> | undefined
-  /** The slots whose value came with a word such as "about". An exact one replaces it without a question. */
-  readonly rough?: readonly Slot[] | undefined
-  /** Values that don't count but may belong here, each as the arguments of `slo facts` that would make it count. */
-  readonly doubts?: readonly Raw[] | undefined
-  /** These wait here until there's an incident to hold them. */
-  readonly failed?: string | undefined
-  readonly severity?: string | undefined
-  /** The service's usual traffic, by which a target that isn't saved counts events. */
-  readonly traffic?: string | undefined
-  /** The failed events of the sum that gave that traffic. They have no day, so they're only named. */
-  readonly failedBefore?: number | undefined
-  readonly asked?: readonly Slot[] | undefined
-  /** The slot that was set last, which "no, 14:10" corrects. */
-  readonly last?: Slot | undefined
-}
+export {
+  type Facts,
+  type Moment,
+  type Share,
+  SLOTS,
+  type Slot,
+  type Spell,
+} from '../../../declarations/domain/review.ts'
 
 const MINUTE_MS = 60_000
 const HALF_DAY = 720

@@ -31,7 +31,6 @@ import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { findSubjectSlo } from '../../slo/pending/channel-list.ts'
-import type { PendingImpact } from '../../slo/pending/impact.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import {
   distanceTo,
@@ -42,17 +41,6 @@ import {
   withNextService,
 } from './review.ts'
 import { unconfirmedLabels } from './waiting.ts'
-
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** The thread's review with what was heard there. It takes the record's place while one question is answered. */
-    readonly heardReview?: Review
-    /** What the thread's later messages put in doubt, or false if they've just been read and don't. */
-    readonly talkDoubt?: PendingImpact | false
-    /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */
-    readonly mayReport?: boolean | undefined
-  }
-}
 
 export const isShown = (line: NewLine, asker: Asker): boolean => !line.removed && mayRead(audienceOf(asker), line)
 

@@ -1,81 +1,24 @@
-// The record of a review: one value, whether its incidents are logged or not. Every figure and view is a function of it.
+// Reads the parts of a review's record, such as its services. The record is declared in src/declarations/domain/review.ts.
 //
 // `load.ts` reads the record, `edits.ts` changes it, `changes.ts` describes the changes, and `save.ts` stores them.
 
-import type { Outage } from '../../../declarations/outage.ts'
+import type { Review, ReviewedIncident, Service } from '../../../declarations/domain/review.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { Clock } from '../../../declarations/values.ts'
 import type { DocumentLink } from '../../../store/documents.ts'
-import type { IncidentKey, ReviewKey } from '../../../store/reviews.ts'
-import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
+import type { IncidentKey } from '../../../store/reviews.ts'
+import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
 import { nameKey } from '../../../values/slo-names.ts'
-import type { Facts } from './facts.ts'
 
-/** The service that an incident affected. */
-export interface Service {
-  /** The service's name, which is empty if nobody has given one. */
-  readonly name: string
-  readonly slo?: SloRow | undefined
-  /** The target in percent, if no SLO is saved. */
-  readonly target?: string | undefined
-}
-
-export interface ReviewedIncident extends Incident {
-  /** Identifies the incident in an edit. It's negative if the incident isn't logged. */
-  readonly id: number
-  /** The service that the incident affected. It's undefined for the review's first service, which the subject names. */
-  readonly service?: Service | undefined
-  /**
-   * The time of detection that somebody set, or null if they said that nobody knows. Use `detectedAt` to take the
-   * timeline into account too.
-   */
-  readonly detected?: Ms | null | undefined
-  /** An unlogged incident's phases, in the form in which people described them. */
-  readonly reported?: readonly Outage[] | undefined
-}
-
-/** The fields that a review has only once. Each is declared in `fields.ts`. */
-export interface ReviewFields {
-  readonly title?: string | null | undefined
-  /** The time zone that somebody chose for the review. */
-  readonly zone?: string | null | undefined
-  /** The name of the affected service, if that service has no saved SLO. */
-  readonly service?: string | null | undefined
-  /** The target in percent, if no SLO is saved. */
-  readonly target?: string | null | undefined
-}
-
-export type ServiceFacts = Facts & { readonly service: string }
-
-export interface Review extends ReviewFields {
-  readonly key: ReviewKey
-  /** What the thread stores to find this review again. */
-  readonly subject: Subject
-  readonly slo: SloRow | undefined
-  /** The incidents, sorted by start. An incident that isn't logged has the number 0. */
-  readonly incidents: readonly ReviewedIncident[]
-  /** What people have told of each service's outage. The first service's key is empty. Use `toldOutageOf`, which checks them against the incidents. */
-  readonly facts?: readonly ServiceFacts[] | undefined
-  /** The lines that this channel may read, the oldest first. */
-  readonly lines: readonly ReviewLine[]
-  /** Its outage is just being reported, so a logged incident at the same time doesn't take its place yet. */
-  readonly isReport?: boolean | undefined
-  /** Its outages are those of a sum, and have no rows yet. The first edit stores them. */
-  readonly isUnsaved?: boolean | undefined
-  /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */
-  readonly waiting: readonly string[]
-  /** In a copy with what was overheard: the ids of the causes, fixes and actions that nobody has labelled or kept. */
-  readonly guessed?: readonly number[]
-  /** In such a copy: nobody has told or kept its start, or its end. */
-  readonly hasGuessedTimes?: boolean
-  /** The current time, and the zone that the review is shown in. */
-  readonly clock: Clock
-}
-
-/** The parts of a review that are compared to describe a change. */
-export type Snapshot = Omit<Review, 'waiting'>
+export type {
+  Review,
+  ReviewedIncident,
+  ReviewFields,
+  Service,
+  ServiceFacts,
+  Snapshot,
+} from '../../../declarations/domain/review.ts'
 
 export const NO_SUBJECT: Subject = { incidents: [], told: [] }
 

@@ -22,13 +22,6 @@ import { threadReview } from '../record/load.ts'
 import { type UnloggedMatch, unloggedNaming } from './search-unlogged.ts'
 import { incidentsNaming, isInScope, type Similar } from './similar.ts'
 
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** The first names, and the links to runbooks, of the alert that was looked up here. They're a stranger's words, so no translation gets them. */
-    readonly alert?: string | undefined
-  }
-}
-
 export interface AlertHistory {
   /** The names that were looked for. */
   readonly names: readonly string[]

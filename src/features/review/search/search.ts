@@ -232,11 +232,12 @@ export async function searchInThread(words: string, corpus: Corpus, context: Con
   return searchHistory(`${words} ${reviewQuery(review, context)}`, { ...scope, except: review }, context)
 }
 
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** What this turn's offers have found, by the words, so that the answer needn't search again. */
-    readonly searches: Map<string, HistoryMatches>
-  }
+const searchesByTurn = new WeakMap<Context['turnKey'], Map<string, HistoryMatches>>()
+
+/** Keeps what an offer has found for these words, so that the answer in the same turn needn't search again. */
+export function cacheSearch(words: string, found: HistoryMatches, { turnKey }: Context): void {
+  const searches = searchesByTurn.get(turnKey) ?? new Map<string, HistoryMatches>()
+  searchesByTurn.set(turnKey, searches.set(words, found))
 }
 
 /** Undefined if the words aren't an alert's, or are only a link that leads to no document. */
@@ -256,7 +257,8 @@ async function replyToAlert(words: string, context: Context): Promise<Reply | un
 export async function searchReply(words: string, shows: 'best' | 'all', context: Context): Promise<Reply> {
   const ofAlert = shows === 'best' && (await replyToAlert(words, context))
   if (ofAlert) return ofAlert
-  const found = context.searches.get(words) ?? (await searchInThread(words, await loadCorpus(context), context))
+  const cached = searchesByTurn.get(context.turnKey)?.get(words)
+  const found = cached ?? (await searchInThread(words, await loadCorpus(context), context))
   const hasIncidents = found.incidents.length > 0
   const clock = hasIncidents ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' }
   const { incidents, documents } = foundToJson(found, clock)

@@ -3,24 +3,10 @@
 // A model may use whatever it has seen without naming it, so all that it has seen counts.
 
 import type { Context } from '../../../declarations/context.ts'
+import type { Seen } from '../../../declarations/generic/model.ts'
 import type { Document } from '../../documents/document.ts'
 import { documentIn, loadCorpus, readableFolder, readableRows } from '../../documents/readable.ts'
 import { incidentKeys, type Review } from '../record/review.ts'
-
-/** What a model has been shown of the team's history. */
-export interface Seen {
-  /** Their ids. */
-  readonly documents: readonly string[]
-  readonly reviews: readonly Review[]
-  /** It has made a call whose result may quote any review of the channel. */
-  readonly hasLookedUpReviews: boolean
-}
-
-declare module '../../../declarations/model.ts' {
-  interface Written {
-    readonly seen: Seen
-  }
-}
 
 const lettersOf = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
 

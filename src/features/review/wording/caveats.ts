@@ -7,13 +7,6 @@ import { listText } from '../../../format/text.ts'
 import type { Which } from '../record/find.ts'
 import { hasOutage, loggedIncidents, type Review } from '../record/review.ts'
 
-declare module '../../../declarations/thread.ts' {
-  interface Thread {
-    /** An answer here has said that a language model could answer open questions. */
-    readonly knowsOfModel?: true | undefined
-  }
-}
-
 /** Adds to "I can't answer that" that a language model could, once in a thread. */
 export function withModelHint(reply: Reply, { model, thread }: Context): Reply {
   if (model || thread.knowsOfModel) return reply

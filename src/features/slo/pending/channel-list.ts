@@ -17,13 +17,6 @@ import { periodAt } from '../ledger.ts'
 import { isAlike } from '../log-incident.ts'
 import { hasReview, isAccountedFor, isInPeriod, isOnSlo, type Listing, type UnloggedOutage } from './impact.ts'
 
-declare module '../../../declarations/context.ts' {
-  interface Context {
-    /** A draft for outsiders only gets the review that it's about. */
-    readonly hidesOtherReviews?: boolean | undefined
-  }
-}
-
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
 export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
   const { slo, service, target } = subject

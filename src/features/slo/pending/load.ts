@@ -10,13 +10,6 @@ import { loadChannelList } from './channel-list.ts'
 import { hasReview, type PendingImpact, type UnloggedOutage } from './impact.ts'
 import { type AssessOptions, assessBudget } from './verdict.ts'
 
-declare module '../../../declarations/command.ts' {
-  interface Command {
-    /** Finds what is pending in the asker's own thread. */
-    findPending?(context: Context, isOfLedger: boolean): Promise<PendingImpact[]>
-  }
-}
-
 /**
  * What is left of an earlier count once the outage has been counted again. A new phase replaces those that it overlaps, and anything
  * without a time of day goes by its day.

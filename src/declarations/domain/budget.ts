@@ -1,0 +1,75 @@
+// The state of an SLO's error budget in a period. src/features/slo/ledger.ts works it out.
+
+import type { Ratio } from '../../math/rational.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import type { Clock } from '../values.ts'
+import type { Counts, Indicator, Step, TimeSpan } from './prometheus.ts'
+
+export type BudgetStatus = SloStatus | UnmeasuredStatus
+
+export interface SloStatus extends SloPeriod, Spending {
+  /** What Prometheus measured. Only an SLO that is connected has this. */
+  readonly measured?: MeasuredEvents
+}
+
+/** An SLO in a period, before anything is added up. */
+export interface SloPeriod {
+  readonly slo: SloRow
+  /** The target that applied in that period, in percent. */
+  readonly target: string
+  readonly period: Period
+  /** Events a second, if its budget is in events. */
+  readonly traffic?: Ratio | undefined
+  /** The incidents, sorted by their starts. An incident that isn't logged has the number 0. */
+  readonly incidents: readonly Incident[]
+  readonly clock: Clock
+}
+
+export interface Period {
+  readonly from: Ms
+  readonly to: Ms
+  readonly kind: 'rolling' | 'calendar'
+  /** "over 30 days", "in November 2026" */
+  readonly text: string
+  /** "November 2026", if it's one or more named periods of the calendar. */
+  readonly name?: string
+}
+
+/** The balance of a budget. `budget`, `spent` and `left` are in seconds. */
+export interface Spending {
+  readonly budget: Ratio
+  readonly spent: Ratio
+  /** Below zero when overspent. */
+  readonly left: Ratio
+  /** Share of the window without trouble. */
+  readonly availability: Ratio
+  readonly met: boolean
+}
+
+export interface MeasuredEvents extends PrometheusSeries, Counts {
+  /** The steps without planned work, which `bad` and `total` add up. */
+  readonly counted: readonly Step[]
+  /** The seconds of budget that one failed request spends, or one second of downtime for a gauge. */
+  readonly secondsEach: Ratio
+  /** The gaps in the data, where logged incidents count instead. `estimated` is the seconds that they spent there. */
+  readonly blind: readonly TimeSpan[]
+  readonly estimated: Ratio
+  /** The seconds of budget that a what-if adds or takes off, for incidents without a time of day. */
+  readonly supposed: Ratio
+  readonly coveredRatio: number
+}
+
+/** What Prometheus has for a period. */
+export interface PrometheusSeries {
+  readonly indicator: Indicator
+  readonly steps: readonly Step[]
+  /** The share of the budget that Sloth or Pyrra says is spent. */
+  readonly recordedFigure?: number | undefined
+}
+
+/** A connected SLO for which Prometheus gave no numbers. */
+export interface UnmeasuredStatus extends SloPeriod {
+  /** Why there are no numbers, as a sentence. */
+  readonly problem: string
+}

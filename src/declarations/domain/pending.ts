@@ -1,0 +1,100 @@
+// What isn't logged but may have spent budget. src/features/slo/pending/ finds and counts it.
+
+import type { Ms, PendingKind, Phase, SloRow } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import type { Call, Raw } from '../call.ts'
+import type { Outage } from '../outage.ts'
+import type { Subject } from '../thread.ts'
+import type { Review } from './review.ts'
+
+/** The thread's review as it's stored, and with the outage that a lookup has counted. */
+export interface Counted {
+  readonly record: Review
+  readonly review: Review
+  /** The two differ. */
+  readonly hasNews: boolean
+  /** The lookup has put a stored outage on an SLO or a target, which `record` has already. */
+  readonly isMoved: boolean
+  /** What each lookup gave, as far as it has a day or a time. */
+  readonly counts: readonly Count[]
+}
+
+/** What a language model has had counted on one SLO. */
+export interface Count {
+  readonly slo: SloRow | undefined
+  /** The model has named that SLO, so it isn't just the only one in sight. */
+  readonly isNamed?: boolean
+  /** It's no relapse of an earlier count. */
+  readonly isApart?: boolean
+  readonly incidents: readonly Incident[]
+  /** The start of a further phase whose end nobody knows. */
+  readonly openStart?: Ms | undefined
+  /** It takes the place of all that this thread has counted, and not only of the phases that it overlaps. */
+  readonly replacesAll?: boolean
+}
+
+/** Anything that may have spent budget and isn't logged, such as an unconfirmed outage, a correction or a relapse. */
+export interface PendingImpact
+  extends Pick<Listing, 'seenAt' | 'besides' | 'during' | 'replaces' | 'open' | 'isPartial'> {
+  readonly kind: PendingKind
+  /** Without one, it may be on any. */
+  readonly slo?: SloRow | undefined
+  readonly startsAt: Ms
+  /** Its size. Without one, it may have cost anything. */
+  readonly incident?: Incident | undefined
+  /** Why only the worst figure counts an outage, and not the likely one. */
+  readonly doubt?: string | undefined
+  /** It was taken for another incident, or somebody has said that it's none of the others. */
+  readonly isJoined?: boolean | undefined
+  readonly isApart?: boolean | undefined
+  /** Words that follow "That depends on", if its kind doesn't say enough. */
+  readonly what?: string | undefined
+  /** The call that says that the record is right as it is. */
+  readonly settle?: Call | undefined
+}
+
+/** The JSON of a row of the channel's list. Earlier releases wrote these fields too, so none may be renamed. */
+export interface Listing {
+  readonly subject: Subject
+  readonly zone: string
+  /** When it began, if it has no outage that says so. */
+  readonly about?: Ms | undefined
+  /** The last sign of it. A dismissal doesn't cover a later one. */
+  readonly seenAt?: Ms | undefined
+  readonly isDirect?: boolean
+  /** The address of a message in its thread. */
+  readonly link?: string | undefined
+  /** The thread that first told of it, as the platform's id and as a conversation. */
+  readonly origin?: { readonly room: string; readonly thread: string } | undefined
+  /** The starts of the incidents that were logged around its day before it was found. It's none of those. */
+  readonly besides?: readonly Ms[] | undefined
+  /** Roughly when it was. Any incident in that time accounts for it. */
+  readonly during?: { readonly from: Ms; readonly to: Ms } | undefined
+  /** Its figures, unless it's a review, which has rows for those. */
+  readonly reported?: readonly Outage[] | undefined
+  /** The starts of the incidents that those figures would replace. */
+  readonly replaces?: readonly Ms[] | undefined
+  /** It changes a known outage, or adds a part whose times nobody has given. */
+  readonly open?: 'correction' | 'part' | undefined
+  /** A row for several things, which may be on several SLOs, has what differs between them here. */
+  readonly parts?: readonly Partial<Listing>[] | undefined
+  /** The SLO that its channel is named after. Only that SLO's channel may learn of this. */
+  readonly namesake?: string | undefined
+  /** What its report names in place of an SLO, such as "GitHub", until somebody says whether that counts. */
+  readonly stranger?: string | undefined
+  /** Its thread has gone on with another incident, which was only assumed to be the same. */
+  readonly joined?: {
+    /** The review of that incident. */
+    readonly review: string
+    /** The options of the call that parts the two. */
+    readonly apart: Raw
+    /** What that incident was before this report corrected it. It's the one that a budget would miss. */
+    readonly replaced?: readonly Outage[] | undefined
+  }
+  /** People have told of more than its outage has, such as a relapse, but not the times. */
+  readonly isPartial?: true | undefined
+  /** The phases of a review that "Don't count it" was pressed for. Without them, it holds for all. */
+  readonly dismissed?: readonly Phase[] | undefined
+  /** Its outage was removed, and only its lines are left. */
+  readonly isWithdrawn?: boolean | undefined
+}
