@@ -60,7 +60,7 @@ export interface HeardTime {
   readonly chance: number
 }
 
-export interface HeardShare {
+interface HeardShare {
   readonly percent: number
   /** Missing for "everybody", if nobody has said so. */
   readonly source?: Item | undefined

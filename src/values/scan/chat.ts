@@ -11,7 +11,7 @@ import { findTimes } from './chat-times.ts'
 import { type ChatValue, maskRanges } from './chat-words.ts'
 import { matchesOf } from './patterns.ts'
 
-export type { ChatValue, DayPart } from './chat-words.ts'
+export type { ChatValue } from './chat-words.ts'
 
 /** Links, mentions, emoji and long IDs hold no values. */
 const OPAQUE = /https?:\/\/\S+|<[@#!][^\s<>]+>|(?<!\S):[\w+-]+:(?!\w)|[\w.,]{40,}/g
