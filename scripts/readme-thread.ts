@@ -10,21 +10,13 @@ import { text } from 'node:stream/consumers'
 import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
 import { forChat } from '../src/bot/deliver/calm.ts'
-import { addDemoThread, demoConfig, QUESTION, TALK } from '../src/cli/demo-team.ts'
+import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/cli/demo-team.ts'
 import { open, readEnvironment } from '../src/cli/open.ts'
 import type { Reply } from '../src/declarations/reply.ts'
 import type { Said } from './thread-picture.ts'
 
 const RECORDING = new URL('readme-replies.json', import.meta.url)
-const ASKED = { ...QUESTION, text: 'can we still ship wallets tonight? and have we had this before?' }
-
-/** What only the channel knows, from seventeen days earlier. */
-const HISTORY = [
-  '/slo policy Below 25% of the budget left, only fixes ship.',
-  '/slo log payments 10:00-10:22',
-  '/slo note cause: a config push set the bank timeout too low',
-  '/slo note action: reject timeouts under 2s in CI owner=Raj due=2026-11-13',
-]
+const ASKED = { ...MENTIONS[0], text: 'can we still ship wallets tonight? and have we had this before?' }
 
 type Completer = (request: string) => Promise<string>
 
@@ -54,8 +46,6 @@ export async function playThread(complete = replay()): Promise<(Said | Reply)[]>
   const now = Temporal.ZonedDateTime.from(`2026-11-20T${ASKED.time}[UTC]`)
   const asker = { ...operator(now.toInstant()), zone: async () => 'UTC' }
   const thread = await addDemoThread(bot, asker, now)
-  const earlier = { now: now.subtract({ days: 17 }).toInstant(), conversation: { id: 'earlier' } }
-  for (const say of HISTORY) await bot.answer({ say }, { ...asker, ...thread, ...earlier })
   const answer = forChat(await bot.answer({ say: ASKED.text }, { ...asker, ...thread }))
   await parts.close()
   server.close().closeAllConnections()

@@ -51,14 +51,14 @@ export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
 
 /**
  * Runs the prompt until "exit", or until the input has ended and all its lines are answered. Resolves to the number of lines. Without a terminal as
- * input there is no greeting and no prompt.
+ * input there is no prompt, and no greeting unless one is given.
  */
 export async function runPrompt(
   bot: Bot,
   input: NodeJS.ReadStream,
   output: NodeJS.WriteStream,
   outbox: Outbox,
-  greeting = usualGreeting(bot),
+  greeting = input.isTTY ? usualGreeting(bot) : [],
 ): Promise<number> {
   const terminal = terminalOf(output)
   const prompt = terminal.colour ? '\u001b[1mnines>\u001b[0m ' : 'nines> '
@@ -167,7 +167,7 @@ export async function runPrompt(
     const typed = await askFor({ ...field, value: '' })
     if (typed?.trim()) await submit(form, { ...values, [field.name]: typedValue(field, typed) })
   }
-  if (input.isTTY) say([...greeting, textBlock(KEYS)])
+  if (greeting.length > 0) say([...greeting, textBlock(KEYS)])
   let busy = false
   outbox.onPost(() => {
     if (!busy && showPosts()) promptWith(prompt)

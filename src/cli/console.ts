@@ -135,17 +135,13 @@ interface Beginning {
 
 const greet = async (bot: Bot, parts: Parts): Promise<Beginning> => ({
   bot,
-  greeting: usualGreeting(bot, process.stdin.isTTY && (await ifAnswered(isResumed(parts)))),
+  greeting: process.stdin.isTTY ? usualGreeting(bot, await ifAnswered(isResumed(parts))) : [],
 })
 
 export async function openDemo(): Promise<number> {
   async function begin(bot: Bot, { store }: Parts): Promise<Beginning> {
     await store()
-    const demo = await beginDemo(bot, operator(Temporal.Now.instant()))
-    // The prompt only greets a terminal, but the demo makes no sense without this.
-    if (!process.stdin.isTTY)
-      process.stdout.write(`${plainReply({ blocks: demo.greeting, answer: { type: 'help' } })}\n`)
-    return demo
+    return beginDemo(bot, operator(Temporal.Now.instant()))
   }
   await prompt(demoConfig(), { ticks: true, begin })
   return 0

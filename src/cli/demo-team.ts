@@ -19,11 +19,19 @@ export const TALK = [
   { time: '14:41', name: 'Raj', text: 'charges are going through again' },
 ] as const
 
-/** The first message there that mentions Nines. */
-export const QUESTION = { time: '14:50', name: 'Mia', text: 'what did that cost us?' } as const
+/** What Mia then asks Nines. The last leaves a question open, so the visitor's first "yes" logs the outage. */
+export const MENTIONS = [
+  { time: '14:50', name: 'Mia', text: 'have we had this before?' },
+  { time: '14:51', name: 'Mia', text: 'log it' },
+] as const
 
-/** What else to ask in that thread. */
-export const THREAD_SUGGESTIONS = ['can we deploy?', 'what was the cause?', 'write the postmortem']
+/** What to try in that thread, for each of Nines' jobs. */
+export const JOBS = {
+  Review: ['what was the cause?', 'write the postmortem'],
+  Budget: ['what did that cost us?', 'can we deploy?', '/budget 99.9 30d 47m'],
+  Terms: ['/concept cap', 'what is a circuit breaker?'],
+  Quiz: ['quiz me'],
+}
 
 /** For the direct chat. Each works by itself, and in any order. */
 export const SUGGESTIONS = [
@@ -32,7 +40,6 @@ export const SUGGESTIONS = [
   'have we seen "too many clients already" before?',
   '[FIRING:1] CheckoutErrorsHigh (checkout critical) what do I do?',
   'which actions are overdue?',
-  'quiz me',
 ]
 
 /** How a review of one's own may begin. */
@@ -75,16 +82,39 @@ const HISTORY = [
   },
 ]
 
-/** Types the team's history into an empty bot. Its days count back from the asker's, so the demo is the same on any date. */
-export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
-  const evening = asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC').withPlainTime('18:00')
-  for (const { daysAgo, lines } of HISTORY) {
-    const then = { now: evening.subtract({ days: daysAgo }).toInstant(), conversation: { id: `demo-${daysAgo}` } }
+/** The same for the thread's channel, counted back from the day of its outage. */
+const CHANNEL_HISTORY = [
+  { daysAgo: 60, lines: ['/slo set payments 99.9 30d', '/slo policy Below 25% of the budget left, only fixes ship.'] },
+  {
+    daysAgo: 17,
+    lines: [
+      '/slo log payments 10:00-10:22',
+      '/slo note cause: a config push set the bank timeout too low',
+      '/slo note action: reject timeouts under 2s in CI owner=Raj due="in 10 days"',
+    ],
+  },
+]
+
+/** Days count back from `day`, so the demo is the same on any date. */
+async function typeHistory(
+  bot: Bot,
+  asker: Asker,
+  history: typeof HISTORY,
+  day: Temporal.ZonedDateTime,
+): Promise<void> {
+  for (const { daysAgo, lines } of history) {
+    const now = day.withPlainTime('18:00').subtract({ days: daysAgo }).toInstant()
+    const conversation = { id: `demo-${asker.place}-${daysAgo}` }
     for (const say of lines) {
-      const { writes } = await bot.answer({ say }, { ...asker, ...then })
+      const { writes } = await bot.answer({ say }, { ...asker, now, conversation })
       if (!writes) throw new Error(`The demo's line wasn't saved: ${say}`)
     }
   }
+}
+
+/** Types the direct chat's history into an empty bot. */
+export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
+  await typeHistory(bot, asker, HISTORY, asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC'))
 }
 
 /**
@@ -93,8 +123,7 @@ export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
  */
 export async function addDemoThread(bot: Bot, asker: Asker, day: Temporal.ZonedDateTime): Promise<Partial<Asker>> {
   const channel = { place: 'payments', direct: false }
-  const earlier = { now: day.subtract({ days: 60 }).toInstant(), conversation: { id: 'demo-slo' } }
-  await bot.answer({ say: '/slo set payments 99.9 30d' }, { ...asker, ...channel, ...earlier })
+  await typeHistory(bot, { ...asker, ...channel }, CHANNEL_HISTORY, day)
   const messages = TALK.map(({ time, name, text }) => ({
     author: mention(name),
     text,

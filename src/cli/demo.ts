@@ -1,9 +1,19 @@
-// How the demo goes: it opens in a team's thread with Nines' answer there, and `/new` leaves that for a direct chat.
+// How the demo goes: it opens in a team's thread with Nines' answers there, and `/new` leaves that for a direct chat.
 
 import type { Bot } from '../bot/bot.ts'
 import type { Asker } from '../declarations/context.ts'
-import { type Block, bold, code, list, text } from '../declarations/reply.ts'
-import { addDemoTeam, addDemoThread, QUESTION, STORY, SUGGESTIONS, TALK, THREAD_SUGGESTIONS } from './demo-team.ts'
+import { type Block, bold, code, list, spans, text } from '../declarations/reply.ts'
+import { addDemoTeam, addDemoThread, JOBS, MENTIONS, STORY, SUGGESTIONS, TALK } from './demo-team.ts'
+
+const IN_THREAD = [
+  text('Your turn: type ', code('yes'), ' to log the outage. Then try:'),
+  list(
+    Object.entries(JOBS).map(([job, lines]) =>
+      spans(bold(job), ': ', ...lines.flatMap((line, at) => [at > 0 && ' · ', code(line)])),
+    ),
+  ),
+  text('Type ', code('/new'), " for a direct chat, with the shop's runbooks and room for an incident of your own."),
+]
 
 const IN_DIRECT_CHAT = [
   text('This is a direct chat with two more SLOs, three recent incidents, and some old postmortems and runbooks.'),
@@ -18,17 +28,18 @@ export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; gre
   // The direct chat has an outage of its own yesterday.
   const day = asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC').subtract({ days: 2 })
   let thread: Partial<Asker> | undefined = await addDemoThread(bot, asker, day)
-  // It's asked now, because the answer's buttons only last a day.
-  const { reply } = await bot.answer({ say: QUESTION.text }, { ...asker, ...thread })
-  const said = [...TALK, { ...QUESTION, text: `@nines ${QUESTION.text}` }]
-  const greeting = [
+  const greeting: Block[] = [
     text("This is a made-up shop's thread. Nothing is stored, and no language model is used."),
-    text(...said.flatMap((each, at) => [at > 0 && '\n', `${each.time} `, bold(each.name), `  ${each.text}`])),
-    ...reply.blocks,
-    text('Ask me more in this thread:'),
-    list(THREAD_SUGGESTIONS.map((line) => [code(line)])),
-    text('Then type ', code('/new'), " for a direct chat, with the shop's other incidents, its runbooks and a quiz."),
+    text(...TALK.flatMap((each, at) => [at > 0 && '\n', `${each.time} `, bold(each.name), `  ${each.text}`])),
   ]
+  for (const each of MENTIONS) {
+    // It's asked now, because the answer's buttons only last a day.
+    const { reply } = await bot.answer({ say: each.text }, { ...asker, ...thread })
+    // As at the prompt, only the latest answer's buttons have numbers.
+    const blocks = reply.blocks.filter(({ kind }) => kind !== 'buttons' || each === MENTIONS.at(-1))
+    greeting.push(text(`${each.time} `, bold(each.name), `  @nines ${each.text}`), ...blocks)
+  }
+  greeting.push(...IN_THREAD)
 
   const answer: Bot['answer'] = async (input, who) => {
     if (!thread || !('call' in input) || input.call.form !== 'move-on') return bot.answer(input, { ...who, ...thread })

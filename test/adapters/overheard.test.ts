@@ -2,11 +2,12 @@
 // @module-tag slow
 
 import { describe, expect, test } from 'vitest'
-import { QUESTION, TALK } from '../../src/cli/demo-team.ts'
+import { TALK } from '../../src/cli/demo-team.ts'
 import type { Seen } from './contract.ts'
 import { PLATFORMS, type Team } from './team.ts'
 
 const YESTERDAY = Temporal.Now.zonedDateTimeISO('UTC').subtract({ days: 1 })
+const QUESTION = 'what did that cost us?'
 const [, , { text: START }, , , , { text: END }] = TALK
 const SECRET = 'hunter2hunter2'
 
@@ -38,7 +39,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
 
   test('the cost comes with its quotes, and its first button logs it by a form', async () => {
     await using team = await afterOutage()
-    const [answer, ...more] = await team.say(QUESTION.text)
+    const [answer, ...more] = await team.say(QUESTION)
 
     expect([answer?.to, more]).toEqual(['place', []])
     expect(answer?.text).toMatch(/^Was it down from .*\? Then .*28% of the budget/)
@@ -49,7 +50,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     const logged = await team.fill((await team.press(answer, 'Log…'))[0])
     expect(textOf(logged)).toMatch(/Logged #1.*36 minutes.*33\.3%/)
     expect(logged.flatMap(labelsOf)).toContain('Undo')
-    expect(textOf(await team.say(QUESTION.text))).toMatch(/^It took 28% of the budget/)
+    expect(textOf(await team.say(QUESTION))).toMatch(/^It took 28% of the budget/)
   })
 
   test('with no SLO saved, the form asks for one and still has five fields', async () => {
@@ -59,12 +60,12 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     expect(fieldsOf(form)).toHaveLength(5)
 
     await team.fill(form, { target: '99.9' })
-    expect(textOf(await team.say(QUESTION.text))).toMatch(/^It took 28% of the budget/)
+    expect(textOf(await team.say(QUESTION))).toMatch(/^It took 28% of the budget/)
   })
 
   test('another button of that answer reads the thread too', async () => {
     await using team = await afterOutage()
-    const [answer] = await team.say(QUESTION.text)
+    const [answer] = await team.say(QUESTION)
 
     expect(textOf(await team.press(answer, 'Show the working'))).toMatch(/28% of the budget.*left = 43m12s − 12m/s)
   })
@@ -75,7 +76,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     ['with typed values', { other: 'started 14:01, 50%' }, /^It took 46% of the budget.*14:01 to 14:41 at 50%/s],
   ])('Log… is one form, which logs the outage %s', async (_, changes, cost) => {
     await using team = await afterOutage()
-    const [answer] = await team.say(QUESTION.text)
+    const [answer] = await team.say(QUESTION)
     const [form, ...more] = await team.press(answer, 'Log…')
 
     expect([form?.how, more]).toEqual(['form', []])
@@ -84,7 +85,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
 
     const logged = await team.fill(form, changes)
     expect(textOf(logged.filter(({ to }) => to === 'place'))).toContain('Logged #1')
-    expect(textOf(await team.say(QUESTION.text))).toMatch(cost)
+    expect(textOf(await team.say(QUESTION))).toMatch(cost)
   })
 
   test('a quote mentions nobody, formats nothing and hides its secret, in a form and once it is kept too', async () => {
@@ -93,7 +94,7 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
     const marks = platform === 'Slack' ? `<!everyone> <@${id}> *ok*` : `@everyone <@${id}> ||ok||`
     team.rewrite(END, `password=${SECRET} ${marks} [a](b) ${END}`)
     const before = team.payloads().length
-    const [answer] = await team.say(QUESTION.text)
+    const [answer] = await team.say(QUESTION)
     const [form] = await team.press(answer, 'Log…')
     const kept = await team.fill(form)
     await team.press(
@@ -121,14 +122,14 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
 
   test('an edited or deleted message changes the next answer', async () => {
     await using team = await afterOutage()
-    expect(textOf(await team.say(QUESTION.text))).toContain('28% of the budget')
+    expect(textOf(await team.say(QUESTION))).toContain('28% of the budget')
 
     const edited = START.replace('a third', 'half')
     team.rewrite(START, edited)
-    expect(textOf(await team.say(QUESTION.text))).toMatch(/42% of the budget.*about half of charges/s)
+    expect(textOf(await team.say(QUESTION))).toMatch(/42% of the budget.*about half of charges/s)
 
     team.rewrite(edited)
-    const answer = textOf(await team.say(QUESTION.text))
+    const answer = textOf(await team.say(QUESTION))
     expect(answer).toContain('Was it down from')
     expect(answer).not.toMatch(/14:05|graphs say|50%|33\.3%/)
   })
@@ -153,20 +154,20 @@ describe.each(PLATFORMS)('on %s', (platform, open) => {
       const release = how === 'slow' ? team.stallReading() : void team.failReading(how)
       return team.say(question).finally(release)
     }
-    const [cost] = await ask(QUESTION.text)
+    const [cost] = await ask(QUESTION)
 
     expect(cost?.text).toContain(`${why}, so I don't know what happened here. When was it down?`)
     expect(labelsOf(cost)).toContain('Fill in the times')
     expect(textOf(await ask('can we deploy?'))).toMatch(
       new RegExp(`^That depends on messages that I couldn't read.*${why}`, 's'),
     )
-    expect(textOf(await team.say(QUESTION.text))).toContain('28% of the budget')
+    expect(textOf(await team.say(QUESTION))).toContain('28% of the budget')
   })
 
   test('without NINES_READ_THREADS it reads nothing, and says so in a thread that it was called into late', async () => {
     await using team = await afterOutage(false)
     const [first, second] = [await team.say('can we deploy?'), await team.say('can we deploy?')]
-    const [cost] = await team.say(QUESTION.text)
+    const [cost] = await team.say(QUESTION)
 
     expect(textOf(first)).toMatch(/^By the logged incidents, yes.*I only see the messages that mention me/s)
     expect(textOf(second)).toMatch(/^By the logged incidents, yes/)

@@ -8,12 +8,25 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { operator } from '../../adapters/console/receive.ts'
 import { beginDemo } from '../../src/cli/demo.ts'
-import { demoConfig, STORY, SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { demoConfig, JOBS, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import { formOf } from '../../src/declarations/reply.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
+
+const THREAD_SUGGESTIONS = Object.values(JOBS).flat()
+
+async function openDemo(time = '2027-01-01T12:00[UTC]') {
+  const now = Temporal.ZonedDateTime.from(time)
+  const asker = { ...operator(now.toInstant()), zone: async () => now.timeZoneId, conversation: { id: 'prompt' } }
+  const { parts, ...empty } = await open(demoConfig(), {})
+  onTestFinished(parts.close)
+  await parts.store()
+  const { bot, greeting } = await beginDemo(empty.bot, asker)
+  const ask = async (say: string): Promise<string> => plainReply((await bot.answer({ say }, asker)).reply)
+  return { bot, greeting, asker, ask }
+}
 
 test.each([
   '2027-01-01T00:00[UTC]',
@@ -22,29 +35,36 @@ test.each([
   '2027-11-07T01:30[America/Los_Angeles]',
   '2041-07-31T14:10[Asia/Kathmandu]',
 ])('the suggestions work in either order on %s', async (time) => {
-  const now = Temporal.ZonedDateTime.from(time)
-  const asker = { ...operator(now.toInstant()), zone: async () => now.timeZoneId, conversation: { id: 'prompt' } }
-  const { parts, ...empty } = await open(demoConfig(), {})
-  onTestFinished(parts.close)
-  await parts.store()
-  const { bot, greeting } = await beginDemo(empty.bot, asker)
+  const { bot, greeting, asker, ask } = await openDemo(time)
 
-  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(/Was it down from 14:05 .*\? Then .*28%/)
-  for (const [at, say] of THREAD_SUGGESTIONS.entries())
-    expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(THREAD_ANSWERS[at] as RegExp)
-  const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[0]?.token ?? ''
-  const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}
-  const values = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
-  expect(plainReply((await bot.answer({ fill: submit, values }, asker)).reply)).toMatch(/Logged.*36 minutes/s)
+  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(
+    /had this before\?\s+Yes, on .*22 minutes on payments.*Was it down from 14:05 .*Should I log that\?/s,
+  )
+  expect(await ask('yes')).toMatch(/^Logged #2 on payments: 36 minutes/)
+  for (const say of [...THREAD_SUGGESTIONS, ...THREAD_SUGGESTIONS.toReversed()]) {
+    const answer = await ask(say)
+    expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
+    expect(answer, say).not.toContain('Was it down')
+  }
 
   await bot.answer({ call: sloCall('move-on') }, asker)
   for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
-    expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(
-      DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp,
-    )
+    expect(await ask(say), say).toMatch(DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp)
 
   await bot.answer({ call: sloCall('move-on') }, asker)
-  expect(plainReply((await bot.answer({ say: STORY }, asker)).reply)).toMatch(/^search, .*When did it start/s)
+  expect(await ask(STORY)).toMatch(/^search, .*When did it start/s)
+})
+
+test("the README's question is answered before the outage is logged, and the form then logs it", async () => {
+  const { bot, greeting, asker, ask } = await openDemo()
+
+  expect(await ask('can we still ship wallets tonight? and have we had this before?')).toMatch(
+    /\? Then 21% of the budget is left.*only fixes ship.*Yes, on 13 Dec.*reject timeouts under 2s/s,
+  )
+  const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[1]?.token ?? ''
+  const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}
+  const values = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
+  expect(plainReply((await bot.answer({ fill: submit, values }, asker)).reply)).toMatch(/Logged.*36 minutes/s)
 })
 
 test("it stores nothing, and doesn't read the operator's settings", () => {
@@ -53,12 +73,13 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
     cwd,
     env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
-    input: '/new\n/slo review 3\n/slo set api 99.9',
+    input: '1\n/new\n/slo review 3\n/slo set api 99.9',
     encoding: 'utf8',
   })
 
   expect(status).toBe(0)
-  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Saved: api']) expect(stdout).toContain(shown)
+  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #2', 'Saved: api'])
+    expect(stdout).toContain(shown)
   expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
   expect(readdirSync(cwd)).toEqual([])
 })

@@ -11,7 +11,7 @@ import { promisify } from 'node:util'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { SUGGESTIONS, THREAD_SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { JOBS, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 import { calls, serveModel, wrote } from '../support/model.ts'
@@ -94,7 +94,8 @@ describe.each([
   })
 
   test('answers all that the demo suggests, and stores nothing', () => {
-    const { status, stdout, stderr } = run(['demo'], [...THREAD_SUGGESTIONS, '/new', ...SUGGESTIONS].join('\n'))
+    const typed = ['yes', ...Object.values(JOBS).flat(), '/new', ...SUGGESTIONS]
+    const { status, stdout, stderr } = run(['demo'], typed.join('\n'))
 
     expect([status, stderr]).toEqual([0, ''])
     for (const answer of [...THREAD_ANSWERS, ...DEMO_ANSWERS]) expect(stdout).toMatch(answer)

@@ -6,12 +6,16 @@ export const DEMO_ANSWERS = [
   /Checkout fails at peak.*sales\s+export/s,
   /Roll back a release.*rollout undo.*Seen before in Checkout fails at peak/s,
   /1 action is overdue.*statement timeout/s,
-  /Quiz: /,
 ]
 
-/** The same for the thread that it opens with. */
+/** The same for the thread that it opens with, once its outage is logged. */
 export const THREAD_ANSWERS = [
-  /Was it down .*Then\s+yes.*31 minutes left/s,
-  /This may be the cause: “found it, the push set the bank timeout to 300ms”/,
-  /# Postmortem: payments was partly down \(33\.3%\)/,
+  /Cause: “found it, the push set the bank timeout to 300ms”/,
+  /# Postmortem: payments was partly down \(33\.3%\).*repeat of #1/s,
+  /It took 28% of the budget/,
+  /21% of the budget is left.*only fixes ship/s,
+  /Over budget by 4 minutes/,
+  /CAP theorem/,
+  /Circuit breaker: /,
+  /Quiz: /,
 ]

@@ -83,7 +83,9 @@ export function opened(lead: string, [first, ...rest]: Text, status?: SloStatus,
   if (first?.kind !== 'bold' && first?.kind !== 'plain') return spans(`${lead} `, ...compact([first]), ...rest)
   const isBalance = status && first.text === leftText(status)
   const [have, are] = isImagined ? ["you'd have ", "you'd be "] : ['you have ', "you're "]
-  const verb = isBalance ? (status.met ? have : are) : Number.parseInt(first.text, 10) >= 0 ? "that's " : ''
+  // "36 minutes" needs a verb, and "21% of the budget is left" has one.
+  const isBareFigure = Number.parseInt(first.text, 10) >= 0 && !first.text.split('. ')[0]?.includes(' is ')
+  const verb = isBalance ? (status.met ? have : are) : isBareFigure ? "that's " : ''
   const words = uncapitalized(first.text)
   return spans(`${lead} ${verb}`, { ...first, text: words }, ...rest)
 }
