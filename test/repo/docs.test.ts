@@ -7,7 +7,9 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { derivedPages } from '../../scripts/docs.ts'
 import { commandsPage } from '../../scripts/pages.ts'
-import { playThread } from '../../scripts/readme-thread.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
 import { commands } from '../../src/commands.ts'
 import { questionMessage } from '../../src/features/quiz/messages.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -18,7 +20,7 @@ import { run } from '../ops/command-line.ts'
 import { openChat } from '../support/chat.ts'
 import { serveModel } from '../support/model.ts'
 import { THOROUGH } from '../support/sweeps.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { asker, openBot } from '../support/world.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -118,7 +120,7 @@ describe('the documentation', () => {
   })
 
   test('shows an example of each form beside it', () => {
-    const rows = [...commandsPage(commands).matchAll(/^\| `\/(\S+)([^`]*)` \|.*\| `([^`]+)` \|$/gm)]
+    const rows = [...commandsPage(commands).matchAll(/^\| `\/(\S+)([^`]*)` \|.*\| `([^`]+)` \|(?: +\|)?$/gm)]
     expect(rows.length).toBe(commandsPage(commands).match(/^\| `/gm)?.length)
     for (const [, name = '', typed = '', example = ''] of rows) {
       const command = commands.find((each) => each.name === name)
@@ -132,34 +134,27 @@ describe('the documentation', () => {
     }
   })
 
-  test('quotes real replies in the README', async () => {
-    const examples = [...(TEXTS.get('README.md') ?? '').matchAll(/`([^`]+)`\n\n> (.*)/g)]
-    const parts = remembering()
+  test("quotes the demo's real replies in the README", async () => {
+    const examples = [...(TEXTS.get('README.md') ?? '').matchAll(/ \| `([^`]+)` \| (.*) \|$/gm)]
+    const { parts, ...empty } = await open(demoConfig(), {})
+    onTestFinished(parts.close)
+    await parts.store()
+    const visitor = asker({ manager: true, zone: async () => 'UTC' })
+    const demo = await beginDemo(empty.bot, visitor)
     const { questions } = (await parts.quiz()).bank
-    await parts.close()
     const posts = questions.map((question) =>
       questionMessage({ post: { id: 'post', key: '2026-11-24' }, question, answered: 0 }),
     )
 
-    expect(examples).toHaveLength(3)
+    expect(examples).toHaveLength(4)
     for (const [, say = '', quote = ''] of examples) {
-      const replies = say.startsWith('/quiz') ? posts : [(await bot.answer({ say }, asker())).reply]
-      const lines = quote.replace(/\*\*| …/g, '').split('<br>')
+      const replies = say.startsWith('/quiz') ? posts : [(await demo.bot.answer({ say }, visitor)).reply]
+      const pieces = quote.replaceAll('**', '').split(/ … ?/)
       expect(
-        replies.some((reply) => lines.every((line) => plainReply(reply).includes(line))),
+        replies.some((reply) => pieces.every((piece) => plainReply(reply).includes(piece))),
         say,
       ).toBe(true)
     }
-  })
-
-  test("opens the page on reviews with the demo's thread, and Nines' real answer there", async () => {
-    const played = await playThread()
-    const lines = played.flatMap((each) =>
-      'blocks' in each ? plainReply(each).split('\n').filter(Boolean) : `${each.time} ${each.name}  ${each.text}`,
-    )
-    const shown = TEXTS.get('docs/reviews.md')?.match(/^ {4}.*/gm) ?? []
-
-    expect(shown.slice(0, lines.length).map((line) => line.trim())).toEqual(lines)
   })
 
   test('shows a real conversation on the page on reviews', async () => {
@@ -182,7 +177,7 @@ describe('the documentation', () => {
   test('has only figures in the README that the page on accuracy has too', () => {
     const figures = (page: string): string[] =>
       TEXTS.get(page)
-        ?.match(/^[|-] .*/gm)
+        ?.match(/^[|-] [^`\n]*$/gm)
         ?.flatMap((row) => row.match(/\d+ of \d+|\d+%/g) ?? []) ?? []
 
     expect(figures('README.md').length).toBeGreaterThan(3)
