@@ -83,3 +83,20 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
   expect(readdirSync(cwd)).toEqual([])
 })
+
+test.each([
+  ['have we had this before?', /^Yes, on 13 Dec.*I compared with this thread, which isn't in the record yet/s],
+  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days', /^Over budget by 4 minutes.*your numbers alone/s],
+  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
+  ['what did that cost us? || yes', /Should I log that\?/],
+  ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
+  ['what did that cost us? || thanks', /^$/],
+  ['it was down 14:00 to 14:41', /^Was it down from 14:00 on 30 Dec(?!.*31 Dec)/s],
+  ['it was down yesterday 14:00 to 14:41', /31 Dec/],
+])('in a thread of two days ago: %s', async (said, expected) => {
+  const { ask } = await openDemo()
+  let last = ''
+  for (const say of said.split(' || ')) last = await ask(say)
+
+  expect(last).toMatch(expected)
+})

@@ -5,8 +5,10 @@ import { findSubcommand, type Hearing, hasTrait, type Overhearing } from '../../
 import type { Context } from '../../declarations/context.ts'
 import { isAtTopLevel } from '../../declarations/history.ts'
 import type { Message } from '../../declarations/message.ts'
+import { compact } from '../../declarations/reply.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
 import { writerOf } from '../../replies/model-words.ts'
+import { words } from '../../values/scan/words.ts'
 import type { Request } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
 
@@ -75,6 +77,17 @@ const standsAsItIs = (call: Call, { isLastResort }: Hearing): boolean =>
   isLastResort === true && !isDeclined(call) && call.form !== 'no-money'
 
 /**
+ * The message as it reads with the thread's talk, and then as it reads alone. A bare yes after "Was it down from…?" is first tried as
+ * "log it", which asks before it writes.
+ */
+function readingsToTry(request: CallRequest, reread: Request | undefined, { thread }: Context): CallRequest[] {
+  if (!reread || !('call' in reread)) return [request]
+  const confirms = thread.wasHeard && isDeclined(reread.call) && words(request.message?.text ?? '').join() === 'yes'
+  return compact([confirms && { ...request, call: sloCall('log') }, reread, request])
+}
+
+/**
+ * Reads the thread's talk if the request may depend on it, and returns the call that the request means with that.
  * @param isPressed a button or a form made the request
  * @param read reads the message in another context. Missing if it has been read for good, as a language model's is.
  */
@@ -103,7 +116,7 @@ export async function readOverheard(
     !overhearing.isOfIncident(call, context) &&
     !hasTrait(context.commands, call, 'supposesOutage')
   const reread = mayReread && !isOfPeriod && hearing.context !== context ? await read(hearing.context) : undefined
-  for (const each of reread && 'call' in reread ? [reread, request] : [request]) {
+  for (const each of readingsToTry(request, reread, context)) {
     const meant = hearing.meant(each.call)
     if (!meant) continue
     if (hasTrait(context.commands, meant, 'setsFacts'))

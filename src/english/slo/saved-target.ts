@@ -103,12 +103,15 @@ export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
 export function withOwnSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const { slos, thread } = readerContext
   const [window, goal] = [message.values.at(-1), message.targets[0]]
-  if (!slos[0] || !window || !goal || isReview(thread)) return undefined
+  // An unlogged review takes the outage as its own. Beside a logged one it may be a correction or a further one, so it's only a sum.
+  const isLogged = thread.subject?.incidents[0] !== undefined && !thread.subject.told[0]
+  if (!slos[0] || !window || !goal || (isReview(thread) && !isLogged)) return undefined
   const [target, outages] = [Number.parseFloat(typedTarget(goal)), message.report.outages.slice(0, 1)]
   const [slo, other] = slos.filter(
     (each) => Number(each.target) === target && windowAsTyped(each) === windowText(window, ''),
   )
-  if (slo && !other) return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
+  if (slo && !other && !isReview(thread))
+    return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
   const call = budgetCall('left', { target: `${target}`, window: window.text, outages: outagesText(outages) })
   return { call, ...APART_FROM_LEDGER }
 }

@@ -275,8 +275,12 @@ export async function answerFromCopy(
     return withButtons(reply, [], copy, context)
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
-  const talk = talkText(context.asker)
-  const source = `That's from ${copy.isPart ? `the part of ${talk} that I could read` : talk}, and isn't in the record yet.`
+  const talk = copy.isPart ? `the part of ${talkText(context.asker)} that I could read` : talkText(context.asker)
+  // The earlier incidents that a search finds are in the record.
+  const source =
+    call.form === 'similar'
+      ? `I compared with ${talk}, which isn't in the record yet.`
+      : `That's from ${talk}, and isn't in the record yet.`
   return withButtons(
     withParts(reply, note(source, loggedIncidents(copy.record)[0] && ' Say “catch up” to add it.')),
     [],

@@ -8,8 +8,9 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { printOutages } from '../../../values/outage/print.ts'
-import { pastDayOf } from '../../../values/scan/chat.ts'
+import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
 import { nameKey } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { mayBeOutage } from '../imports/picked.ts'
@@ -63,6 +64,16 @@ function withoutOwnDay(call: Call, { incidents: [first], clock }: Review): Call 
   return first && incident && pastDayOf(incident, clock)?.equals(dateOf(first.startsAt, clock.zone))
     ? { ...call, raw }
     : call
+}
+
+/** A start without a day means the last 24 hours. If the thread's outage is older, it means the day that puts it nearest to that. */
+function dayOfThread({ raw }: Call, { review: { incidents, clock } }: Copy): { day?: string; assumed?: string } {
+  const [told, other] = chatValuesIn(raw.start ?? '')
+  const heardAt = incidents[0]?.startsAt
+  if (raw.day || told?.kind !== 'time' || other || !heardAt || heardAt > clock.now.epochMilliseconds - DAY_MS) return {}
+  // Noon of the wanted day is this far from the told time.
+  const toNoonMs = (12 * 60 - told.minutes) * 60_000
+  return { day: dateOf(heardAt + toNoonMs, clock.zone).toString(), assumed: `${raw.assumed ?? ''} day`.trim() }
 }
 
 /** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
@@ -150,6 +161,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       if (call.form === 'facts' && isOutage && copy.filled[0])
         return withArguments(call, {
           ...(call.raw.start && !call.raw.end && !call.raw.length && openEnd(copy)),
+          ...dayOfThread(call, copy),
           ask: 'no',
         })
       return isOutage ? undefined : otherwise.meant(call)
