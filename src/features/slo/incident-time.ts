@@ -60,6 +60,16 @@ export function incidentToOutage(
 
 export type ReportedIncident = Incident & { readonly reported: readonly Outage[] }
 
+/** Sets values on an unlogged incident and on its first reported outage, which is where they're stored. */
+export const withReportedValues = <T extends { readonly reported?: readonly Outage[] | undefined }>(
+  incident: T,
+  values: Pick<Outage, 'openShare' | 'failed'>,
+): T => ({
+  ...incident,
+  ...values,
+  reported: incident.reported?.map((each, at) => (at > 0 ? each : { ...each, ...values })),
+})
+
 /** Groups outages into incidents, each with its outages in `reported`. Phases that no longer fit together become separate incidents. */
 export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): readonly ReportedIncident[] =>
   groupedByIncident(outages).flatMap((reported) => {

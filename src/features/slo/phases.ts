@@ -34,6 +34,12 @@ export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Ph
 export const haveSamePhases = (a: Incident, b: Incident): boolean =>
   isDeepStrictEqual(splitIntoPhases(a).map(barePhase), splitIntoPhases(b).map(barePhase))
 
+/** Compares two lists of phases, ignoring whether their shares are of users or of requests. */
+export function haveSameTimesAndShares(a: readonly Phase[], b: readonly Phase[]): boolean {
+  const figures = ({ startsAt, endsAt, share }: Phase) => [startsAt, endsAt, share]
+  return isDeepStrictEqual(a.map(figures), b.map(figures))
+}
+
 export const haveSameCost = (a: Incident, b: Incident): boolean =>
   haveSamePhases(a, b) && a.planned === b.planned && (a.failed ?? null) === (b.failed ?? null)
 

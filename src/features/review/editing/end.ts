@@ -21,10 +21,11 @@ import { sloName, when } from '../../slo/options.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { utcText } from '../record/instants.ts'
 import { loadReview, threadReview } from '../record/load.ts'
+import { planEdits } from '../record/planner.ts'
 import { byService, hasSeveralServices, isRunning, type Review, unloggedIncidents } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
+import { decodePhases } from './correction.ts'
 import { editReply } from './save-and-reply.ts'
-import { phaseEdits } from './values-to-edits.ts'
 import { clockForOptions } from './zones.ts'
 
 async function runningIncidentNumbers({ workspace, place, key }: SloRow, context: Context): Promise<number[]> {
@@ -134,9 +135,10 @@ export async function planEnd(raw: Raw, context: Context): Promise<{ review: Rev
   const { review, incidents } = await findRunning(name, call, context)
   // An outage that got worse may be two running incidents, and "back" ends both.
   const editsBy = (clock: Clock) =>
-    incidents.flatMap((incident) =>
-      phaseEdits({ end: utcText(readEndTime(words, incident, clock)) }, incident, clock, call),
-    )
+    incidents.flatMap((incident) => {
+      const phases = decodePhases({ end: utcText(readEndTime(words, incident, clock)) }, incident, clock, call)
+      return planEdits(review, { existing: [incident], phases })
+    })
   const { clock, remark } = await clockForOptions(['when'], call, review, context, (each) =>
     applyEdits(review, editsBy(each)),
   )

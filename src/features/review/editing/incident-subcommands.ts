@@ -22,6 +22,7 @@ import { findOutage, findReview, NTH, optionsToFindOutage, whichOutage } from '.
 import { utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
+import { planEdits } from '../record/planner.ts'
 import {
   affectedService,
   byService,
@@ -33,8 +34,8 @@ import {
 } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { type ReviewedService, serviceNamed, whichService } from '../record/services.ts'
+import { correctionEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './correction.ts'
 import { describeEffect, describeOverwrite, editReply, linesGoingWith } from './save-and-reply.ts'
-import { incidentEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './values-to-edits.ts'
 import { clockForOptions } from './zones.ts'
 
 const OPTIONS = {
@@ -93,67 +94,43 @@ async function serviceOrTargetEdits(
   return incidents.map(({ id }) => ({ op: 'change-incident', id, set: { service: isFirstService ? undefined : next } }))
 }
 
-/** These options apply to the whole outage, however many services it hit. */
-const OUTAGE_WIDE_OPTIONS = ['detected', 'severity', 'lead']
-
-async function planForServices(
-  args: Args<typeof OPTIONS>,
-  found: FoundOutage,
-  context: Context,
-  raw: Raw,
-): Promise<Plan> {
-  const { review, incident } = found
-  const { service, target, ...set } = givenFields(REVIEW_FIELDS, args)
-  const { detected, severity, lead, ...incidentArgs } = args
-  const setsServiceOrTarget = service !== undefined || target !== undefined
-  const needsIncident =
-    setsServiceOrTarget ||
-    Object.keys(raw).some((name) => isIncidentOption(name) && !OUTAGE_WIDE_OPTIONS.includes(name))
-  if (needsIncident && !incident) throw whichOrBoth(review, sloCall('edit', raw))
-  const call = sloCall('edit', { ...raw, ...(incident && optionsToFindOutage(incident, review)) })
-  const editsBy = (clock: Clock): Edit[] => [
-    ...(incident ? incidentEdits(incidentArgs, incident, review, clock, call) : []),
-    ...incidentEdits({ severity, lead, detected }, review.incidents[0] as ReviewedIncident, review, clock, call),
-  ]
-  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, review, context, editsBy)
-  const serviceEdits =
-    setsServiceOrTarget && incident ? await serviceOrTargetEdits({ service, target }, incident, review, context) : []
-  return {
-    review,
-    edits: [...editsBy(clock), ...serviceEdits, { op: 'set', set }],
-    call,
-    remark,
-    ...(incident && { incident }),
-  }
-}
-
-type FoundOutage = Awaited<ReturnType<typeof findOutage>>
-
 const isIncidentOption = (option: string): boolean =>
   !(option in WHICH || option in REVIEW_FIELDS || option === 'nth' || option === 'move')
 
 async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
   const set = givenFields(REVIEW_FIELDS, args)
-  const reviewEdits: Edit[] = Object.keys(set).length > 0 ? [{ op: 'set', set }] : []
   const hasIncidentValues = Object.keys(raw).some(isIncidentOption)
   // A service or a target may be the first thing that a thread says about its review.
   const found = await findOutage(args, context, !hasIncidentValues && (set.service ?? set.target) !== undefined)
   const { review, incident } = found
-  if (!hasIncidentValues && reviewEdits.length === 0)
+  if (!hasIncidentValues && Object.keys(set).length === 0)
     throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
-  if (incident)
-    checkFailed(
-      args.failed,
-      affectedService(review, incident).slo,
-      sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) }),
-    )
-  if (hasSeveralServices(review)) return planForServices(args, found, context, raw)
-  if (!hasIncidentValues) return { review, edits: reviewEdits, call: sloCall('edit', raw) }
-  if (!incident) throw whichOrBoth(review, sloCall('edit', raw))
-  const call = sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) })
-  const editsBy = (clock: Clock): Edit[] => incidentEdits(args, incident, review, clock, call)
-  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, applyEdits(review, reviewEdits), context, editsBy)
-  return { review, edits: [...editsBy(clock), ...reviewEdits], call, incident, remark }
+  const call = sloCall('edit', { ...raw, ...(incident && optionsToFindOutage(incident, review)) })
+  if (incident) checkFailed(args.failed, affectedService(review, incident).slo, call)
+  const hasSeveral = hasSeveralServices(review)
+  // With several services, `service` and `target` are about one of them, and the detection, severity and lead about all.
+  const { service, target, ...titleAndZone } = set
+  const { detected, severity, lead, ...ofOneService } = args
+  const ofAllServices = hasSeveral ? { detected, severity, lead } : {}
+  const changesService = hasSeveral && (service !== undefined || target !== undefined)
+  const reviewEdit: Edit = { op: 'set', set: hasSeveral ? titleAndZone : set }
+  if (!hasSeveral && !hasIncidentValues) return { review, edits: [reviewEdit], call: sloCall('edit', raw) }
+  const needsIncident = Object.keys(raw).some((name) => isIncidentOption(name) && !(name in ofAllServices))
+  if (!incident && (needsIncident || changesService)) throw whichOrBoth(review, call)
+  const editsBy = (clock: Clock): Edit[] => [
+    ...(incident ? correctionEdits(hasSeveral ? ofOneService : args, incident, review, clock, call) : []),
+    ...(hasSeveral ? correctionEdits(ofAllServices, review.incidents[0] as ReviewedIncident, review, clock, call) : []),
+  ]
+  const zoned = hasSeveral ? review : applyEdits(review, [reviewEdit])
+  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, zoned, context, editsBy)
+  const serviceEdits = changesService && incident ? await serviceOrTargetEdits(set, incident, review, context) : []
+  return {
+    review,
+    edits: [...editsBy(clock), ...serviceEdits, reviewEdit],
+    call,
+    remark,
+    ...(incident && { incident }),
+  }
 }
 
 /** The edits that `slo edit` would make. */
@@ -273,12 +250,16 @@ const REMOVE = {
 async function planRemoval(args: Args<typeof REMOVE>, context: Context, raw: Raw): Promise<Plan> {
   const { review, incident } = await findOutage({ ...args, incident: raw.incident }, context)
   if (!incident) throw whichOutage(review, sloCall('remove', raw))
-  const [{ id, phases }, { phase }] = [incident, args]
-  const index = phase === undefined ? undefined : phaseIndex(phase, incident)
-  const edit: Edit = index !== undefined && phases ? { op: 'drop-phase', id, index } : { op: 'drop-incident', id }
-  const { length } = edit.op === 'drop-incident' ? linesGoingWith(incident, review) : []
+  const { phase } = args
+  const droppedIndex = phase === undefined ? undefined : phaseIndex(phase, incident)
+  const isPart = droppedIndex !== undefined && incident.phases
+  const edits = planEdits(review, {
+    existing: [incident],
+    ...(isPart ? { phases: { droppedIndex } } : { outage: null }),
+  })
+  const { length } = isPart ? [] : linesGoingWith(incident, review)
   const remark = length > 0 ? `Its review's ${plural(length, 'line')} will be erased in 30 days.` : ''
-  return { review, edits: [edit], call: sloCall('remove', { ...optionsToFindOutage(incident, review), phase }), remark }
+  return { review, edits, call: sloCall('remove', { ...optionsToFindOutage(incident, review), phase }), remark }
 }
 
 export const removeOutage: Subcommand<typeof REMOVE> = subcommand({

@@ -42,7 +42,7 @@ export function loggedCorrection(
   { incident, review }: ToldOutage,
   edits: readonly Edit[],
 ): { readonly question: string; readonly call: Call } | undefined {
-  if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return undefined
+  if (!incident?.number || !edits.some(({ op }) => op.endsWith('-incident'))) return undefined
   const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
   if (!next) throw badWhen('When did it start and end?')
   const figures = changedFigures(incident, next, review.clock)

@@ -15,10 +15,11 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { outagesFingerprint, withoutEach } from '../../../values/review/unlogged.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { sloName } from '../../slo/options.ts'
-import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
-import { changedSince, type Edit } from '../record/edits.ts'
+import { haveSamePhases } from '../../slo/phases.ts'
+import { changedSince } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
+import { type OutageUpdate, planEdits } from '../record/planner.ts'
 import { type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
@@ -39,30 +40,20 @@ export const replaceOutages = subcommand({
     const service = serviceNamed(name, review)
     if (!service || outagesFingerprint(onlyService(review, service).subject.told) !== before) throw changedSince()
     const next = incidentsOfOutages(readOutages(outages, review.clock), review.clock)
-    return editReply(review, replacingEdits(unloggedIncidents(service), next), context)
+    return editReply(review, planEdits(review, ...replacements(unloggedIncidents(service), next)), context)
   },
 })
 
-function replacingEdits(old: readonly ReviewedIncident[], next: readonly Incident[]): Edit[] {
+/** Pairs the old and the new outages that differ, in order. A pair is a correction, so it keeps its severity and its lead. */
+function replacements(old: readonly ReviewedIncident[], next: readonly Incident[]): OutageUpdate[] {
   const [gone, added] = [unmatchedIncidents(old, next), unmatchedIncidents(next, old)]
-  return [
-    // An outage that has a successor is corrected, so that it keeps its severity and its lead.
-    ...gone.flatMap(({ id }, at): Edit[] => {
-      const successor = added[at]
-      if (!successor) return [{ op: 'drop-incident', id }]
-      return [
-        { op: 'set-phases', id, phases: splitIntoPhases(successor) },
-        { op: 'change-incident', id, set: { planned: successor.planned, ...detailsOf(successor) } },
-      ]
-    }),
-    ...added.slice(gone.length).map(
-      (incident): Edit => ({
-        op: 'add-incident',
-        incident: { ...incident, service: old[0]?.service },
-        hasShare: true,
-      }),
-    ),
-  ]
+  const updates = added.map((outage, at) => ({
+    existing: gone.slice(at, at + 1),
+    outage: { ...outage, service: old[0]?.service },
+    hasShare: true,
+    fields: { planned: outage.planned, ...detailsOf(outage) },
+  }))
+  return [...updates, { existing: gone.slice(added.length), outage: null }]
 }
 
 /** Saves what differs between `before` and the subject's outages. Whatever somebody else has changed meanwhile stays. */
@@ -77,7 +68,7 @@ export async function saveOutages(
   const untouched = unmatchedIncidents(stored, unmatchedIncidents(old, next))
   const gone = stored.filter((each) => !untouched.includes(each))
   const added = unmatchedIncidents(unmatchedIncidents(next, old), unmatchedIncidents(stored, old))
-  const edits = review.isUnsaved ? [] : replacingEdits(gone, added)
+  const edits = review.isUnsaved ? [] : planEdits(review, ...replacements(gone, added))
   if (!edits[0] && !review.isUnsaved) return { subject: review.subject }
   const saved = await saveEdits(review, edits, context)
   return { subject: saved.review.subject, undo: edits[0] && undoCall(saved, context) }

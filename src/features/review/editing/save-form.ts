@@ -29,12 +29,12 @@ import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { checkTimes } from '../record/save.ts'
 import { timelineEvents } from '../timeline/events.ts'
+import { correctionEdits } from './correction.ts'
 import { lineEdits, splitLabel, timeAndText } from './edit-line.ts'
 import { allFields, fieldSuffix, hashFieldValue, NEW_LINES, UNTOUCHED } from './record-form.ts'
 import { editReply } from './save-and-reply.ts'
 import { askIfStale } from './stale-form.ts'
 import { lineToDrafts, refuseFutureLines } from './timed-line.ts'
-import { incidentEdits } from './values-to-edits.ts'
 
 type ChangedFields = ReadonlyMap<string, string>
 
@@ -109,7 +109,7 @@ function incidentChanges(changed: ChangedFields, given: Review, context: Context
       (option in values ? option : (['phases', 'end', 'start', 'share'].find((name) => value(name)) ?? 'start')) +
       suffix
     return blameField(fieldToBlame, () => {
-      const editsForIncident = incidentEdits(
+      const editsForIncident = correctionEdits(
         values,
         incident,
         review,

@@ -22,7 +22,7 @@ import { targetKind } from '../../../values/target.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { loadSlos, sloMeant } from '../../slo/command-context.ts'
-import { incidentToOutage } from '../../slo/incident-time.ts'
+import { incidentToOutage, withReportedValues } from '../../slo/incident-time.ts'
 import { isAlike, outagesText, readIncidents } from '../../slo/log-incident.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
@@ -32,14 +32,15 @@ import { changesBetween } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { loadReview } from '../record/load.ts'
+import { planEdits } from '../record/planner.ts'
 import { affectedService, byService, hasOutage, NO_SUBJECT, type Review } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
 import { balancesAndButtons } from './balances.ts'
+import { correctionEdits, NEW_VALUES } from './correction.ts'
 import { editIncident } from './incident-subcommands.ts'
 import { PHASES } from './log-review.ts'
 import { checkWindow } from './own-window.ts'
 import { describeOverwrite, editReply, withReceipt } from './save-and-reply.ts'
-import { incidentEdits, NEW_VALUES } from './values-to-edits.ts'
 import { clockForOptions } from './zones.ts'
 
 const OPTIONS = {
@@ -76,27 +77,21 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   const last = review.incidents.findLast(({ clocked }) => clocked)
   const day = last && !valuesIn(times).some(namesDay) ? `${incidentToOutage(last, clock).day} ` : ''
   const details = detailsOf(args)
-  const read = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
-  const reported = read.map((incident) => {
-    const { openShare } = withAssumptions(incident.reported, context)[0] ?? {}
-    return openShare
-      ? {
-          ...incident,
-          openShare,
-          reported: incident.reported.map((each, at) => (at > 0 ? each : { ...each, openShare })),
-        }
-      : incident
-  })
+  const reported = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
   const edits = reported.flatMap((incident): Edit[] => {
     const existing = (oneOfSeveral ?? review).incidents.find((known) => isSameIncident(known, incident, clock))
-    if (!existing) return [{ op: 'add-incident', incident: { ...incident, service: oneOfSeveral?.service } }]
+    if (!existing) {
+      const { openShare } = withAssumptions(incident.reported, context)[0] ?? {}
+      const outage = { ...incident, service: oneOfSeveral?.service }
+      return planEdits(review, { outage: openShare ? withReportedValues(outage, { openShare }) : outage })
+    }
     if (reported.length > 1 || !incident.clocked) return []
     // Reporting an outage again with another end, share or phases corrects it. A repeat without a share keeps the old share.
     const values =
       phases === undefined
         ? { when: day + times, phase: repeatedPhaseNumber(incident, existing) }
         : { phases: day + times }
-    return incidentEdits({ ...values, share, ...details }, existing, review, clock, call)
+    return correctionEdits({ ...values, share, ...details }, existing, review, clock, call)
   })
   return { review, edits, remark, isOfSeveral: oneOfSeveral !== undefined }
 }
@@ -159,7 +154,7 @@ async function onlyServiceReply(
   if (isCorrection)
     return editIncident.call(defined({ ...details, service, target: review.slo ? undefined : raw.target }), context)
   if (only && hasDetails)
-    return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldObjective })
+    return editReply(named, planEdits(named, { existing: [only], fields: details }), context, { remark, oldObjective })
   const receipt = { before: { ...named, ...oldObjective }, after: named, remark }
   return withReceipt(await balancesAndButtons(named, undefined, context), receipt, context)
 }

@@ -1,4 +1,4 @@
-// Finds the facts that a call is about, and turns new facts into edits of the review.
+// Finds what people have said of an outage so far (its facts), and decodes new facts into an update for the planner.
 
 import type { Answer } from '../../../declarations/answer.ts'
 import type { Raw } from '../../../declarations/call.ts'
@@ -19,6 +19,7 @@ import { detectedAt } from '../record/detection.ts'
 import type { Edit } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
 import { dateOf, factsOfIncident, missingSlots, placeFacts, placeMoment, placeSpells } from '../record/facts.ts'
+import { type OutageUpdate, planEdits } from '../record/planner.ts'
 import type { Review, ReviewedIncident, Service } from '../record/review.ts'
 import { affectedService } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
@@ -36,7 +37,7 @@ export interface ToldOutage {
 
 const keyOf = (service: Service | undefined): string => (service ? nameKey(service.name) : '')
 
-/** A sum has an outage too, but nobody has told more of it than its length. */
+/** Whether the thread is reviewing an incident. An unlogged outage with only a length may just be calculator input. */
 export const isUnderReview = ({ facts, lines, incidents }: Review, thread: Thread): boolean =>
   facts !== undefined ||
   lines.length > 0 ||
@@ -65,7 +66,7 @@ function currentFacts(stored: Facts | undefined, incident: ReviewedIncident | un
   }
 }
 
-/** @param meant the service's last incident by default */
+/** Returns a service's outage with its current facts. Without `meant`, that's the service's last incident. */
 export function toldOutageOf(review: Review, service?: Service, meant?: ReviewedIncident): ToldOutage {
   const incident = meant ?? review.incidents.findLast((each) => keyOf(each.service) === keyOf(service))
   const stored = review.facts?.find((each) => each.service === keyOf(service))
@@ -118,31 +119,27 @@ function movedLines({ review, facts: old }: ToldOutage, facts: Facts): Edit[] {
   }))
 }
 
-function incidentEditsFor({ incident, service, review }: ToldOutage, facts: Facts): Edit[] {
-  const made = placeFacts(facts)
-  if (!made) return incident ? [{ op: 'drop-incident', id: incident.id }] : []
+/** Describes the incident that the facts make. If they no longer make one, the update removes it. */
+function decodeFacts({ incident, service, review }: ToldOutage, facts: Facts): OutageUpdate {
+  const [existing, made] = [compact([incident]), placeFacts(facts)]
+  if (!made) return { existing, outage: null }
   const planned = incident?.planned ?? 0
   for (const phase of splitIntoPhases(made)) checkTime({ ...phase, planned }, review.clock.now.epochMilliseconds)
   const detected = made.clocked ? facts.detected && placeMoment(facts.detected, facts) : undefined
-  if (!incident) return [{ op: 'add-incident', incident: { ...made, detected, service }, hasShare: true }]
-  const { id } = incident
-  const details = (['failed', 'severity'] as const).filter((name) => (facts[name] || null) !== (incident[name] ?? null))
-  const set = {
-    ...Object.fromEntries(details.map((name) => [name, facts[name] || null])),
+  const fields = incident && {
+    failed: facts.failed || null,
+    severity: facts.severity || null,
     ...(service?.target && service.target !== incident.service?.target && { service }),
     ...(isShareOpen(made) !== isShareOpen(incident) && { openShare: made.openShare }),
-    ...(made.clocked && detected !== detectedAt(review, incident) && { detected: detected ?? null }),
+    ...(made.clocked && { detected: detected ?? null }),
   }
-  return compact<Edit>([
-    !haveSamePhases(made, incident) && { op: 'set-phases', id, phases: splitIntoPhases(made) },
-    Object.keys(set).length > 0 && { op: 'change-incident', id, set },
-  ])
+  return { existing, outage: { ...made, detected, service }, hasShare: true, fields, skipsUnchanged: true }
 }
 
-/** Throws a Refusal if the facts can't have happened. */
+/** The edits that store new facts, and make the incident and the timeline agree. Throws a Refusal for impossible times. */
 export const editsForFacts = (outage: ToldOutage, facts: Facts): Edit[] => [
   { op: 'set-facts', facts: { ...facts, service: keyOf(outage.service) } },
-  ...incidentEditsFor(outage, facts),
+  ...planEdits(outage.review, decodeFacts(outage, facts)),
   ...movedLines(outage, facts),
 ]
 

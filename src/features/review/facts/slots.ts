@@ -1,4 +1,4 @@
-// The slots of a review as the options of a call, and what setting them does to its facts.
+// Parses an outage's slots (day, start, end, share and so on), which may arrive one at a time, and merges them into its facts.
 
 import type { Raw } from '../../../declarations/call.ts'
 import { optional } from '../../../declarations/option.ts'

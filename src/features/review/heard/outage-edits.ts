@@ -1,14 +1,13 @@
-// Reads the phases that a language model or its Log button gives for the thread's outage, and plans the edits that put them into the review.
+// Decodes the outage that a language model has read in a thread, or that its Log button carries, into updates for the planner.
 
 import type { Context } from '../../../declarations/context.ts'
 import { namesWhole } from '../../../declarations/history.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
-import type { Phase, SloRow } from '../../../store/schema.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
@@ -17,17 +16,18 @@ import { DAY_MS } from '../../../values/time.ts'
 import { failedCount } from '../../../values/traffic.ts'
 import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
-import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { incidentsOfOutages, withReportedValues } from '../../slo/incident-time.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
-import { splitIntoPhases } from '../../slo/phases.ts'
+import { haveSameTimesAndShares, splitIntoPhases } from '../../slo/phases.ts'
 import { isSameDay, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
-import { applyEdits, type Edit } from '../record/edits.ts'
+import { applyEdits, type Edit, keptInJoin } from '../record/edits.ts'
 import { loadReview, loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
+import { type OutageUpdate, planEdits } from '../record/planner.ts'
 import { affectedService, type Review, type ReviewedIncident, type Service } from '../record/review.ts'
 
 export const OUTAGE_OPTIONS = {
@@ -75,15 +75,14 @@ export function withFailed(given: Given, failed: string | undefined): Given {
   const [only, other] = given.incidents
   if (!failed || !only) return given
   if (other) throw new Refusal('bad-when', 'A count of failed requests belongs to one outage. Give each by itself.')
-  const reported = only.reported.map((each, at) => (at > 0 ? each : { ...each, failed }))
-  return { ...given, incidents: [{ ...only, failed, reported }] }
+  return { ...given, incidents: [withReportedValues(only, { failed })] }
 }
 
 const hasSameTimes = (a: Incident, b: Incident): boolean =>
   a.clocked === 1 && a.startsAt === b.startsAt && a.endsAt === b.endsAt
 const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ percent }) => percent !== undefined)
 
-/** The review's incidents that are this outage. One that it overlaps always is, so that keeping it twice counts it once. */
+/** The review's incidents that are this outage. One that it overlaps always is, so that saving it twice counts it once. */
 function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, clock: Clock) {
   const { zone } = clock
   const ofDay = own.filter((each) => isSameDay(each.startsAt, given.startsAt, clock))
@@ -99,43 +98,35 @@ function findSame(given: Incident, own: readonly ReviewedIncident[], another: st
 }
 
 /** The given phases replace those that they overlap. Any other phase stays, since leaving it out would give budget back. */
-function changeEdits(given: ReportedIncident, same: readonly ReviewedIncident[], replacesAll: boolean): Edit[] {
-  const kept = same.find(({ number }) => number > 0) ?? (same[0] as ReviewedIncident)
+function mergedOutage(given: ReportedIncident, same: readonly ReviewedIncident[], replacesAll: boolean): OutageUpdate {
+  const kept = keptInJoin(same) as ReviewedIncident
   const old = same.flatMap(splitIntoPhases)
   if (kept.clocked && !given.clocked)
     throw new Refusal('bad-when', "A length can't replace the times that I have. Give its times.", '/slo review')
   // New times for the same outage keep its share, but a relapse has its own.
-  const moved = !hasShare(given) && (replacesAll || !kept.clocked) ? old.at(-1) : undefined
-  const read = splitIntoPhases(given).map((phase, at) => {
-    const [before, isTold] = [old.find((each) => overlap(each, phase)), given.reported[at]?.percent !== undefined]
-    const usual = before ?? moved ?? phase
-    const { share, shareOf } = isTold && usual.share !== phase.share ? phase : usual
-    const isOpen = !isTold && share === FULL && (kept.openShare !== undefined || (!before && kept.clocked === 1))
-    return { isOpen, phase: { startsAt: phase.startsAt, endsAt: phase.endsAt, clocked: phase.clocked, share, shareOf } }
+  const lastReplaced = !hasShare(given) && (replacesAll || !kept.clocked) ? old.at(-1) : undefined
+  const phases = splitIntoPhases(given).map((phase, at) => {
+    const overlapped = old.find((each) => overlap(each, phase))
+    const isShareGiven = given.reported[at]?.percent !== undefined
+    const previous = overlapped ?? lastReplaced ?? phase
+    const { share, shareOf } = isShareGiven && previous.share !== phase.share ? phase : previous
+    const isShareUnknown = !isShareGiven && share === FULL && (kept.openShare || (!overlapped && kept.clocked))
+    return { ...phase, share, shareOf, isShareUnknown }
   })
-  const phases = read.map(({ phase }): Phase => phase)
   const others = replacesAll ? [] : old.filter((each) => each.clocked && !phases.some((one) => overlap(each, one)))
   const all = [...others, ...phases].sort((a, b) => a.startsAt - b.startsAt)
-  const values = (list: readonly Phase[]): string => list.map((it) => [it.startsAt, it.endsAt, it.share]).join()
-  const isNew = values(all) !== values(old)
-  const wasOpen = kept.openShare !== undefined
-  const isOpen = read.some((each) => each.isOpen) || (wasOpen && others.some(({ share }) => share === FULL))
-  return compact<Edit>([
-    isNew && same.length > 1 && { op: 'join-incidents', ids: same.map(({ id }) => id) },
-    isNew && { op: 'set-phases', id: kept.id, phases: all },
-    given.planned !== kept.planned && { op: 'change-incident', id: kept.id, set: { planned: given.planned } },
-    given.failed &&
-      given.failed !== kept.failed && { op: 'change-incident', id: kept.id, set: { failed: given.failed } },
-    isOpen !== wasOpen && { op: 'change-incident', id: kept.id, set: { openShare: isOpen ? {} : undefined } },
-  ])
+  const lacksShare =
+    phases.some((each) => each.isShareUnknown) || (kept.openShare && others.some(({ share }) => share === FULL))
+  const openShare = lacksShare ? (kept.openShare ?? {}) : undefined
+  const fields = { planned: given.planned, failed: given.failed || kept.failed, openShare }
+  return { existing: same, ...(!haveSameTimesAndShares(all, old) && { phases: { all } }), fields, skipsUnchanged: true }
 }
 
-function addEdit(given: ReportedIncident, service: Service | undefined): Edit {
-  if (given.reported.every(({ percent }) => percent !== undefined))
-    return { op: 'add-incident', incident: { ...given, service }, hasShare: true }
-  const reported = given.reported.map((each, at) => (at > 0 ? each : { ...each, openShare: {} }))
-  const incident = { ...given, service, reported, openShare: {} }
-  return { op: 'add-incident', incident, ...(hasShare(given) && { hasShare: true }) }
+/** Describes an outage that the review lacks. If any phase came without a share, the share is marked as unknown. */
+function newOutage(given: ReportedIncident, service: Service | undefined): OutageUpdate {
+  const lacksShare = given.reported.some(({ percent }) => percent === undefined)
+  const outage = lacksShare ? withReportedValues(given, { openShare: {} }) : given
+  return { outage: { ...outage, service }, hasShare: hasShare(given) }
 }
 
 /** A start without an end makes no incident, and only fills the slots of a review that has none. */
@@ -242,9 +233,9 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
     const own = [...unmatched].filter((each) => each.planned === incident.planned || hasSameTimes(each, incident))
     const same = findSame(incident, own, args.another, record.clock)
     for (const each of same) unmatched.delete(each)
-    if (!same[0]) return [addEdit(incident, service)]
+    if (!same[0]) return planEdits(record, newOutage(incident, service))
     const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock)[0]
-    return isRepeat ? [] : changeEdits(incident, same, args.another === 'no')
+    return isRepeat ? [] : planEdits(record, mergedOutage(incident, same, args.another === 'no'))
   })
   const own = slo ?? record.slo
   if (own) await checkNotLogged(edits, record, own, args, context)

@@ -1,20 +1,20 @@
-// Turns facts that a thread or a document states about an incident, such as its phases or severity, into edits.
+// Decodes what a thread or a document states about an incident, such as its phases or severity, and describes each change.
 
-import { isDeepStrictEqual } from 'node:util'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
+import { haveSameTimesAndShares, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
 import { editsForFacts, type ToldOutage, toldOutageOf } from '../facts/plan.ts'
 import { RUNNING, type SlotTexts, withSlots } from '../facts/slots.ts'
 import { changesBetween, phaseText } from '../record/changes.ts'
-import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { dateOf, type Facts, placeSpells } from '../record/facts.ts'
-import { loggedIncidents, nearestIncident, type Review } from '../record/review.ts'
+import { type OutageUpdate, planEdits } from '../record/planner.ts'
+import { nearestIncident, type Review } from '../record/review.ts'
 
 export type IncidentFact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[]; readonly isShareUntold?: boolean }
@@ -36,22 +36,15 @@ export type IncidentFact = (
   readonly isInferred?: boolean
 }
 
-/**
- * Returns the edits that replace the incidents within a day of these phases, and any without times of day. Other
- * incidents stay. If there's none to replace, the phases become a new incident.
- */
-function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
+/** A document's phases replace the incidents within a day of them, and any without times of day. */
+function decodeTimes(phases: readonly Phase[], { incidents }: Review): OutageUpdate {
   const [first] = phases as [Phase]
   const [from, to] = [first.startsAt, phases.at(-1)?.endsAt ?? Number.POSITIVE_INFINITY]
-  const same = incidents.filter(
+  const existing = incidents.filter(
     ({ clocked, startsAt, endsAt }) => !clocked || (startsAt < to + DAY_MS && from - DAY_MS < (endsAt ?? from)),
   )
-  const [kept] = [...loggedIncidents({ incidents: same }), ...same]
-  if (!kept) return [{ op: 'add-incident', incident: { ...first, phases, number: 0, slo: '', planned: 0, note: '' } }]
-  const bare = (all: readonly Phase[]) => all.map(({ startsAt, endsAt, share }) => [startsAt, endsAt, share])
-  if (isDeepStrictEqual(bare(sortedPhases(same)), bare(phases))) return []
-  const join: Edit[] = same.length > 1 ? [{ op: 'join-incidents', ids: same.map(({ id }) => id) }] : []
-  return [...join, { op: 'set-phases', id: kept.id, phases }]
+  if (haveSameTimesAndShares(sortedPhases(existing), phases)) return { existing }
+  return { existing, outage: { ...first, phases, number: 0, slo: '', planned: 0, note: '' } }
 }
 
 type HeardFact = Extract<IncidentFact, { what: 'heard' }>
@@ -120,13 +113,12 @@ function heardEdits({ slots, later = [], recoveries, told = [] }: HeardFact, rev
 /** Returns the edits for one fact. A service only fills a gap, and a detail needs an incident to belong to. */
 function factEdits(fact: IncidentFact, review: Review): Edit[] {
   if (fact.what === 'heard') return heardEdits(fact, review)
-  if (fact.what === 'times') return timesEdits(fact.phases, review)
+  if (fact.what === 'times') return planEdits(review, decodeTimes(fact.phases, review))
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
-  const incident = fact.what === 'detected' ? nearestIncident(review.incidents, fact.at) : review.incidents[0]
-  if (!incident || (fact.what === 'detected' && detectedAt(review, incident) === fact.at)) return []
-  return [
-    { op: 'change-incident', id: incident.id, set: { [fact.what]: fact.what === 'detected' ? fact.at : fact.value } },
-  ]
+  if (fact.what !== 'detected')
+    return planEdits(review, { existing: review.incidents.slice(0, 1), fields: { [fact.what]: fact.value } })
+  const existing = compact([nearestIncident(review.incidents, fact.at)])
+  return planEdits(review, { existing, fields: { detected: fact.at }, skipsUnchanged: true })
 }
 
 export interface Step {

@@ -8,6 +8,7 @@ import type { Share } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
 import { outageToIncident } from '../../slo/incident-time.ts'
 import type { Edit } from '../record/edits.ts'
+import { planEdits } from '../record/planner.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
 
 export const withStretchTimes = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
@@ -29,14 +30,11 @@ export function stretchEdits(
 ): Edit[] {
   const [only, ...others] = unloggedIncidents(review)
   const untimed = stretches.length > 0 && others.length === 0 && !only?.clocked ? only : undefined
-  const added = stretches.map((stretch): Edit => {
+  const added = stretches.map((stretch) => {
     const outage = { ...withStretchTimes(untimed?.reported?.[0], stretch, zone), ...share }
     const incident = outageToIncident(outage, review.clock)
     // Leave out `reported` if there are details, because it holds no severity or lead and would override the incident's.
-    return {
-      op: 'add-incident',
-      incident: Object.keys(details).length > 0 ? { ...incident, ...details } : { ...incident, reported: [outage] },
-    }
+    return { outage: { ...incident, ...(Object.keys(details).length > 0 ? details : { reported: [outage] }) } }
   })
-  return untimed ? [...added, { op: 'drop-incident', id: untimed.id }] : added
+  return planEdits(review, ...added, { existing: untimed ? [untimed] : [], outage: null })
 }

@@ -24,29 +24,33 @@ import { applyIncidentChange, clockText, incidentToOutages, outageToIncident } f
 import { period, when, yesOrNo } from '../../slo/options.ts'
 import { overlaid, phasesBetween, retimePhases, splitIntoPhases } from '../../slo/phases.ts'
 import { withScaledCount } from '../../slo/suppose.ts'
-import { incidentChange, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/values-to-edits.ts'
+import {
+  decodePhases,
+  incidentChange,
+  NEW_VALUES,
+  parseStretch,
+  phaseIndex,
+  TIME_OPTIONS,
+} from '../editing/correction.ts'
 import { clockForOptions } from '../editing/zones.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { type findOutage, NTH } from '../record/find.ts'
 import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
+import { type OutageUpdate, planEdits } from '../record/planner.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 import { eventFor } from './named-events.ts'
 
 /**
- * Builds the edit that moves a step from its real time to an imagined one. Every later step takes as long as it really
+ * Returns the phases with a step moved from its real time to an imagined one. Every later step takes as long as it really
  * did, so later phases shift by the same amount.
  */
-function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms): Edit {
-  const { id, startsAt } = incident
+function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms): Phase[] {
+  const { startsAt } = incident
   const [from, to] = [Math.max(real, startsAt), Math.max(imagined, startsAt)]
   const phases = phasesBetween(splitIntoPhases(incident), startsAt, incident.endsAt ?? now)
-  return {
-    op: 'set-phases',
-    id,
-    phases: retimePhases(phases, (at) => (at === startsAt ? at : at >= from ? at + to - from : Math.min(at, to))),
-  }
+  return retimePhases(phases, (at) => (at === startsAt ? at : at >= from ? at + to - from : Math.min(at, to)))
 }
 
 /** Returns the real and the imagined time of the step that a what-if moves, or undefined if no step is moved. */
@@ -131,20 +135,16 @@ export const changesIncident = (raw: Raw): boolean =>
 
 export type FoundOutage = Awaited<ReturnType<typeof findOutage>>
 
-/**
- * Builds the edits that remove a phase or a stretch of time from the incident. If nothing is left, they drop the
- * incident.
- */
-function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
-  const { id } = incident
+/** Removes a phase or a stretch of time from the incident, or the whole incident if nothing is left. */
+function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock): OutageUpdate {
   const gaps = namesPhase(phase)
     ? splitIntoPhases(incident).filter((_, at) => phase === 'all' || at === phaseIndex(phase, incident))
-    : phaseEdits({ phase }, incident, clock, call).flatMap((edit) => (edit.op === 'add-phase' ? edit.phase : []))
+    : parseStretch({ phase }, incident, clock)
   const phases = gaps.reduce<readonly Phase[]>(
     (all, gap) => overlaid(all, gap).filter((each) => each !== gap),
     splitIntoPhases(incident),
   )
-  return [phases.length > 0 ? { op: 'set-phases', id, phases } : { op: 'drop-incident', id }]
+  return phases.length > 0 ? { phases: { all: phases } } : { outage: null }
 }
 
 /**
@@ -157,23 +157,23 @@ function imagine(args: WhatIfArguments, incident: ReviewedIncident, review: Revi
   const readEnd = isRecent ? comingEnd : earliestEnd
   const values = { ...args, end: args.end && !meansRunning(args.end) ? readEnd(args.end, incident, clock) : args.end }
   const change = args.phase || args.phases ? {} : incidentChange(values, incident, clock)
+  const plan = (update: OutageUpdate): Edit[] => planEdits(review, { existing: [incident], ...update })
   if (args.phase && args.times === '0')
-    return { edits: withoutPhase(args.phase, incident, clock, call), change, shift: 0 }
+    return { edits: plan(withoutPhase(args.phase, incident, clock)), change, shift: 0 }
   if (args.times === '0' || change.factor === 0)
-    return { edits: [{ op: 'drop-incident', id: incident.id } as const], change: { factor: 0 }, shift: 0 }
-  const corrections = phaseEdits(values, incident, clock, call)
+    return { edits: plan({ outage: null }), change: { factor: 0 }, shift: 0 }
+  const corrections = plan({ phases: decodePhases(values, incident, clock, call) })
   const edited = applyEdits(review, corrections).incidents.find(({ id }) => id === incident.id) as ReviewedIncident
   // An open-ended phase that starts in the future is cut off, so that the outage ends there. Otherwise the outage would
   // only count up to now.
   const index = splitIntoPhases(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
-  const edits: Edit[] =
-    index > 0 ? [{ op: 'set-phases', id: incident.id, phases: splitIntoPhases(edited).slice(0, index) }] : corrections
+  const edits = index > 0 ? plan({ phases: { all: splitIntoPhases(edited).slice(0, index) } }) : corrections
   const step = realAndImaginedTime(args, incident, review, clock)
   // If the what-if gives an end or all the phases, those times already include the step's delay.
   if (!step || args.end || args.phases) return { edits, change, shift: 0 }
   const shift = Math.max(step[1], incident.startsAt) - Math.max(step[0], incident.startsAt)
-  const moved = withStepAt(edited, ...step, now)
-  return { edits: [...edits, moved], change: { ...change, endBy: shift / 1000 }, shift }
+  const moved = plan({ phases: { all: withStepAt(edited, ...step, now) } })
+  return { edits: [...edits, ...moved], change: { ...change, endBy: shift / 1000 }, shift }
 }
 
 /** Copies the incident to the same time of day on another day. */

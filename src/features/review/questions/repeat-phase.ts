@@ -11,7 +11,7 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { namesPhase } from '../../../values/review/words.ts'
 import { applyIncidentChange, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
-import { incidentChange, phaseEdits, phaseIndex } from '../editing/values-to-edits.ts'
+import { incidentChange, parseStretch, phaseIndex } from '../editing/correction.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import type { FoundOutage, WhatIfArguments } from './imagine.ts'
 
@@ -24,13 +24,10 @@ function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
 /**
  * Finds the phases that a number or a range of times refers to. A range without a share keeps the real phases' shares.
  */
-function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): readonly Incident[] {
+function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock): readonly Incident[] {
   const all = splitIntoPhases(incident)
   if (namesPhase(phase)) return all.filter((_, at) => at === phaseIndex(phase, incident))
-  const stretches = phaseEdits({ phase }, incident, clock, call).flatMap((edit) =>
-    edit.op === 'add-phase' ? edit.phase : [],
-  )
-  return stretches.flatMap((stretch) => {
+  return parseStretch({ phase }, incident, clock).flatMap((stretch) => {
     const real = phasesBetween(all, stretch.startsAt, stretch.endsAt ?? Number.POSITIVE_INFINITY)
     const phases = stretch.share === '1/1' && real.length > 0 ? real : [stretch]
     return phases.map((each) => ({ ...incident, ...each, phases: null }))
@@ -53,18 +50,14 @@ function withoutRealTimes(another: string, incidents: readonly Incident[], clock
  * Rewrites the options so that a repeated phase becomes an extra outage. A length or share that is given with the phase
  * applies to the repeat.
  */
-export function withRepeatedPhase(
-  args: WhatIfArguments,
-  { review, incident }: FoundOutage,
-  call: Call,
-): WhatIfArguments {
+export function withRepeatedPhase(args: WhatIfArguments, { review, incident }: FoundOutage): WhatIfArguments {
   const { phase, times, on, another, length, share } = args
   const { clock } = review
   if (another) return on ? args : { ...args, another: withoutRealTimes(another, review.incidents, clock) }
   const repeats = times === undefined ? Number(on !== undefined) : Number(times) - 1
   const namesOnePhase = phase !== undefined && phase !== 'all'
   if (!incident || !namesOnePhase || repeats < 1) return args
-  const once = phasesNamed(phase, incident, clock, call).map((each) =>
+  const once = phasesNamed(phase, incident, clock).map((each) =>
     applyIncidentChange(each, incidentChange({ length, share }, each, clock), clock),
   )
   const used = { phase: undefined, times: undefined, length: undefined, share: undefined }

@@ -229,7 +229,7 @@ export const whatIf = subcommand({
     if (isOfIncident && !whole.incident) throw whichOutage(whole.review, asked)
     const found = withOneService(whole, asked)
     const { slo, clock } = found.review
-    const args = withRepeatedPhase(given, found, asked)
+    const args = withRepeatedPhase(given, found)
     const { times, on, another, failed } = args
     checkFailed(failed, slo, asked)
     const changed = await changedReview(args, found, asked, context)

@@ -16,7 +16,7 @@ import { leftOverIn } from '../../../values/timeline/left-over.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { isFullOutage } from '../../slo/incident.ts'
-import { incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
+import { incidentToOutages, outageToIncident, withReportedValues } from '../../slo/incident-time.ts'
 import { overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
 import { placeFacts } from './facts.ts'
 import { NOTE_EXAMPLE } from './options.ts'
@@ -35,7 +35,14 @@ import {
 export const LONGEST_LINE = 1000
 export const MOST_LINES = 500
 
-type IncidentChange = Partial<
+export type PhaseChange =
+  | { readonly all: readonly Phase[] }
+  /** Each of these replaces whatever the incident had during its time. */
+  | { readonly added: readonly Phase[] }
+  /** New values for the phases, by position. */
+  | { readonly corrected: readonly (Partial<Phase> | undefined)[] }
+  | { readonly droppedIndex: number }
+export type IncidentChange = Partial<
   Pick<ReviewedIncident, 'detected' | 'planned' | 'note' | 'slo' | 'service' | 'openShare' | Detail>
 >
 export type LineChange = Partial<
@@ -56,14 +63,14 @@ export type Edit =
   | { readonly op: 'drop-facts'; readonly service: string }
   /** Unless it `hasShare`, the review's facts and timeline decide that. */
   | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'>; readonly hasShare?: true }
-  | { readonly op: 'change-incident'; readonly id: number; readonly set: IncidentChange }
+  | {
+      readonly op: 'change-incident'
+      readonly id: number
+      readonly set: IncidentChange
+      readonly phases?: PhaseChange | undefined
+    }
   | { readonly op: 'drop-incident'; readonly id: number }
   | { readonly op: 'join-incidents'; readonly ids: readonly number[] }
-  | { readonly op: 'set-phases'; readonly id: number; readonly phases: readonly Phase[] }
-  /** The new phase replaces whatever the incident had during that time. */
-  | { readonly op: 'add-phase'; readonly id: number; readonly phase: Phase }
-  | { readonly op: 'change-phase'; readonly id: number; readonly index: number; readonly set: Partial<Phase> }
-  | { readonly op: 'drop-phase'; readonly id: number; readonly index: number }
   /** A line that the review has already is skipped, so pasting twice does no harm. */
   | { readonly op: 'add-line'; readonly line: LineDraft }
   | { readonly op: 'change-line'; readonly id: number; readonly set: LineChange }
@@ -112,8 +119,8 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
 function withKnownShare(added: ReviewedIncident, before: Review, after: Review): ReviewedIncident {
   const facts = before.incidents[0] ? undefined : before.facts?.find(({ service }) => service === '')
   const incident = { ...(facts && !placeFacts(facts) && detailsOf(facts)), ...added }
-  const hasOwn = !isFullOutage(incident) || incident.reported?.some(({ percent }) => percent !== undefined)
-  if (!facts?.share || facts.origins?.share || hasOwn || placeFacts(facts)) return withTimelineShare(incident, after)
+  if (!isFullOutage(incident) || incident.reported?.some(({ percent }) => percent !== undefined)) return incident
+  if (!facts?.share || facts.origins?.share || placeFacts(facts)) return withTimelineShare(incident, after)
   const { share, shareOf } = outageToIncident({ seconds: 1, ...facts.share }, after.clock)
   const phases = splitIntoPhases(incident).map((phase) => omitUndefined({ ...phase, share, shareOf }))
   return { ...withPhases(incident, phases), openShare: undefined, reported: undefined }
@@ -121,32 +128,24 @@ function withKnownShare(added: ReviewedIncident, before: Review, after: Review):
 
 /** Leaves a new incident's share open if it comes from a timeline that doesn't say that everything was down. */
 function withTimelineShare(incident: ReviewedIncident, { lines, clock }: Review): ReviewedIncident {
-  const { startsAt, endsAt, clocked, reported } = incident
+  const { startsAt, endsAt, clocked } = incident
   const [from, to] = [startsAt, endsAt ?? clock.now.epochMilliseconds]
   const timeline = lines.flatMap(({ kind, text, happenedAt: at }) =>
     kind === 'timeline' && at !== null ? { at, text } : [],
   )
   const during = timeline.filter(({ at }) => from <= at && at < to)
-  const hasShare = !isFullOutage(incident) || reported?.some(({ percent }) => percent !== undefined)
-  if (!clocked || hasShare || !during.some(({ at }) => at === from)) return incident
+  if (!clocked || !during.some(({ at }) => at === from)) return incident
   const left = leftOverIn({ lines: during, stretches: [{ from, to }], zone: clock.zone }, [], clock.now)
   const [share, other] = left.flatMap((each) => (each.share && !each.isUnlikely ? each.share : []))
   const around = [...linesOfKind({ lines }, 'impact'), ...timeline.filter(({ at }) => at === to)]
   if (!share && saysAllFailed([...during, ...around].map(({ text }) => text))) return incident
-  const openShare = share && !other ? share : {}
-  return { ...incident, openShare, reported: reported?.map((each, at) => (at > 0 ? each : { ...each, openShare })) }
+  return withReportedValues(incident, { openShare: share && !other ? share : {} })
 }
 
 const reviewClock = ({ clock, zone }: Review): Clock => (zone ? { now: clock.now, zone, isOfThread: true } : clock)
 
 function applyEdit(review: Review, edit: Edit): Review {
   const { incidents, lines } = review
-  const withIncident = (id: number, change: (old: ReviewedIncident) => Partial<ReviewedIncident>): Review => ({
-    ...review,
-    incidents: replaceById(incidents, id, (old) => [{ ...old, ...change(old) }]),
-  })
-  const withPhasesOf = (id: number, change: (old: readonly Phase[]) => readonly Phase[]): Review =>
-    withIncident(id, (old) => ({ phases: change(splitIntoPhases(old)) }))
   switch (edit.op) {
     case 'set':
       return withFields(review, edit.set)
@@ -162,29 +161,18 @@ function applyEdit(review: Review, edit: Edit): Review {
         { ...review, incidents: [...incidents, { ...edit.incident, number: 0, id: unusedId(incidents) }] },
         Object.assign({}, ...incidents.map(detailsOf), detailsOf(edit.incident)),
       )
-    case 'change-incident':
-      return withSharedDetails(
-        withIncident(edit.id, () => edit.set),
-        edit.set,
-      )
+    case 'change-incident': {
+      const changed = replaceById(incidents, edit.id, (old) => [
+        { ...old, ...edit.set, ...(edit.phases && { phases: changePhases(splitIntoPhases(old), edit.phases) }) },
+      ])
+      return withSharedDetails({ ...review, incidents: changed }, edit.set)
+    }
     case 'drop-incident':
       return { ...review, incidents: replaceById(incidents, edit.id, () => []) }
     case 'join-incidents': {
       const whole = mergeIncidents(edit.ids.map((id) => byId(incidents, id)))
       return { ...review, incidents: [...incidents.filter(({ id }) => !edit.ids.includes(id)), whole] }
     }
-    case 'set-phases':
-      return withPhasesOf(edit.id, () => edit.phases)
-    case 'add-phase':
-      return withPhasesOf(edit.id, (phases) => {
-        if (!phases[0]?.clocked)
-          throw badWhen('Tell me when the incident started first, so that I can place its phases.')
-        return overlaid(phases, edit.phase)
-      })
-    case 'change-phase':
-      return withPhasesOf(edit.id, (phases) => phases.with(edit.index, { ...phaseAt(phases, edit.index), ...edit.set }))
-    case 'drop-phase':
-      return withPhasesOf(edit.id, (phases) => phases.filter((each) => each !== phaseAt(phases, edit.index)))
     case 'add-line':
       return withLine(review, { ...edit.line, text: maskSecrets(edit.line.text) })
     case 'change-line':
@@ -231,10 +219,17 @@ function byId<T extends Identified>(all: readonly T[], id: number): T {
   return found
 }
 
-function phaseAt(phases: readonly Phase[], index: number): Phase {
-  const found = phases[index]
-  if (!found) throw changedSince()
-  return found
+function changePhases(phases: readonly Phase[], change: PhaseChange): readonly Phase[] {
+  if ('all' in change) return change.all
+  if ('added' in change)
+    return change.added.reduce((all, phase) => {
+      if (!all[0]?.clocked) throw badWhen('Tell me when the incident started first, so that I can place its phases.')
+      return overlaid(all, phase)
+    }, phases)
+  const lastIndex = 'corrected' in change ? change.corrected.findLastIndex(Boolean) : change.droppedIndex
+  if (lastIndex >= phases.length) throw changedSince()
+  if ('corrected' in change) return phases.map((phase, at) => ({ ...phase, ...change.corrected[at] }))
+  return phases.toSpliced(change.droppedIndex, 1)
 }
 
 function replaceById<T extends Identified>(all: readonly T[], id: number, by: (old: T) => readonly T[]): T[] {
@@ -268,12 +263,13 @@ function withFields(review: Review, set: ReviewFields): Review {
   return { ...review, ...set }
 }
 
-/**
- * Merges incidents into one, which keeps the number of the first logged incident. Where phases overlap, the larger
- * share counts, as in the ledger. Throws a Refusal if the incidents can't be joined.
- */
+/** The incident whose id and number survive a join: the first logged one, or else the first. */
+export const keptInJoin = (incidents: readonly ReviewedIncident[]): ReviewedIncident | undefined =>
+  loggedIncidents({ incidents })[0] ?? incidents[0]
+
+/** Merges incidents into one, or throws a Refusal. Where phases overlap, the larger share counts, as in the ledger. */
 function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
-  const [kept] = [...loggedIncidents({ incidents: all }), ...all] as [ReviewedIncident]
+  const kept = keptInJoin(all) as ReviewedIncident
   if (byService({ incidents: all, slo: undefined }).length > 1)
     throw badWhen("I can't join the incidents of different services.")
   if (all.some(({ clocked }) => !clocked)) throw badWhen('I can only join incidents that have times of day.')

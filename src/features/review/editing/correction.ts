@@ -1,4 +1,4 @@
-// Turns new values for an incident into edits.
+// Decodes the options that correct an incident, such as start=14:02 or share=30%, into an update for the planner.
 //
 // Corrections, the form and what-ifs all use it, so a what-if shows exactly what the correction would do.
 
@@ -24,10 +24,11 @@ import { impact, when } from '../../slo/options.ts'
 import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
-import { addLine, applyEdits, type Edit } from '../record/edits.ts'
+import { addLine, applyEdits, type Edit, type PhaseChange } from '../record/edits.ts'
 import { givenFields, INCIDENT_FIELDS } from '../record/fields.ts'
 import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
+import { planEdits } from '../record/planner.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 
 const momentAskedBy = (question: string): ValueKind<string> => ({ ...freeText, question })
@@ -137,13 +138,6 @@ function whichPhase(incident: Incident, changesLength: boolean, { zone }: Clock,
   ])
 }
 
-/** Builds an edit that sets only the fields of the phase that differ. */
-function changePhase(id: number, index: number, old: Phase, next: Phase): Edit {
-  const before = barePhase(old)
-  const set = Object.entries(barePhase(next)).filter(([name, value]) => value !== before[name as keyof Phase])
-  return { op: 'change-phase', id, index, set: Object.fromEntries(set) }
-}
-
 /** Parses phases from an option's text. `share` applies to each phase that doesn't name a share. */
 function parsePhases(
   text: string,
@@ -158,9 +152,9 @@ function parsePhases(
   )
 }
 
-/** Builds the edits for an incident's times and shares. If it isn't clear which phase is meant, it offers `call` for each one. */
-export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
-  const { id, startsAt, clocked } = incident
+/** Decodes new times and shares, if any are given. If it isn't clear which phase is meant, it offers `call` for each one. */
+export function decodePhases(values: NewValues, incident: Incident, clock: Clock, call: Call): PhaseChange | undefined {
+  const { startsAt, clocked } = incident
   const { when = '', start, end, length, share } = values
   const list = values.phases ?? (when.includes(';') ? when : undefined)
   // If the incident has several phases, a range that comes with a share can only mean a single phase.
@@ -173,20 +167,16 @@ export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock:
   if (newPhasesText !== undefined && hasOtherTimes)
     throw badWhen('Tell me either its phases, or a new start, end or length.')
   const knownStart = clocked ? startsAt : undefined
-  if (list) return [{ op: 'set-phases', id, phases: parsePhases(list, share, knownStart, clock, knownStart) }]
-  if (stretch) return addedPhases(stretch, values, incident, clock)
+  if (list) return { all: parsePhases(list, share, knownStart, clock, knownStart) }
+  if (stretch) return { added: parseStretch(values, incident, clock) }
   if ([when, start, end, length, share].some(Boolean)) return correctedPhases(which, values, incident, clock, call)
-  if (which === undefined) return []
+  if (which === undefined) return undefined
   throw new Refusal('missing', 'What should I change about that phase?', '/slo edit phase=2 share=50%')
 }
 
-/** Builds the edits that add a relapse, or a stretch of time with a different share. */
-function addedPhases(
-  stretch: string,
-  { phase, share }: NewValues,
-  { id, endsAt }: ReviewedIncident,
-  clock: Clock,
-): Edit[] {
+/** Parses a relapse, or a stretch of time with a different share, from `phase` or else from `when`. */
+export function parseStretch({ phase, when, share }: NewValues, { endsAt }: Incident, clock: Clock): readonly Phase[] {
+  const stretch = phase ?? when ?? ''
   // If a relapse is still running, its start is the most recent occurrence of that time of day.
   // A refusal points at the option that gave the time, so that the person's answer replaces its value.
   const latest = amendingRefusal(
@@ -195,19 +185,18 @@ function addedPhases(
       new Refusal(code, message, example, likely, phase ? 'phase' : 'when').offering(choices),
   )
   const isLive = endsAt === null || latest.some((each) => each.endsAt === null)
-  const added = isLive ? latest : parsePhases(stretch, share, endsAt, clock)
-  return added.map((each) => ({ op: 'add-phase', id, phase: each }))
+  return isLive ? latest : parsePhases(stretch, share, endsAt, clock)
 }
 
-/** Builds the edits that give one phase, or the whole incident, new times or a new share. */
+/** Gives the phase that `which` names, or else the whole incident, new times or a new share. */
 function correctedPhases(
   which: string | undefined,
   values: NewValues,
-  incident: ReviewedIncident,
+  incident: Incident,
   clock: Clock,
   call: Call,
-): Edit[] {
-  const [{ id }, phases] = [incident, splitIntoPhases(incident)]
+): PhaseChange {
+  const phases = splitIntoPhases(incident)
   const index = which === undefined || which === ALL ? undefined : phaseIndex(which, incident)
   const old = index === undefined ? incident : (phases[index] as Incident)
   const change = incidentChange(values, old, clock)
@@ -216,20 +205,13 @@ function correctedPhases(
     throw whichPhase(incident, seconds !== undefined, clock, call)
   if (old.phases && seconds !== undefined) {
     if (besidesLength.end !== undefined) throw badWhen('Tell me either its length or its end.')
-    return [
-      {
-        op: 'set-phases',
-        id,
-        phases: phasesLasting(splitIntoPhases(applyIncidentChange(old, besidesLength, clock)), seconds * 1000),
-      },
-    ]
+    return { all: phasesLasting(splitIntoPhases(applyIncidentChange(old, besidesLength, clock)), seconds * 1000) }
   }
   refuseContradiction(values, old, clock, call)
   const corrected = splitIntoPhases(applyIncidentChange(old, change, clock)).map(barePhase)
   const next = meansRunning(values.end ?? '') ? reopenLastPhase(corrected) : corrected
-  if (index !== undefined) return changePhaseAndNeighbours(id, phases, index, next[0] as Phase)
-  if (next.length !== phases.length) return [{ op: 'set-phases', id, phases: next }]
-  return phases.map((phase, at) => changePhase(id, at, phase, next[at] as Phase))
+  if (index !== undefined) return { corrected: phaseAndNeighbours(phases, index, next[0] as Phase) }
+  return next.length === phases.length ? { corrected: next } : { all: next }
 }
 
 /** Cuts the phases off once they add up to this length. If they're shorter than that, it extends the last one. */
@@ -249,18 +231,14 @@ function reopenLastPhase(phases: readonly Phase[]): Phase[] {
   return phases.with(-1, { ...last, endsAt: null })
 }
 
-/** Changes one phase, and adjusts the neighbours that touched it so that they still do. */
-function changePhaseAndNeighbours(id: number, phases: readonly Phase[], index: number, next: Phase): Edit[] {
-  const [earlier, old, later] = [phases[index - 1], phases[index] as Phase, phases[index + 1]]
-  return [
-    changePhase(id, index, old, next),
-    ...(earlier?.endsAt === old.startsAt
-      ? [changePhase(id, index - 1, earlier, { ...earlier, endsAt: next.startsAt })]
-      : []),
-    ...(later?.startsAt === old.endsAt && next.endsAt
-      ? [changePhase(id, index + 1, later, { ...later, startsAt: next.endsAt })]
-      : []),
-  ]
+/** Lists new values by position: for the phase at `index`, and for the neighbours that touched it, so that they still do. */
+function phaseAndNeighbours(phases: readonly Phase[], index: number, next: Phase): (Partial<Phase> | undefined)[] {
+  const old = phases[index] as Phase
+  return phases.map(({ startsAt, endsAt }, at) => {
+    if (at === index) return next
+    if (endsAt === old.startsAt) return { endsAt: next.startsAt }
+    return startsAt === old.endsAt && next.endsAt ? { startsAt: next.endsAt } : undefined
+  })
 }
 
 /** Reads when the incident was noticed. Returns null for "none", which means that nobody knows. */
@@ -324,8 +302,8 @@ function refusePlannedPhase({ phase, planned }: NewValues, incident: Incident, c
   ])
 }
 
-/** Builds all edits for one incident. Throws a Refusal for values that the incident can't have. */
-export function incidentEdits(
+/** Decodes all values for one incident, and has the planner turn them into edits. Throws a Refusal for values that the incident can't have. */
+export function correctionEdits(
   values: NewValues,
   incident: ReviewedIncident,
   review: Review,
@@ -335,11 +313,11 @@ export function incidentEdits(
   const { id, number } = incident
   const { detected, planned, note } = values
   refusePlannedPhase(values, incident, call)
-  const timeAndShareEdits = phaseEdits(values, incident, clock, call)
-  const after = applyEdits(review, timeAndShareEdits)
+  const update = { existing: [incident], phases: decodePhases(values, incident, clock, call) }
+  const after = applyEdits(review, planEdits(review, update))
   const next = after.incidents.find((each) => each.id === id) as ReviewedIncident
   const hasShare = [values.share, values.phases].some(Boolean) || !isFullOutage(next)
-  const set = {
+  const fields = {
     ...(incident.openShare && hasShare && { openShare: undefined }),
     ...givenFields(INCIDENT_FIELDS, values),
     ...movedDetection(incident, next, review, values.when !== undefined),
@@ -347,10 +325,7 @@ export function incidentEdits(
     ...(planned !== undefined && { planned: planned === 'yes' ? (1 as const) : (0 as const) }),
     ...(note !== undefined && number > 0 && { note: wholeNote(note) }),
   }
-  return [
-    ...timeAndShareEdits,
-    ...(Object.keys(set).length > 0 ? [{ op: 'change-incident', id, set } as const] : []),
-    // A thread's state never stores people's text, so the note of an unlogged incident is saved as a line of the review.
-    ...(note && number === 0 ? [addLine({ kind: 'note', text: note })] : []),
-  ]
+  // A thread's state never stores people's text, so the note of an unlogged incident is saved as a line of the review.
+  const lines = note && number === 0 ? [addLine({ kind: 'note', text: note })] : []
+  return [...planEdits(review, { ...update, fields }), ...lines]
 }
