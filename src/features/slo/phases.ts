@@ -36,7 +36,7 @@ export const haveSamePhases = (a: Incident, b: Incident): boolean =>
 
 /** Compares two lists of phases, ignoring whether their shares are of users or of requests. */
 export function haveSameTimesAndShares(a: readonly Phase[], b: readonly Phase[]): boolean {
-  const figures = ({ startsAt, endsAt, share }: Phase) => [startsAt, endsAt, share]
+  const figures = ({ startsAt, endsAt, clocked, share }: Phase) => [startsAt, endsAt, clocked, share]
   return isDeepStrictEqual(a.map(figures), b.map(figures))
 }
 

@@ -255,3 +255,19 @@ describe('the first button', () => {
     expect((await thread.say('sum it up', calls('slo ask'), wrote('An alert.'))).row).toEqual([])
   })
 })
+
+test('a relapse without a share is added to a logged incident as a full outage', async () => {
+  const { team, thread, answer } = await open()
+  await team.aside('/slo log checkout 14:00-15:00 50%')
+  const receipt = await thread.fill(answer, 'Change', { phases: '14:00-15:00 50%; 15:30-15:40' })
+  expect(receipt.text).toContain('15:30')
+  expect(await team.logged()).toBe(40)
+})
+
+test('times from noon replace a logged length, which is stored at noon too', async () => {
+  const { team, thread, answer } = await open()
+  await team.aside('/slo log checkout 30m')
+  await thread.fill(answer, 'Change', { phases: '12:00-12:30 100%' })
+  expect((await team.aside('/slo incidents')).text).toContain('12:00')
+  expect(await team.logged()).toBe(30)
+})
