@@ -59,8 +59,8 @@ export function storedChannelReviews(db: Db) {
       return (await moved.executeTakeFirst()).numUpdatedRows > 0n
     },
     remove: (key: ReviewKey): Promise<boolean> => reviews.remove(key),
-    count: (key: ReviewKey, isCounted: boolean): Promise<unknown> =>
-      reviews.update(key, { isCounted: isCounted ? 1 : 0 }),
+    count: (key: ReviewKey, isCounted: boolean, changedAt?: Ms): Promise<unknown> =>
+      reviews.update(key, { isCounted: isCounted ? 1 : 0, ...(changedAt && { changedAt }) }),
     /** The channel's own rows and those that count in it, the last changed first. Every budget reads this, so it's one query. */
     outages: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
       listed(workspace, place, now - THREAD_RETENTION_MS),
@@ -81,10 +81,11 @@ export function storedChannelReviews(db: Db) {
         group by workspace, place, review`.execute(db)
       return rows
     },
-    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. Other rows go by their age. */
+    /** Deletes the rows of reviews that have nothing unlogged left, not even for Undo. Other rows go by their age, or that of their dismissal. */
     async deleteEmpty(before: Ms): Promise<number> {
       await sql`delete from channel_reviews as r
-        where (${isReviewRow} or (listed_at < ${before} and coalesce(is_lasting, 0) = 0))
+        where (${isReviewRow} or (listed_at < ${before} and coalesce(is_lasting, 0) = 0)
+            or (changed_at < ${before} and is_counted = 0 and kind <> 'dismissal'))
           and not exists (select 1 from unlogged_incidents where ${isOfReview})
           and not exists (select 1 from review_lines where ${isOfReview} and incident is null)`.execute(db)
       return 0

@@ -155,12 +155,12 @@ test.each([`${ITS_PHASES} what-if=yes`, 'phases=60m', `${ITS_PHASES} name=github
   },
 )
 
-test('a guess has no size, gets no reminder and expires', async () => {
+test('a guess has no size and gets no reminder', async () => {
   const team = await openTeam({ hasModel: false })
   await team.thread(SHORT).count()
   expect(await team.gate()).toBe('unconfirmed')
   for (const days of [3, 30]) await team.wait(24 * days)
-  expect([team.posts, await direct(team.config, 'select kind from channel_reviews')]).toEqual([[], []])
+  expect(team.posts).toEqual([])
 })
 
 test.each(['since 14:00 100%', '14:00-?'])('“%s” only affects the windows that hold it', async (phases) => {

@@ -21,7 +21,7 @@ import { hasOwnReview } from '../record/find.ts'
 import { isMember } from './rows.ts'
 
 /** These go by the ledger, so they lack the thread's own review too. */
-const OF_LEDGER = ['show', 'deploy', 'freeze', 'list']
+const OF_LEDGER = ['show', 'deploy', 'freeze', 'list', 'report']
 
 export const isVerdict = ({ form, raw }: Call): boolean =>
   ['deploy', 'freeze', 'gate'].includes(form === 'measure' ? (raw.what ?? '') : form) ||
@@ -53,9 +53,9 @@ function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
     hasOwn ? 'spare' : 'first',
     context.button('Unconfirmed outages', sloCall('incidents', { period: 'all' })),
   )
-  // That list only leads to this channel's reviews, so a verdict offers to settle anything else by name.
+  // That list only leads to this channel's reviews, so a verdict or a report offers to settle anything else by name.
   const other = listed.find((each) => !hasReview(each) || each.isElsewhere)
-  if (other && isVerdict(call) && (isSeveral || hasOwn || hasOwnReview(context))) {
+  if (other && (isVerdict(call) || call.form === 'report') && (isSeveral || hasOwn || hasOwnReview(context))) {
     const label = `Don't count the ${other.open ?? (other.kind === 'talk' ? 'later messages' : 'outage')} (${outageText(other, all[0].logged.clock)})`
     return ranked(
       'extra',

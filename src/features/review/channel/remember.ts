@@ -163,16 +163,19 @@ export async function listReview(
   const { toldBy = 'members' } = columns
   const isTimed = incidents.some(({ clocked }) => clocked)
   const lasts = toldBy !== 'guests' && listed?.isLasting !== null && isChannelsOutage(review, listing)
+  // Telling only the end or the share of a guessed outage mustn't lose its day, or make it expire.
+  const stays = found?.isLasting === 1 && toldBy !== 'guests' && !listing.isWithdrawn
+  const { about }: Partial<Listing> = stays && !incidents[0] && !listing.about ? JSON.parse(found.subject) : listing
   const row: ChannelReviewRow = {
     ...{
       ...key,
       thread: asker.conversation?.id ?? '',
-      subject: JSON.stringify(listing),
+      subject: JSON.stringify({ ...listing, about }),
       countsIn,
     },
     ...{ toldBy, isCounted: 1, listedAt: now, changedAt: now },
     kind: isTimed || subject.isApart || listed?.kind === 'review' ? 'review' : 'sum',
-    isLasting: lasts ? 1 : listed?.isLasting === null ? null : 0,
+    isLasting: lasts || stays ? 1 : listed?.isLasting === null ? null : 0,
     ...columns,
   }
   await withStore(context, async ({ channelReviews }) => {

@@ -52,9 +52,10 @@ export const countListed = subcommand({
     if (listed?.isElsewhere)
       await putRow({ review, kind: 'dismissal', isLasting: 1 }, { zone: listed.zone }, undefined, context)
     await withStore(context, async ({ channelReviews, reviews }) => {
-      // A dismissed review expires again, and its 30 days begin now.
-      if ((await channelReviews.find(key))?.isLasting) await reviews.touch(key, context.asker.now.epochMilliseconds)
-      await channelReviews.count(key, isCounted)
+      // What is dismissed expires again, and its 30 days begin now. A review's go by its outages and lines.
+      const now = row?.isLasting ? context.asker.now.epochMilliseconds : undefined
+      if (now) await reviews.touch(key, now)
+      await channelReviews.count(key, isCounted, row?.kind === 'review' || row?.kind === 'sum' ? undefined : now)
     })
     if (row?.kind === 'review' && !isCounted && !guessed) await noteDismissed(row, Number(until) || Infinity, context)
     const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })

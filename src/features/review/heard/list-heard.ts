@@ -52,7 +52,8 @@ export async function listLaterTalk(
   context: Context,
 ): Promise<void> {
   const listing = { zone: clock.zone, about: incidents.at(-1)?.startsAt, ...values }
-  if (await mayList(context)) await putRow({ review: threadRow('later', context), kind: 'talk' }, listing, slo, context)
+  if (await mayList(context))
+    await putRow({ review: threadRow('later', context), kind: 'talk', isLasting: 1 }, listing, slo, context)
 }
 
 /** What the built-in reader has found is listed without a size, and only with its rough time. */
@@ -93,7 +94,7 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
   const again = heard.downAgain &&
     heard.downAgain.at >= during.to && { from: heard.downAgain.at - 60_000, to: heard.downAgain.at + 60_000 }
   const parts = again ? [{}, { during: again }] : undefined
-  await putRow({ review: record.key.review, kind: 'guess' }, { ...listing, parts }, slo, context)
+  await putRow({ review: record.key.review, kind: 'guess', isLasting: 1 }, { ...listing, parts }, slo, context)
 }
 
 /**
@@ -127,7 +128,12 @@ export async function listUnread(
     seenAt: isTrouble ? about : undefined,
     besides: await loggedAround(about, context),
   }
-  await putRow({ review, kind: 'unread' }, listing, await namedSlo(record.slo, context), context)
+  await putRow(
+    { review, kind: 'unread', isLasting: isTrouble ? 1 : 0 },
+    listing,
+    await namedSlo(record.slo, context),
+    context,
+  )
 }
 
 /** Remembers what a language model has had counted. Returns false if that was no outage of the team's, or may not be listed. */

@@ -200,8 +200,7 @@ export const report = subcommand({
       ...causes,
       ...overdue.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
-    const unlogged = pendingText(budgetStatuses)
-    const markdown = reportPage(gathered, charts, named, unlogged)
+    const markdown = reportPage(gathered, charts, named, pendingText(budgetStatuses))
     const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())
     return {
@@ -210,7 +209,6 @@ export const report = subcommand({
           bold(headline(gathered)),
           budgetStatuses[0] && correctedNameText(name, budgetStatuses[0].slo),
           ...summaryLines(gathered).map((line) => `\n${line}`),
-          unlogged && `\n${unlogged}`,
         ),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },
         ...drawn.slice(0, MOST_CHARTS).flatMap(([, blocks]) => blocks),
@@ -229,7 +227,7 @@ export const report = subcommand({
         ),
       ],
       answer: reportJson(gathered, markdown),
-      hasOtherReviews: unlogged !== '',
+      budgets: budgetStatuses,
     }
   },
 })

@@ -13,9 +13,8 @@ import { findName, placeOf, readable } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, OPEN, placeKey, usualSlos, withStore } from '../command-context.ts'
 import { incidentsOfOutages } from '../incident-time.ts'
-import { periodAt } from '../ledger.ts'
 import { isAlike } from '../log-incident.ts'
-import { hasReview, isAccountedFor, isInPeriod, isOnSlo, type Listing, type UnloggedOutage } from './impact.ts'
+import { hasReview, isAccountedFor, isOnSlo, type Listing, type UnloggedOutage } from './impact.ts'
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
 export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
@@ -76,9 +75,7 @@ function parseRow(
   }))
   if (row.place === place) return all
   if (!slo || joined) return []
-  const isOver = (each: UnloggedOutage): boolean =>
-    slo.shared !== OPEN && !isInPeriod(each, periodAt(slo, Temporal.Instant.fromEpochMilliseconds(now)))
-  return all.filter((each) => !isOver(each)).map((each) => ({ ...withoutWords(each), link: each.link }))
+  return all.map((each) => ({ ...withoutWords(each), link: each.link }))
 }
 
 /** Nothing but an outage's times and shares leaves its channel. Its key changes with them, so that a dismissal covers no others. */

@@ -1,0 +1,68 @@
+// A report keeps its doubts however late it's asked for, until somebody settles them.
+
+import { describe, expect, test } from 'vitest'
+import { direct } from '../../support/stores.ts'
+import { firstLine, HOUR, openTeam, type Team } from './team.ts'
+
+const REPORT = '/slo report period=2026-11'
+const SHORT = '14:12 Ana checkout was down for everybody from 14:00 to 14:10'
+
+const DOUBTS: Record<string, (team: Team) => Promise<unknown>> = {
+  'a guess': (team) => team.thread(HOUR).plain.count(),
+  'a guess in #inc-checkout': (team) => team.thread(HOUR, 'inc-checkout').plain.count(),
+  async 'a guess whose end was told'(team) {
+    const { plain } = team.thread('14:02 Ana checkout is down for everybody since 14:00')
+    await plain.count()
+    await plain.say('it was back at 15:00')
+  },
+  async 'trouble in a thread that was read in part'(team) {
+    const thread = team.thread(HOUR)
+    thread.talk.missing = 'part'
+    await thread.plain.count()
+  },
+  async 'a relapse of a logged outage'(team) {
+    const thread = team.thread(SHORT)
+    await thread.plain.log(await thread.plain.count())
+    thread.add('14:30 Raj checkout is down again')
+    await thread.plain.count()
+  },
+}
+
+describe.each(Object.entries(DOUBTS))('%s', (_, raise) => {
+  test("is in its month's report 100 days later, which can dismiss it", async () => {
+    const team = await openTeam()
+    await raise(team)
+    await team.wait(100 * 24)
+    const thread = team.thread().plain
+    let report = await thread.say(REPORT)
+    expect([firstLine(report), await team.gate()]).toEqual([expect.stringContaining('over budget'), 'enough'])
+    expect(await team.dump()).not.toMatch(/okapi|zebra|down again/)
+    // A thread that was read in part has a guess too.
+    for (let presses = 0; presses < 2 && firstLine(report).includes('over budget'); presses++) {
+      await thread.press(report, "Don't count")
+      report = await thread.say(REPORT)
+    }
+    await team.wait(100 * 24)
+    expect(firstLine(await thread.say(REPORT))).toContain('within budget')
+  })
+})
+
+test('logging an old guess settles it', async () => {
+  const team = await openTeam()
+  await team.thread(HOUR).plain.count()
+  await team.wait(100 * 24)
+  await team.aside('/slo log checkout 2026-11-20 14:00-14:20')
+  expect(firstLine(await team.aside(REPORT))).toContain('within budget')
+})
+
+test.each([true, false])('what is dismissed goes 30 days after that, with a model: %s', async (hasModel) => {
+  const team = await openTeam({ hasModel })
+  await team.thread(HOUR).count()
+  await team.wait(20 * 24)
+  const thread = team.thread()
+  await thread.press(await thread.say('/slo deploy'), "Don't count")
+  await team.wait(29 * 24)
+  expect(await direct(team.config, 'select kind from channel_reviews')).toHaveLength(1)
+  await team.wait(2 * 24)
+  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+})
