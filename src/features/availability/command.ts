@@ -1,8 +1,10 @@
 // /availability: the downtime an SLO allows, the availability you had, and that of a whole system.
 
 import { z } from 'zod'
+import { alias, TEXT } from '../../declarations/alias.ts'
 import { command } from '../../declarations/command.ts'
 import { checkable } from '../../replies/claims.ts'
+import { COPIES } from '../../typed/arithmetic.ts'
 import { compare } from './compare.ts'
 import { compose } from './compose.ts'
 import { convert } from './convert.ts'
@@ -29,6 +31,7 @@ export const availability = command({
   usual: 'table',
   calculates: true,
   subcommands,
+  aliases: [...COPIES, alias(['chain', TEXT], (parts) => `/availability serial ${parts}`)],
   asked: {
     table: [
       'how much downtime does that allow',

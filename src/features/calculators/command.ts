@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { command } from '../../declarations/command.ts'
 import { code, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import { ARITHMETIC, COPIES } from '../../typed/arithmetic.ts'
 import { amdahl } from './amdahl.ts'
 import { backoff } from './backoff.ts'
 import { breaker } from './breaker.ts'
@@ -73,6 +74,7 @@ export const calc = command({
   usual: 'list',
   picks: 'what',
   calculates: true,
+  aliases: [...COPIES, ARITHMETIC],
   subcommands: {
     list: subcommand({
       about: 'All calculators, each with an example',

@@ -33,7 +33,11 @@ const PERSON = slot(
     /^(?:@\S+|\p{Lu}\p{L}+(?: \p{Lu}\p{L}+)?)$/u.test(text) ||
     (/^\p{L}+$/u.test(text) && !isCommonWord(text)),
 )
-const FILTER = wordOf(['all', 'open', 'overdue', 'mine', 'me', 'csv', 'checklist', 'tickets'])
+const FILTERS = ['all', 'open', 'overdue', 'mine', 'me', 'csv', 'checklist', 'tickets']
+const FILTER = wordOf(FILTERS)
+const LIST_WORDS = [...FILTERS, ...ACTION, ...'the by as to owner owners everyone everybody items due date'.split(' ')]
+/** Whatever the verb, "remind owners" and "sort by due date" are about the list itself. */
+const THE_LIST = slot((text) => text.split(' ').every((word) => LIST_WORDS.includes(word)))
 
 const actionCall = (incident: string, numbers: string, values: Arguments<'slo', 'line'>): Call =>
   sloCall('line', { incident: incident.slice(1), line: `action ${numbers.match(/\d+/g)?.join(', ')}`, ...values })
@@ -93,6 +97,7 @@ export const ACTIONS: readonly Alias[] = [
   // These look like a verb that doesn't exist, or one whose values are in another order.
   ...[
     [WORD, maybe(NUMBER)],
+    [WORD, THE_LIST],
     [slot((text) => /^\p{Ll}+$/u.test(text)), slot((text) => /^#?\d\d? /.test(text))],
     [slot((text) => [...SHOW, ...DONE, ...REMOVE].includes(text)), slot((text) => text.split(' ').length < 3)],
     [wordOf(['assign', 'due', 'link', 'mark']), slot((text) => /(?<!\S)\d\d?(?!\S)/.test(text))],
