@@ -1,6 +1,6 @@
 // What **Log** and **Change** do: save the outage that the button shows, log it, and go on to the thread's lines.
 
-import { type Call, sloCall } from '../../../declarations/call.ts'
+import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
@@ -29,7 +29,7 @@ import { reviewHere } from '../imports/preview.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { affectedService, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
-import { toLoggable } from './log-buttons.ts'
+import { logLabel, toLoggable } from './log-buttons.ts'
 import { type Given, OUTAGE_OPTIONS, type OutagePlan, parseGiven, planOutage, withFailed } from './outage-edits.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
@@ -44,11 +44,27 @@ const OPTIONS = {
 }
 type Arguments = Args<typeof OPTIONS>
 
+const isOutdated = async (until: number, context: Context): Promise<boolean> =>
+  context.asker.now.epochMilliseconds - until > HOUR_MS && lastChange(await loadTalk(context)) > until
+
+/** Throws a Refusal that asks first if people have written since an old button was made. No rule finds every correction, so any message counts. */
+async function checkUpToDate(args: Arguments, raw: Raw, context: Context): Promise<void> {
+  if (!(await isOutdated(Number(args.until), context))) return
+  const { given, review, edits } = await plan(args, context)
+  if (!edits[0] && !unloggedIncidents(review)[0]) return
+  await checkStillRunning(given, Number(args.until), context)
+  const label = logLabel(given.incidents.map((each) => toLoggable(each, args.name, review.clock)))
+  const question =
+    "I haven't logged it yet, because people have written here since I got those values. Are they still right?"
+  throw new Refusal('changed-since', `${question}${args.sharing ? SHARING_TEXT : ''}`).offering([
+    { label: 'Change', call: sloCall('change-outage', { ...raw, logs: 'yes' }) },
+    { label, call: sloCall('log-outage', { ...raw, was: args.phases }) },
+  ])
+}
+
 /** Throws a Refusal if an old button says "still down" although people have written since. It would count all the time in between. */
 async function checkStillRunning({ incidents, isEndUnknown }: Given, until: number, context: Context): Promise<void> {
-  const isOld = context.asker.now.epochMilliseconds - until > HOUR_MS
-  if (isEndUnknown || incidents.at(-1)?.endsAt !== null || !isOld) return
-  if (lastChange(await loadTalk(context)) > until)
+  if (!isEndUnknown && incidents.at(-1)?.endsAt === null && (await isOutdated(until, context)))
     throw new Refusal('changed-since', "That button says it's still down, but people have written since. Ask me again.")
 }
 
@@ -128,9 +144,10 @@ export const logCounted = subcommand({
   },
   overwrites: (args, context, raw): Promise<Overwrite | undefined> =>
     overwriteOf(args, sloCall('log-outage', raw), context),
-  async run({ was, more, ...args }, asked): Promise<Reply> {
+  async run({ was, more, ...args }, asked, { was: _was, more: _more, ...raw }): Promise<Reply> {
     await checkMember(asked)
     const context = { ...(await withListedReview(args, asked)), mayReport: false }
+    if (was === undefined) await checkUpToDate(args, raw, context)
     const [saved, given] = await saveOutage(args, was !== undefined, context)
     const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, context)
     if (was && !given.isEndUnknown) {

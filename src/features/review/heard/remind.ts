@@ -8,6 +8,7 @@ import type { ChannelReviewRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { OPEN } from '../../slo/command-context.ts'
+import { timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, outageText } from '../../slo/pending/impact.ts'
@@ -56,9 +57,10 @@ async function buildReminder(
     // By now, "still down" is most likely out of date.
     return incident?.endsAt ? found : incident?.phases ? { ...found, isOpen: true } : toLoggable(startsAt, name, clock)
   })
+  const seenAt = outages[0]?.seenAt ?? row.changedAt
   const common = {
     review: row.ofReview ?? (row.kind === 'counted' ? undefined : row.review),
-    until: `${outages[0]?.seenAt ?? row.changedAt}`,
+    until: `${seenAt}`,
   }
   const open = all.find(({ isOpen }) => isOpen)
   const log = open
@@ -73,7 +75,10 @@ async function buildReminder(
   return {
     look: 'question',
     blocks: [
-      text(bold('Should I log this outage?'), ` It's still unconfirmed (${which}). I won't ask again.`),
+      text(
+        bold('Should I log this outage?'),
+        ` It's still unconfirmed (${which}). Those values are as of ${timeText(seenAt, clock)}. I won't ask again.`,
+      ),
       ...buttons([log, dismiss]),
     ],
     answer: { type: 'reminder' },

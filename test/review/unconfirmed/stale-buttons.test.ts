@@ -1,0 +1,37 @@
+// An old Log button asks first if people have written since, because they may have corrected its values.
+
+import { describe, expect, test } from 'vitest'
+import { HOUR, openTeam, TO_MONDAY_AT_NINE } from './team.ts'
+
+describe.each(['reminder', 'answer'])("the %s's Log, after a correction in the thread,", (which) => {
+  async function press() {
+    const team = await openTeam()
+    const thread = team.thread(HOUR)
+    const answer = await thread.count()
+    thread.add('16:30 Mia the graphs say that it began half an hour earlier')
+    await team.wait(TO_MONDAY_AT_NINE)
+    const [reminder = expect.unreachable('There was no reminder.')] = team.reminders()
+    const asked = await thread.press(which === 'answer' ? answer : reminder, 'Log ')
+    expect([asked.text, await team.logged()]).toEqual([expect.stringContaining('written here since'), 0])
+    return { team, thread, asked }
+  }
+
+  test('leads to the form', async () => {
+    const { team, thread, asked } = await press()
+    await thread.fill(asked, 'Change', { phases: '2026-11-20 13:30-15:00 100%' })
+    expect(await team.logged()).toBe(90)
+  })
+
+  test('logs its values once somebody confirms them', async () => {
+    const { team, thread, asked } = await press()
+    await thread.press(asked, 'Log 20 Nov 14:00–15:00, 100%')
+    expect(await team.logged()).toBe(60)
+  })
+})
+
+test("the reminder says how old its values are, since the thread can't always be read", async () => {
+  const team = await openTeam()
+  await team.thread(HOUR).count()
+  await team.wait(TO_MONDAY_AT_NINE)
+  expect(team.reminders()[0]?.text).toMatch(/as of 20 Nov 15:05/)
+})
