@@ -4,11 +4,13 @@
 
 import { type Choice, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { ranked, withParts } from '../../../declarations/parts.ts'
+import { beginsAsIncident } from '../../../declarations/history.ts'
+import { caveat, type Part, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import type { Maybe, Reply } from '../../../declarations/reply.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, SET_EXAMPLE } from '../../slo/command-context.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { editReply } from '../editing/save-and-reply.ts'
 import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
@@ -48,6 +50,22 @@ export async function teamSloChoice(context: Context): Promise<Choice | undefine
   return isInChannel && !(await loadSlos(context)).some(({ place }) => place === placeOf(asker))
     ? USE_TEAM_SLO
     : undefined
+}
+
+export const isNamedAsIncident = async ({ asker }: Context): Promise<boolean> =>
+  beginsAsIncident((await asker.channelReader?.describe())?.name ?? '')
+
+/** Says in an incident's channel that its outage is on no SLO. It's the same if the channel is named after one, which may be private. */
+export async function missingSloParts(context: Context): Promise<Maybe<Part>[]> {
+  const { asker, thread } = context
+  const choice = !thread.subject?.slo && (await teamSloChoice(context))
+  if (!choice || !(await isNamedAsIncident(context))) return []
+  const own = (await loadChannelList(context)).filter((it) => it.thread === asker.conversation?.id && !it.isDismissed)
+  if (!own[0] || own.some(({ subject }) => subject.slo)) return []
+  return [
+    caveat("This outage isn't on an SLO here yet, so your team's budget and reports may miss it."),
+    ranked('answer', context.button(choice.label, choice.call)),
+  ]
 }
 
 /** Adds that button to a refusal that asks for an SLO. */

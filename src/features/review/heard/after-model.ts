@@ -21,7 +21,7 @@ import { worstFirst } from '../../slo/remaining.ts'
 import { uncoveredPart } from '../../slo/same-outage.ts'
 import { guestCaveat, isVerdict } from '../channel/budgets.ts'
 import { figuresOf, loadCounted } from '../channel/counted.ts'
-import { teamSloChoice } from '../channel/other-channels.ts'
+import { isNamedAsIncident, missingSloParts, teamSloChoice } from '../channel/other-channels.ts'
 import { isDismissedHere } from '../channel/rows.ts'
 import { budgetToday } from '../cost/cost.ts'
 import { mayBeOutage } from '../imports/picked.ts'
@@ -131,6 +131,11 @@ async function ownVerdict({ counted }: Reply, isListed: boolean, context: Contex
   return [caveat(bold('Hold the deploy'), `: ${why}.`), await guestCaveat([assessmentOf(held)], context)]
 }
 
+/** In an incident's channel, any report of trouble is enough. */
+async function listIfOutage(guess: Copy, context: Context): Promise<void> {
+  if (guess.isOutage || (guess.heard.report && (await isNamedAsIncident(context)))) await listGuess(guess, context)
+}
+
 /** @param guess what the built-in reader makes of the thread, if it has talk */
 export async function afterModel(reply: Reply, guess: Copy | undefined, asked: Context): Promise<Reply> {
   const { counted, answer } = reply
@@ -139,7 +144,7 @@ export async function afterModel(reply: Reply, guess: Copy | undefined, asked: C
     ? lastChange(await loadTalk(asked)) || asked.asker.now.epochMilliseconds
     : asked.thread.countedAt
   const context = { ...asked, thread: { ...asked.thread, countedAt } }
-  if (guess?.isOutage) await listGuess(guess, context)
+  if (guess) await listIfOutage(guess, context)
   if (guess) await updateLaterTalk(reply, guess, context)
   if (context.overhears && (guess || context.asksDeploy || context.asker.incidentChannel))
     await listUnread(guess?.record ?? (await threadReview(context)), guess, counted !== undefined, context)
@@ -161,7 +166,7 @@ export async function afterModel(reply: Reply, guess: Copy | undefined, asked: C
   if (!mayHaveOutage || context.asker.readOnly || reply.private || reply.awaits) return whole
   const team =
     counted && !(counted.review.slo && mayLog(counted.review.slo, context.asker)) && (await teamSloChoice(context))
-  return withLogButtons(whole, [
+  return withLogButtons(withParts(whole, ...(await missingSloParts(context))), [
     ...(await buttonsUnder(reply, guess, context)),
     team && context.button(team.label, team.call),
   ])

@@ -11,6 +11,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { isVerdict } from '../channel/budgets.ts'
+import { missingSloParts } from '../channel/other-channels.ts'
 import { isDismissedHere } from '../channel/rows.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { doubtOfValue } from '../facts/doubts.ts'
@@ -187,7 +188,8 @@ async function withButtons(reply: Reply, choices: readonly Choice[], copy: Copy,
     : [isCertain(copy, choices) && context.answerButton(log.label, log.call), changing]
   // The answers to a question back come first.
   const row = reply.answer.type === 'review-offer' ? [...answers, ...own] : [...own, ...answers]
-  return { ...reply, thread: { ...reply.thread, keep }, parts: [ranked('answer', ...row), ...(reply.parts ?? [])] }
+  const parts = compact([ranked('answer', ...row), ...(reply.parts ?? []), ...(await missingSloParts(context))])
+  return { ...reply, thread: { ...reply.thread, keep }, parts }
 }
 
 const doubted = (reply: Reply, doubts: readonly string[]): Reply => ({
