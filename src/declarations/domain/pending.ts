@@ -27,8 +27,9 @@ export interface Count {
   /** It's no relapse of an earlier count. */
   readonly isApart?: boolean
   readonly incidents: readonly Incident[]
-  /** The start of a further phase whose end nobody knows. */
+  /** The start and the share of a further phase whose end nobody knows. */
   readonly openStart?: Ms | undefined
+  readonly openPercent?: number | undefined
   /** It takes the place of all that this thread has counted, and not only of the phases that it overlaps. */
   readonly replacesAll?: boolean
 }
@@ -59,6 +60,8 @@ export interface Listing {
   readonly zone: string
   /** When it began, if it has no outage that says so. */
   readonly about?: Ms | undefined
+  /** Its share, if it only has a start. */
+  readonly percent?: number | undefined
   /** The last sign of it. A dismissal doesn't cover a later one. */
   readonly seenAt?: Ms | undefined
   readonly isDirect?: boolean

@@ -27,7 +27,7 @@ export const figuresOf = (incident: Incident, clock: Clock): Outage[] =>
     each.running ? { ...each, seconds: 0 } : each,
   )
 
-type Source = Partial<Pick<UnloggedOutage, 'key' | 'review' | 'thread' | 'link' | 'origin' | 'seenAt'>>
+type Source = Partial<Pick<UnloggedOutage, 'key' | 'review' | 'thread' | 'link' | 'origin' | 'seenAt' | 'percent'>>
 
 /**
  * Its key is a digest of its figures, so two replicas store it once, and "Don't count it" never covers other times.
@@ -46,11 +46,11 @@ async function putCounted(
       ? { about: outage, during: { from: outage, to: outage + 60_000 } }
       : { reported: figuresOf(outage, clock) }
   const review = hash('sha256', JSON.stringify([slo?.name, figures]), 'base64url').slice(0, 12)
-  const { origin = originOf(context.asker), thread = origin.thread, link, seenAt } = source
+  const { origin = originOf(context.asker), thread = origin.thread, link, seenAt, percent } = source
   const { remindAt = nextWeekdayMorning(clock) } = (source.key && (await findRow(source.key, context))) || {}
   const ofReview = source.review === source.key ? null : source.review
   const columns = { review, kind: 'counted', thread, ofReview, remindAt, isLasting: 1, toldBy: 'members' } as const
-  await putRow(columns, { ...figures, zone: clock.zone, origin, link, seenAt }, slo, context)
+  await putRow(columns, { ...figures, zone: clock.zone, origin, link, seenAt, percent }, slo, context)
   return review
 }
 
@@ -99,7 +99,7 @@ export async function storeCount(
   clock: Clock,
   context: Context,
 ): Promise<void> {
-  const { slo, incidents, openStart } = count
+  const { slo, incidents, openStart, openPercent: percent } = count
   const rows = (await loadChannelList(context))
     .filter((each) => hasReview(each) && !each.isElsewhere)
     .filter(isOf(slo, context))
@@ -136,7 +136,7 @@ export async function storeCount(
     if (whole && earlier && !written.includes(earlier.key)) await removeRow(earlier.key, context)
   }
   const isDismissed = rows.some((row) => row.isDismissed && row.startsAt === openStart)
-  if (openStart && !isDismissed) written.push(await putCounted(openStart, slo, source, clock, context))
+  if (openStart && !isDismissed) written.push(await putCounted(openStart, slo, { ...source, percent }, clock, context))
   await dropRecounted(count, clock, context, written)
 }
 

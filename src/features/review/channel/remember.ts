@@ -40,6 +40,7 @@ export function listingOf(review: Review): Listing {
     subject: { ...subject, told: [] },
     zone,
     about,
+    percent: incident ? undefined : facts.share?.percent,
     stranger: service,
     isPartial: hasUncountedPart(outage) || undefined,
   }

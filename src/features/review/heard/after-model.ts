@@ -34,7 +34,7 @@ import { POSTMORTEM } from '../views/draft-calls.ts'
 import { type Copy, contextOf } from './copy.ts'
 import { updateLaterTalk } from './later-talk.ts'
 import { listCounted, listGuess, listUnread } from './list-heard.ts'
-import { findLoggable, type Loggable, logButtons, toLoggable, withLogButtons } from './log-buttons.ts'
+import { findLoggable, type Loggable, logButtons, startToLoggable, withLogButtons } from './log-buttons.ts'
 import { type OutageArguments, planOutage } from './outage-edits.ts'
 import { isUntimedRetro } from './retro.ts'
 import { ADD_LINES } from './thread-lines.ts'
@@ -50,7 +50,7 @@ async function withEarlierCounts(
 ) {
   let { record, review } = given
   const open: Loggable[] = []
-  for (const { incident, startsAt, slo } of await withoutLogged(
+  for (const { incident, startsAt, slo, percent } of await withoutLogged(
     rows.toSorted((a, b) => a.startsAt - b.startsAt),
     review.clock,
     context,
@@ -60,7 +60,7 @@ async function withEarlierCounts(
       (each) => !slo || !review.slo || affectedService(review, each).slo?.key === slo.key,
     )
     const part = incident && uncoveredPart(incident, known, clock, 1)
-    if (!incident) open.push(toLoggable(startsAt, slo?.name, clock))
+    if (!incident) open.push(startToLoggable(startsAt, slo?.name, clock, percent))
     if (!part) continue
     const outages = figuresOf(part, clock).map((each) => (isShareOpen(part) ? each : { percent: 100, ...each }))
     const counted = { incidents: incidentsOfOutages(outages, clock), isEndUnknown: false }

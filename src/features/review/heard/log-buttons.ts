@@ -13,7 +13,7 @@ import { cut, shortened } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
-import { printOutages } from '../../../values/outage/print.ts'
+import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { dateTimeText, lengthText } from '../../../values/time.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
@@ -49,11 +49,14 @@ export interface Loggable {
   readonly isUpdate?: boolean
 }
 
-/** @param outage an incident, or only a start if nobody knows the end */
-export function toLoggable(outage: Incident | Ms, name: string | undefined, clock: Clock): Loggable {
+/** For an outage whose end nobody knows. */
+export function startToLoggable(start: Ms, name: string | undefined, { zone }: Clock, percent = 100): Loggable {
+  const phases = `${dateTimeText(start, zone)} ${zone}${UNKNOWN_END} ${printImpact({ percent })}`
+  return { shown: [], raw: { phases, name }, isOpen: true }
+}
+
+export function toLoggable(outage: Incident, name: string | undefined, clock: Clock): Loggable {
   const { zone } = clock
-  if (typeof outage === 'number')
-    return { shown: [], raw: { phases: `${dateTimeText(outage, zone)} ${zone}${UNKNOWN_END}`, name }, isOpen: true }
   const { failed, planned, clocked, startsAt } = outage
   const phases = incidentToOutages(outage, clock).map((each) => ({ percent: 100, ...each }))
   const shown = phases.map(({ from, seconds, running, percent }, at) => {
@@ -69,8 +72,10 @@ export function toLoggable(outage: Incident | Ms, name: string | undefined, cloc
 
 /** What a review has that the ledger doesn't. `record` is the review as it's stored. */
 export function findLoggable(review: Review, record = review): Loggable[] {
-  const [{ from }] = placeSpells(toldOutageOf(review).facts)
-  if (!review.incidents[0]) return from === undefined ? [] : [toLoggable(from, review.slo?.name, review.clock)]
+  const { facts } = toldOutageOf(review)
+  const [{ from }] = placeSpells(facts)
+  if (!review.incidents[0])
+    return from === undefined ? [] : [startToLoggable(from, review.slo?.name, review.clock, facts.share?.percent)]
   return review.incidents.flatMap((incident) => {
     const old = record.incidents.find(({ id }) => id === incident.id)
     if (old && incident.number > 0 && haveSameCost(old, incident)) return []

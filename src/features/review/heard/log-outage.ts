@@ -30,7 +30,15 @@ import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { affectedService, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
 import { logLabel, toLoggable } from './log-buttons.ts'
-import { type Given, OUTAGE_OPTIONS, type OutagePlan, parseGiven, planOutage, withFailed } from './outage-edits.ts'
+import {
+  asRunning,
+  type Given,
+  OUTAGE_OPTIONS,
+  type OutagePlan,
+  parseGiven,
+  planOutage,
+  withFailed,
+} from './outage-edits.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
 export const SHARING = { sharing: optional(yesOrNo, "Whether the SLO's channel gets the review's lines") }
@@ -114,7 +122,8 @@ export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Loggin
   const incidents = unloggedIncidents(review).filter(isMeant)
   const { slo } = affectedService(review, incidents[0])
   if (!incidents[0]) {
-    const lack = !review.incidents[0] && caveat("I can't log it without an end, so it stays unconfirmed.")
+    const lack =
+      !review.incidents[0] && caveat("I can't log it without an end, so it stays unconfirmed. When did it end?")
     return { ...withParts(saved, lack), nextCalls: compact([lines]) }
   }
   if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
@@ -159,6 +168,13 @@ export const logCounted = subcommand({
       given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
     const lines = context.overhears && args.until && sloCall('add-lines')
     const logged = await logSaved(saved, { isMeant, sharing: args.sharing, lines }, context)
+    if (given.isEndUnknown) {
+      const until = args.until && `${context.asker.now.epochMilliseconds}`
+      const running = sloCall('log-outage', { ...raw, until, phases: asRunning(args.phases).phases })
+      const ending = context.button('Give its end', sloCall('change-outage', { ...raw, logs: 'yes' }))
+      const row = ranked('answer', ending, context.answerButton('Still down', running))
+      return withParts(logged, { ...row, isKept: true })
+    }
     // Only the last receipt says what is still unconfirmed.
     return more ? { ...logged, budgets: [] } : logged
   },
@@ -200,7 +216,8 @@ export const changeOutage = subcommand({
       failed && { name: 'failed', label: 'Failed requests', value: failed, optional: true },
       !name && !target && (await objectiveField(review, context)),
     ])
-    const about = `Put a “;” between phases, as in “14:02-14:20 100%; since 14:20 30%”. If nobody gave a share, I've put 100%.${sharing ? SHARING_TEXT : ''}`
+    const ending = asRunning(phases).isEndUnknown ? 'Replace the “?” with the time that it ended, if it has. ' : ''
+    const about = `${ending}Put a “;” between phases, as in “14:02-14:20 100%; since 14:20 30%”. If nobody gave a share, I've put 100%.${sharing ? SHARING_TEXT : ''}`
     // If the other button was pressed first, other times correct that outage.
     const [only, other] = review.incidents
     const isSaved = only && !other && toLoggable(only, name, review.clock).raw.phases === phases

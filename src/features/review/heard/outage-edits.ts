@@ -52,15 +52,21 @@ export interface Given {
   readonly isEndUnknown: boolean
 }
 
+/** Rewrites a last phase whose end is unknown as one that is still running. */
+export function asRunning(text: string): { phases: string; isEndUnknown: boolean } {
+  const parts = text.replace(/\?%/g, '').split(';')
+  const [start, rest] = (parts.at(-1) ?? '').split(/ ?[-–] ?\?/)
+  const known = rest === undefined ? parts : parts.with(-1, `since ${start}${rest}`)
+  return { phases: known.join(';'), isEndUnknown: rest !== undefined }
+}
+
 /**
  * Throws a Refusal if the phases can't be read, or can't have happened.
  * @param isOne they're one incident however far apart they are, as in a button
  */
 export function parseGiven(text: string, { clock }: Review, isOne = false): Given {
-  const parts = text.replace(/\?%/g, '').split(';')
-  const [start, rest] = (parts.at(-1) ?? '').split(/ ?[-–] ?\?/)
-  const known = rest === undefined ? parts : parts.with(-1, `since ${start}${rest}`)
-  const incidents = readIncidents(known.join(';'), true, {}, clock).flatMap((incident) => {
+  const { phases, isEndUnknown } = asRunning(text)
+  const incidents = readIncidents(phases, true, {}, clock).flatMap((incident) => {
     // After a longer gap than a relapse has, another outage begins.
     const outages = incident.reported.map(({ continues, ...phase }, at, all): Outage => {
       const { from = 0, seconds = 0 } = all[at - 1] ?? {}
@@ -68,7 +74,7 @@ export function parseGiven(text: string, { clock }: Review, isOne = false): Give
     })
     return isOne ? incident : incidentsOfOutages(outages, clock)
   })
-  return { incidents, isEndUnknown: rest !== undefined }
+  return { incidents, isEndUnknown }
 }
 
 export function withFailed(given: Given, failed: string | undefined): Given {

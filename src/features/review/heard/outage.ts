@@ -104,6 +104,7 @@ function countOf(
     isNamed: name !== undefined,
     incidents,
     openStart,
+    openPercent: all.at(-1)?.reported.at(-1)?.percent,
     isApart: another === 'yes',
     replacesAll: another === 'no',
   }

@@ -8,13 +8,13 @@ import type { ChannelReviewRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { OPEN } from '../../slo/command-context.ts'
-import { timeText } from '../../slo/incident-time.ts'
+import { incidentToOutages, timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, outageText } from '../../slo/pending/impact.ts'
 import { postInThread, tokenFor } from '../actions/post.ts'
 import { withoutLogged } from '../record/channel.ts'
-import { logCalls, logLabel, toLoggable } from './log-buttons.ts'
+import { logCalls, logLabel, startToLoggable, toLoggable } from './log-buttons.ts'
 
 const OLDEST_MS = 7 * DAY_MS
 /** A stored call is deleted 90 days after its time, so the reminder's are dated far ahead. */
@@ -52,10 +52,11 @@ async function buildReminder(
     label,
     token: await tokenFor({ act, call }, row.workspace, store, clock.now.epochMilliseconds + KEPT_MS),
   })
-  const all = outages.map(({ incident, startsAt, name }) => {
-    const found = toLoggable(incident ?? startsAt, name, clock)
+  const all = outages.map(({ incident, startsAt, name, percent }) => {
+    if (incident?.endsAt) return toLoggable(incident, name, clock)
     // By now, "still down" is most likely out of date.
-    return incident?.endsAt ? found : incident?.phases ? { ...found, isOpen: true } : toLoggable(startsAt, name, clock)
+    if (incident?.phases) return { ...toLoggable(incident, name, clock), isOpen: true }
+    return startToLoggable(startsAt, name, clock, incident ? incidentToOutages(incident, clock)[0]?.percent : percent)
   })
   const seenAt = outages[0]?.seenAt ?? row.changedAt
   const common = {

@@ -15,7 +15,9 @@ import { isSameDay, overlap } from '../same-outage.ts'
 export type { Count, Listing, PendingImpact } from '../../../declarations/domain/pending.ts'
 
 /** A pending impact that is on a channel's list. */
-export interface UnloggedOutage extends PendingImpact, Pick<Listing, 'subject' | 'zone' | 'link' | 'origin'> {
+export interface UnloggedOutage
+  extends PendingImpact,
+    Pick<Listing, 'subject' | 'zone' | 'link' | 'origin' | 'percent'> {
   /** The keys of its row and of its review, and the conversation that works on that. */
   readonly key: string
   readonly review: string

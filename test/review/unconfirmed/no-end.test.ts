@@ -1,0 +1,44 @@
+// The form of an outage without an end has its share, and asks for the end if it's sent as it is.
+
+import { describe, expect, test } from 'vitest'
+import { calls, wrote } from '../../support/model.ts'
+import { openTeam, TO_MONDAY_AT_NINE } from './team.ts'
+
+const RUNNING = '16:04 Ana checkout is down since 16:00, 60% of requests are failing'
+
+describe.each(['counted', 'guessed'])('Log… for an outage that was %s', (how) => {
+  async function submit() {
+    const team = await openTeam()
+    const thread = team.thread(RUNNING)
+    const answer = await (how === 'counted'
+      ? thread.count('phases="16:00-? 60%"')
+      : thread.say('where are we?', calls('slo ask'), wrote('Nobody has a fix.')))
+    const asked = await thread.fill(answer, 'Log…')
+    expect([asked.text, await team.logged()]).toEqual([expect.stringContaining('When did it end?'), 0])
+    return { team, thread, asked }
+  }
+
+  test('can log it as still down', async () => {
+    const { team, thread, asked } = await submit()
+    await thread.press(asked, 'Still down')
+    expect([await team.gate(), await team.logged()]).toEqual(['running', 36])
+  })
+
+  test('takes a time in place of the question mark', async () => {
+    const { team, thread, asked } = await submit()
+    const { value = '' } = (await thread.press(asked, 'Give its end')).form?.fields[0] ?? {}
+    await thread.fill(asked, 'Give its end', { phases: value.replace('?', '16:30') })
+    expect(await team.logged()).toBe(18)
+  })
+})
+
+test.each(['since 16:00 60%', '16:00-? 60%', 'told'])("the reminder's form has the share: %s", async (phases) => {
+  const team = await openTeam()
+  const thread = team.thread(phases === 'told' ? '' : RUNNING)
+  await (phases === 'told'
+    ? thread.plain.say('the checkout outage started at 16:00, 60% of requests failed')
+    : thread.count(`phases="${phases}"`))
+  await team.wait(TO_MONDAY_AT_NINE)
+  const { form } = await thread.press(team.reminders()[0] ?? expect.unreachable(), 'Log…')
+  expect(form?.fields[0]?.value).toMatch(/16:00.*-\? 60%$/)
+})
