@@ -10,7 +10,6 @@ const uncheckedIn = (text: string) => checked(text, { facts, isAnswer: true }).u
 test.each([
   '{= 900 * 30 as number} requests in 30 days',
   '{= (3 + 1) * 4 * 4 as number} attempts',
-  '{= 9 / 10 as percent} of failovers',
   '{= 1 - 43.2 / 525,600 as percent} over a year',
   '{= 365d * (1 - 0.9994) as hours} a year',
   '{= 30 * 24 * 60 * 0.0006 as minutes} a month',
@@ -20,7 +19,6 @@ test.each([
   '{= 900 / 7 as number} a day, or {= 128.6 / 24 as number} an hour',
   'About 99.994%.',
   '5% of calls are slower, and 95% faster.',
-  '{= 1 - 1 / 1000 / 4 as percent}, so 0.025% may fail',
   'Three nines would do.',
   "I'd promise 99.5%, which allows {= 30d * 0.5% as minutes}.",
   'You could lower your SLO to 99.5% or 99%.',
@@ -56,6 +54,9 @@ test.each([
   ['That leaves {= 43.2 - 30 as minutes}.', '13.2 minutes'],
   ['That took {= 30 / 43.2 as percent}.', '69%'],
   ['It cost {= 900 * 47 as money}.', '42,300'],
+  ['It hit {= 3/10 as percent} of users.', '30%'],
+  ['It hit {= 1 - 3/10 as percent} of users.', '70%'],
+  ['It hit {= 3 / 10 * 100}% of users.', '30'],
   ['It cost {= 9 * 730} euros.', '6,570'],
   ['It was down for {= 30} minutes.', '30'],
   ['Es bleiben {= 43.2 - 30} Minuten.', '13.2'],
@@ -75,4 +76,11 @@ test.each([
   ['可用性は97.3%です。', '97.3%'],
 ])('“%s” is named', (text, figure) => {
   expect(uncheckedIn(text)).toEqual([figure])
+})
+
+test.each([
+  ['{= 9 / 10 as percent} of failovers', 'one failover in 10 goes wrong'],
+  ['{= 1 - 1 / 1000 / 4 as percent}, so 0.025% may fail', 'three nines with 4 dependencies'],
+])('“%s” is backed by “%s”', (text, facts) => {
+  expect(checked(text, { facts, isAnswer: true })).toMatchObject({ unchecked: [], faults: [] })
 })

@@ -26,7 +26,7 @@ export interface Sum {
   readonly operands: readonly string[]
   /** The operands that only count or convert. Any other is itself a length, a time or a cost. */
   readonly factors?: readonly string[]
-  /** If it gives a length, a time, money or a share of a budget, the operands of each thing that it adds up. */
+  /** If it gives a length, a time, money or a share of a budget, the operands of each thing that it adds up. Any other share is one thing. */
   readonly costs?: readonly (readonly string[])[]
   /** The model says that it only recommends this target, or compares with it. */
   readonly isTarget?: boolean
@@ -191,10 +191,10 @@ function termsOf(tokens: readonly string[]): string[][] {
   return terms
 }
 
-/** Whether the text makes a length or money of the sum between `from` and `to`, as in "{= 5 * 9} minutes". */
-function hasUnit(text: string, from: number, to: number): boolean {
+/** The kind of value that the text makes of the sum between `from` and `to`, such as a length in "{= 5 * 9} minutes". */
+function unitAround(text: string, from: number, to: number): string {
   const [first] = scan(`${text[from - 1] ?? ''}15${text.slice(to, to + 12)}`)
-  return first?.kind === 'length' || first?.kind === 'money'
+  return first?.kind ?? ''
 }
 
 function print({ amount, times }: Value, wanted: string, calendar: Calendar): string {
@@ -209,7 +209,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   return FORMATS[format]?.(amount, zone) ?? ''
 }
 
-function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string, isAmount: boolean): Sum {
+function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string, unit: string): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
   const [expression = '', format = ''] = written
@@ -228,16 +228,18 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
     const result = print(value, format, sumCalendar)
     const shown = isOfBudget ? aboutShare(value.amount) : result
     const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
+    const isAmount = unit === 'length' || unit === 'money'
     const isCost = isAmount || isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
     const terms = isCost ? tokens.filter((_, at) => !isFactor(at, tokens)) : []
     const factors = operands.filter((operand) => !terms.includes(operand))
+    const shares = [format, unit].includes('percent') ? [operands.filter((each) => each !== '100')] : []
     const unrounded = unroundedText(value, format)
     return {
       written,
       result: factor.endsWith('times') ? factor : shown,
       operands,
       factors,
-      costs: isCost ? termsOf(tokens) : [],
+      costs: isCost ? termsOf(tokens) : shares,
       isTarget: format === 'target',
       unrounded,
     }
@@ -263,7 +265,7 @@ export function withSums(
     const tooMany = { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
     sums.push(
       sums.length < MOST_SUMS
-        ? workOut(written, calendar, isBudget, of, hasUnit(text, at, at + written.length))
+        ? workOut(written, calendar, isBudget, of, unitAround(text, at, at + written.length))
         : tooMany,
     )
     const result = sums.at(-1)?.result ?? NO_RESULT
