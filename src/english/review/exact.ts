@@ -1,12 +1,14 @@
 // Decides what a paste or a plain form means where a review is told in words. Each function gives undefined if the exact reading stands.
 
 import type { Call } from '../../declarations/call.ts'
-import { sloCall } from '../../declarations/call.ts'
+import { sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { hasOutage, loggedIncidents, type Review } from '../../features/review/reading.ts'
+import { linesToKeep } from '../../values/review/labels.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
@@ -18,6 +20,7 @@ import { isRough } from './claims.ts'
 import { lineCorrection } from './line-corrections.ts'
 import { asNewReview, readOpening } from './outside.ts'
 import { namingCall, readForReview, reviewGoingOn } from './read.ts'
+import { sentencesOf } from './sentences.ts'
 import { tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -73,6 +76,24 @@ async function rereadReport(call: Call, tagged: Tagged, readAlone: ReadAlone): P
   return read?.call.form === 'facts' ? read : undefined
 }
 
+const DOCUMENTS = new Map([
+  ['postmortem', sloCall('postmortem')],
+  ['summary', sloCall('review', { part: 'summary' })],
+  ['timeline', sloCall('review', { part: 'timeline' })],
+])
+const REQUESTING = wordSet('ok now then and please write up draft give show me us the a')
+
+/** Takes a bare request for a document off the end of a labelled line. In an action, it may be the work to do. */
+function splitOffRequest(call: Call): Candidate | undefined {
+  const { text = '' } = call.raw
+  const { from = 0 } = sentencesOf(text, []).at(-1) ?? {}
+  const [name = '', other] = words(text.slice(from)).filter((word) => !REQUESTING.has(word))
+  const request = !other && DOCUMENTS.get(name)
+  const line = request && linesToKeep(text.slice(0, from)).at(-1)
+  if (!request || !line || line.kind === 'action') return undefined
+  return inOrder([{ call: withArguments(call, { text: text.slice(0, from).trim() }) }, { call: request }])
+}
+
 export async function exactInReview(
   { call, isAnswer }: Candidate,
   message: Message,
@@ -84,6 +105,7 @@ export async function exactInReview(
     return namingCall(message, await reviewGoingOn(readerContext), readerContext.slos)
   const timeline = call.form === 'note' && call.raw.kind === 'timeline' && findTimeline(message.text)
   if (timeline) return rereadPaste(call, timeline, message, readerContext, readAlone)
+  if (call.form === 'note' && !call.raw.time && !call.raw.incident) return splitOffRequest(call)
   // In a review, "help me write the postmortem" wants the document, and not the manual.
   const wantsDocument =
     call.form === 'help-entry' &&

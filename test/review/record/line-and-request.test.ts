@@ -1,0 +1,28 @@
+// A request for a document that follows a labelled line is answered, and isn't kept as a part of that line.
+
+import { expect, test } from 'vitest'
+import { openTeam } from '../unconfirmed/team.ts'
+
+async function sayInReview(words: string) {
+  const thread = (await openTeam({ hasModel: false })).thread()
+  await thread.say('checkout was down from 14:00 to 15:00 for everybody')
+  return { reply: await thread.say(words), postmortem: (await thread.say('/slo postmortem')).text }
+}
+
+test.each(['Write the postmortem', 'Now draft the postmortem please.', 'Give me a summary'])(
+  '“%s” is answered after a lesson',
+  async (request) => {
+    const { reply, postmortem } = await sayInReview(`lesson: test the failover. ${request}`)
+    expect(reply.text).toContain('14:00')
+    expect(postmortem).toMatch(/test the failover/i)
+    expect(postmortem).not.toContain(request)
+  },
+)
+
+test.each([
+  'lesson: we forgot the details. Write the postmortem sooner',
+  'lesson: support knew nothing. Tell the customers',
+  'action: collect the graphs. Write the postmortem',
+])('“%s” stays whole', async (line) => {
+  expect((await sayInReview(line)).postmortem).toContain(line.split('. ')[1])
+})
