@@ -104,7 +104,8 @@ describe('a budget', () => {
       ]
       expect({ ...answer, markdown: '' }).toMatchObject({ ...plain.answer, markdown: '' })
       expect(JSON.stringify(answer)).toContain('"unconfirmed":{"count":1,"remainingSeconds":-408,')
-      expect(text).toMatch(/50 minutes.*With it, shop is over budget by 7 minutes/)
+      expect(text).toMatch(/leaves out an outage.*50 minutes/)
+      expect(text).toContain('shop is over budget by 7 minutes')
       expect(text).not.toMatch(/^Yes/)
     },
   )

@@ -5,6 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, type Part, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, link, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { cut } from '../../../format/text.ts'
+import { plainBlock } from '../../../replies/plain-text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
@@ -121,7 +122,7 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
   const stated = await statedBy(reply, context)
   if (!stated[0]) return reply
   const all = stated.map(assessmentOf)
-  const sentence = pendingText(stated, context.asker.conversation?.id)
+  const sentence = pendingText(stated, context.asker.conversation?.id, reply.blocks[0] && plainBlock(reply.blocks[0]))
   const { link: address } =
     all
       .flatMap(({ counted, uncounted }) => [...uncounted, ...counted].filter(isListed))

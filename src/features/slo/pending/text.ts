@@ -59,7 +59,7 @@ const standingText = (status: SloStatus): string =>
 export const countsPending = ({ incidents }: SloStatus): boolean =>
   incidents.some(({ proposed }) => proposed?.isOfChannel)
 
-function countedText(status: SloStatus): string {
+function countedText(status: SloStatus, lead: string): string {
   const { logged, likely, counted: all } = assessmentOf(status)
   const counted = all.filter(isListed)
   if (!counted[0]) return ''
@@ -69,6 +69,8 @@ function countedText(status: SloStatus): string {
   const partial = counted.some(({ isPartial }) => isPartial)
     ? ' A part whose times nobody has given is missing either way.'
     : ''
+  const isInLead = !likely.met && lead.includes(`${leftText(likely).toLowerCase()}, counting`)
+  if (isInLead && !countsPending(status)) return `The logged figure leaves out ${listed}.${partial}`
   return countsPending(status)
     ? `That counts ${listed}. Without ${them}, ${standingText(logged)}.${partial}`
     : `That leaves out ${listed}. With ${them}, ${standingText(likely)}.${partial}`
@@ -103,8 +105,9 @@ export const withFigures = (all: readonly BudgetStatus[]): Assessed[] => all.fil
 /**
  * Says what these budgets count or leave out of the channel's list, with the figure the other way. Empty if there's nothing to say.
  * @param thread the conversation that it's for
+ * @param lead the reply's opening, whose figure isn't repeated
  */
-export function pendingText(all: readonly BudgetStatus[], thread?: string): string {
+export function pendingText(all: readonly BudgetStatus[], thread?: string, lead = ''): string {
   const statuses = withFigures(all)
   const uncounted = statuses.flatMap((status) =>
     assessmentOf(status)
@@ -113,7 +116,7 @@ export function pendingText(all: readonly BudgetStatus[], thread?: string): stri
   )
   const sentences = [...new Set(uncounted)]
   return compact([
-    ...statuses.map(countedText),
+    ...statuses.map((status) => countedText(status, lead)),
     ...statuses.map(assessmentOf).map(duplicatesText),
     ...sentences.slice(0, MOST_NAMED),
     sentences.length > MOST_NAMED && `I can't count ${plural(sentences.length - MOST_NAMED, 'other')} either.`,
