@@ -84,6 +84,16 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
     expect((await team.aside('/slo report period=2026-11')).text).not.toContain('unconfirmed')
   })
 
+  test("leaves none of the reminder's calls after a year", async () => {
+    const { team } = await open()
+    for (const hours of [TO_MONDAY_AT_NINE, 366 * 24]) await team.wait(hours)
+    expect([team.reminders().length, await direct(team.config, 'select hash from calls')]).toEqual([1, []])
+  })
+
+  test.each(['/slo', '/slo checkout'])('has its overspent figure once in %s', async (line) => {
+    expect((await (await open()).team.aside(line)).text.match(/by 17 minutes/g)).toHaveLength(1)
+  })
+
   test("is dismissed by the reminder's button, even after a note", async () => {
     const { team, thread } = await open()
     await team.wait(TO_MONDAY_AT_NINE)
