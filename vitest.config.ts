@@ -1,21 +1,25 @@
-import { globSync, readFileSync } from 'node:fs'
+// The three projects of tests. A file's name says which one it belongs to.
+
 import { defineConfig } from 'vitest/config'
-import type { Reporter } from 'vitest/node'
+import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/node'
 // The global setup runs in this process, and Node 24 has no Temporal.
 import './src/runtime/temporal.ts'
 
-const LONG = 'test/**/*.long.test.ts'
-const filesWith = (text: string): string[] =>
-  globSync('test/**/*.test.ts').filter((file) => readFileSync(file, 'utf8').includes(text))
-const importing = (helper: string): string[] => filesWith(`support/${helper}`)
+const named = (endings: string): string[] => [`test/**/*.{${endings}}.test.ts`]
+const ALL = ['test/**/*.test.ts']
 
-function filesAndSettings(mode: string) {
-  // It also runs the files in full of which `npm test` only runs a sample.
-  if (mode === 'long') return { include: [LONG, ...importing('sweeps.ts')], env: { THOROUGH: '1' } }
-  if (mode === 'timed') return { include: importing('effort.ts'), env: { TIMED: '1' } }
-  // A file that is skipped by its tag would still be loaded, and report each of its tests as skipped.
-  const slow = mode === 'quick' ? filesWith('// @module-tag slow') : []
-  return { include: ['test/**/*.test.ts'], exclude: [LONG, ...slow], env: { QUICK: mode === 'quick' ? '1' : '' } }
+const PROJECTS = [
+  { name: 'quick', include: ALL, exclude: named('full,sweep,long'), testTimeout: 120_000, hookTimeout: 120_000 },
+  { name: 'full', include: named('full,sweep') },
+  { name: 'long', include: named('long,sweep'), env: { THOROUGH: '1' } },
+]
+
+/** Vitest starts small files last. The check of the weights is one, and would then run alone for minutes. */
+class WeightsFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith('/repo/weights.full.test.ts') ? 0 : 1)
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
+  }
 }
 
 const PROGRESS_EVERY_MS = 15_000
@@ -51,12 +55,12 @@ export default defineConfig(({ mode }) => ({
     },
   ],
   test: {
-    ...filesAndSettings(mode),
-    // `npm test` is the quick mode, and `npm run check` only skips what `npm run bench:limits` measures.
-    tags: [
-      { name: 'slow', ...(mode === 'quick' && { skip: true }) },
-      { name: 'timed', ...(mode !== 'timed' && { skip: true }) },
-    ],
+    // `npm run bench:limits` takes the tests that measure time from all files. Every other run skips them.
+    ...(mode === 'timed'
+      ? { include: ALL, env: { TIMED: '1' } }
+      : { projects: PROJECTS.map((test) => ({ extends: true, test })) }),
+    tags: [{ name: 'timed', skip: mode !== 'timed' }],
+    sequence: { sequencer: WeightsFirst },
     // Besides the progress, only failures with what they printed, and the totals.
     reporters: ['minimal', progress()],
     silent: 'passed-only',
@@ -77,8 +81,8 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: 3,
     chaiConfig: { truncateThreshold: 200 },
     // Only a stop for what hangs. No test is about how fast this machine is.
-    testTimeout: ['long', 'timed'].includes(mode) ? 900_000 : 120_000,
-    hookTimeout: mode === 'long' ? 900_000 : 120_000,
+    testTimeout: 900_000,
+    hookTimeout: 900_000,
     expect: { poll: { timeout: 100_000 } },
   },
 }))

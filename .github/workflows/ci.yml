@@ -1,4 +1,4 @@
-# Runs the same checks as .ci/run on every change, the quick tests on Node 24, and the long tests on main and for a release.
+# Runs .ci/run on every change, its tests on Node 24 too, and the long tests on main and for a release.
 name: CI
 
 on:
@@ -31,7 +31,7 @@ jobs:
 
   oldest-node:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -45,4 +45,5 @@ jobs:
         run: |
           rm node_modules/.bin/node
           npm exec --call 'node --version' | grep '^v24\.'
-      - run: npm test
+      # The weights are only ever trained on Node 26.
+      - run: npm run test:full -- --exclude test/repo/weights.full.test.ts

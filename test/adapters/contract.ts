@@ -105,6 +105,18 @@ export function adapterContract(
       expect(only(await driver.direct('what is a split brain?')).text).toContain('Split brain')
     })
 
+    within('works out a budget', async (driver) => {
+      expect(only(await driver.mention('/budget 99.9 30d 47m')).text).toContain('Over budget')
+    })
+
+    within('asks a quiz question, and judges the answer', async (driver) => {
+      const question = only(await driver.command('/quiz practice'))
+      const verdict = only(await driver.press(question, 'A'))
+
+      expect(verdict.text).toMatch(/^(?:Right: A|Wrong: you chose A, the answer is [B-F])\./)
+      expect(labels(verdict)).not.toContain('A')
+    })
+
     within('tells errors where they were made, to the asker alone if it can', async (driver) => {
       const seen = only(await driver.mention('/nines zone Mars/Olympus'))
 

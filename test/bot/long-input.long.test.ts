@@ -11,7 +11,7 @@ const bot = await openBot()
 /** About 250 ms. */
 const MOST = 500
 
-test.each(SHAPES)('no option is slow to read %j over and over', async (shape) => {
+test.each(SHAPES)('no option is slow to read %j over and over', { tags: 'timed', skip: false }, async (shape) => {
   const who = asker({ workspace: `long ${shape}`, conversation: { id: 'T1' }, zone: async () => 'UTC' })
   await bot.answer({ say: '/slo set checkout 99.9 30d' }, who)
   const slow: string[] = []

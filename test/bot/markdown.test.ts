@@ -7,7 +7,6 @@ import { gfmTable } from 'micromark-extension-gfm-table'
 import { describe, expect, test } from 'vitest'
 import { text } from '../../src/declarations/reply.ts'
 import { markdownReply } from '../../src/replies/markdown.ts'
-import { runsOf } from '../support/sweeps.ts'
 
 const copied = (said: string): string => markdownReply({ blocks: [text(said)] })
 
@@ -57,7 +56,7 @@ describe('a text of a person', () => {
         expect(kindsIn(tree).filter((kind) => !['root', 'paragraph', 'text', 'break'].includes(kind))).toEqual([])
         expect(bare(wordsIn(tree))).toBe(bare(said))
       }),
-      { numRuns: runsOf(2000) },
+      { numRuns: 2000 },
     )
   })
 })

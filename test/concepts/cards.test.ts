@@ -13,7 +13,7 @@ async function labels(term: string, part: string): Promise<string[]> {
     .filter((label) => label !== 'Share')
 }
 
-test('every card has three buttons, and its More page has the others once each', { tags: 'slow' }, async () => {
+test('every card has three buttons, and its More page has the others once each', async () => {
   for (const { id, related, topic } of library.concepts) {
     const more = await labels(id, 'more')
     const nearest = library.concept(related[0] ?? '')?.title

@@ -65,7 +65,7 @@ test.each([
   ['emphasis', '*a_ '.repeat(5000)],
   ['sums', '{= 22+18} '.repeat(3000)],
   ['cells', `${'a|'.repeat(2000)}\n${'-|'.repeat(2000)}\n${'a\n'.repeat(2000)}`],
-])('a reply of nothing but %s is checked in a moment', (_, text) =>
+])('a reply of nothing but %s is checked in a moment', { tags: 'timed', skip: false }, (_, text) =>
   withinEffort(6000, () => expect(() => shown(text)).not.toThrow()),
 )
 

@@ -376,7 +376,7 @@ describe('large trees', () => {
     expect(await effort(all)).toBeLessThan(1000)
   })
 
-  test('may be 64 deep', async () => {
+  test('may be 64 deep', { tags: 'timed', skip: false }, async () => {
     let deep = leaf('99.9')
     for (let level = 0; level < 64; level++) {
       const around = spread(14)

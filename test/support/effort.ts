@@ -50,7 +50,7 @@ export async function effort(work: () => unknown, tries = 2): Promise<number> {
   return least / unit
 }
 
-/** Does work that has checks of its own. Only the benchmark holds it to the limit. */
+/** Does work that has checks of its own, in a test with `{ tags: 'timed', skip: false }`. Only the benchmark holds it to the limit. */
 export async function withinEffort(most: number, work: () => unknown, name?: string): Promise<void> {
   if (IS_TIMED) expect(await effort(work, 1), name).toBeLessThan(most)
   else await work()

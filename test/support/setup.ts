@@ -34,7 +34,7 @@ const door = createServer(async (_, response) => {
 
 const RAM_DISK = '/dev/shm'
 
-/** Every commit of SQLite waits for the disk, so the quick tests use Linux's RAM disk if it has a gigabyte free. */
+/** Every commit of SQLite waits for the disk, so all but the long tests use Linux's RAM disk if it has a gigabyte free. */
 function fastFolder(): string {
   const free = existsSync(RAM_DISK) ? statfsSync(RAM_DISK) : undefined
   return free && free.bavail * free.bsize > 1e9 ? RAM_DISK : tmpdir()
@@ -49,8 +49,9 @@ export async function setup(project: TestProject): Promise<void> {
     if (process.env.REQUIRE_PROMETHEUS) throw new Error(NO_PROMETHEUS)
     console.warn(`${NO_PROMETHEUS} Skipping the tests that need it.`)
   }
+  const hasLongTests = project.vitest.projects.some(({ name }) => name === 'long')
   // All temporary files of the run go here. PostgreSQL may run as another user, who has to get through.
-  scratch = mkdtempSync(join(project.config.mode === 'long' ? tmpdir() : fastFolder(), 'nines-test-'))
+  scratch = mkdtempSync(join(hasLongTests ? tmpdir() : fastFolder(), 'nines-test-'))
   chmodSync(scratch, 0o711)
   process.env.TMPDIR = scratch
   // Otherwise each worker strips the types of all sources, and compiles them, in every run.

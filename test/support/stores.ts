@@ -26,10 +26,10 @@ export async function freshPostgres() {
   return { engine: 'postgres', url } as const
 }
 
-/** `npm test` only tries SQLite, because each test would have to migrate a new schema on PostgreSQL. */
+/** Not for the quick tests, because each test has to migrate a new schema on PostgreSQL. */
 export const ENGINES: readonly { name: string; fresh(): Promise<StoreConfig> }[] = [
   { name: 'SQLite', fresh: freshSqlite },
-  ...(hasPostgres && !process.env.QUICK ? [{ name: 'PostgreSQL', fresh: freshPostgres }] : []),
+  ...(hasPostgres ? [{ name: 'PostgreSQL', fresh: freshPostgres }] : []),
 ]
 
 /** Runs a statement past the store, over a connection of its own. */

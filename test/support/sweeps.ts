@@ -1,4 +1,4 @@
-// `npm test` tries a sample of each slow sweep. `npm run test:long` runs every file that imports this again, in full.
+// Chooses the cases of a `*.sweep.test.ts`: a sample in the full tests, and all of them in the long ones.
 
 export const THOROUGH = process.env.THOROUGH === '1'
 

@@ -39,7 +39,7 @@ test.each(CASES.filter(([, expected]) => expected !== 'none'))(
   },
 )
 
-test('/calc incidents reads every one of them, or offers its lines', { tags: 'slow' }, async () => {
+test('/calc incidents reads every one of them, or offers its lines', async () => {
   const bot = await openBot()
   for (const [name, expected, text] of CASES.filter(([, read]) => read !== 'none')) {
     let { reply } = await bot.answer({ command: `/calc incidents ${text}` }, asker())

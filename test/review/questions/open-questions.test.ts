@@ -27,7 +27,7 @@ test('a thread hears once that a language model could answer', async () => {
   expect((await chat.say('how do we fix this?')).text).not.toContain('language model')
 })
 
-test("a suspected failure gets its signs, and not another incident's postmortem", { tags: 'slow' }, async () => {
+test("a suspected failure gets its signs, and not another incident's postmortem", async () => {
   const asker = { ...operator(Temporal.Instant.from('2026-11-20T15:10Z')), conversation: { id: 'prompt' } }
   const { parts, ...empty } = await open(demoConfig(), {})
   onTestFinished(parts.close)

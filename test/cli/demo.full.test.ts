@@ -1,0 +1,101 @@
+// Each line that the demo suggests gets a good answer on any date, and the demo leaves the operator's data alone.
+
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { operator } from '../../adapters/console/receive.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig, JOBS, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
+import { sloCall } from '../../src/declarations/call.ts'
+import { formOf } from '../../src/declarations/reply.ts'
+import { plainReply } from '../../src/replies/plain-text.ts'
+import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
+
+const THREAD_SUGGESTIONS = Object.values(JOBS).flat()
+
+async function openDemo(time = '2027-01-01T12:00[UTC]') {
+  const now = Temporal.ZonedDateTime.from(time)
+  const asker = { ...operator(now.toInstant()), zone: async () => now.timeZoneId, conversation: { id: 'prompt' } }
+  const { parts, ...empty } = await open(demoConfig(), {})
+  onTestFinished(parts.close)
+  await parts.store()
+  const { bot, greeting } = await beginDemo(empty.bot, asker)
+  const ask = async (say: string): Promise<string> => plainReply((await bot.answer({ say }, asker)).reply)
+  return { bot, greeting, asker, ask }
+}
+
+test.each([
+  '2027-01-01T00:00[UTC]',
+  '2028-02-29T23:59[Pacific/Kiritimati]',
+  '2027-03-29T00:30[Europe/Berlin]',
+  '2027-11-07T01:30[America/Los_Angeles]',
+  '2041-07-31T14:10[Asia/Kathmandu]',
+])('the suggestions work in either order on %s', async (time) => {
+  const { bot, greeting, asker, ask } = await openDemo(time)
+
+  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(
+    /had this before\?\s+Yes, on .*22 minutes on payments.*Was it down from 14:05 .*Should I log that\?/s,
+  )
+  expect(await ask('yes')).toMatch(/^Logged #2 on payments: 36 minutes/)
+  for (const say of [...THREAD_SUGGESTIONS, ...THREAD_SUGGESTIONS.toReversed()]) {
+    const answer = await ask(say)
+    expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
+    expect(answer, say).not.toContain('Was it down')
+  }
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
+  for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
+    expect(await ask(say), say).toMatch(DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp)
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
+  expect(await ask(STORY)).toMatch(/^search, .*When did it start/s)
+})
+
+test("the README's question is answered before the outage is logged, and the form then logs it", async () => {
+  const { bot, greeting, asker, ask } = await openDemo()
+
+  expect(await ask('can we still ship wallets tonight? and have we had this before?')).toMatch(
+    /\? Then 21% of the budget is left.*only fixes ship.*Yes, on 13 Dec.*reject timeouts under 2s/s,
+  )
+  const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[1]?.token ?? ''
+  const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}
+  const values = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
+  expect(plainReply((await bot.answer({ fill: submit, values }, asker)).reply)).toMatch(/Logged.*36 minutes/s)
+})
+
+test("it stores nothing, and doesn't read the operator's settings", () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'nines-demo-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
+    cwd,
+    env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
+    input: '1\n/new\n/slo review 3\n/slo set api 99.9',
+    encoding: 'utf8',
+  })
+
+  expect(status).toBe(0)
+  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #2', 'Saved: api'])
+    expect(stdout).toContain(shown)
+  expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
+  expect(readdirSync(cwd)).toEqual([])
+})
+
+test.each([
+  ['have we had this before?', /^Yes, on 13 Dec.*I compared with this thread, which isn't in the record yet/s],
+  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days', /^Over budget by 4 minutes.*your numbers alone/s],
+  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
+  ['what did that cost us? || yes', /Should I log that\?/],
+  ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
+  ['what did that cost us? || thanks', /^$/],
+  ['it was down 14:00 to 14:41', /^Was it down from 14:00 on 30 Dec(?!.*31 Dec)/s],
+  ['it was down yesterday 14:00 to 14:41', /31 Dec/],
+])('in a thread of two days ago: %s', async (said, expected) => {
+  const { ask } = await openDemo()
+  let last = ''
+  for (const say of said.split(' || ')) last = await ask(say)
+
+  expect(last).toMatch(expected)
+})

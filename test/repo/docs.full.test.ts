@@ -1,0 +1,191 @@
+// The documentation says what the declarations say, and its examples work.
+
+import { randomUUID } from 'node:crypto'
+import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { derivedPages } from '../../scripts/docs.ts'
+import { commandsPage } from '../../scripts/pages.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
+import { commands } from '../../src/commands.ts'
+import { questionMessage } from '../../src/features/quiz/messages.ts'
+import { plainReply } from '../../src/replies/plain-text.ts'
+import { readLine } from '../../src/typed/command-line.ts'
+import { startDiscord } from '../adapters/discord/server.ts'
+import { APPLICATION, TOKEN } from '../adapters/discord/world.ts'
+import { run } from '../ops/command-line.ts'
+import { openChat } from '../support/chat.ts'
+import { serveModel } from '../support/model.ts'
+import { asker, openBot } from '../support/world.ts'
+
+const ROOT = join(import.meta.dirname, '../..')
+
+const PAGES = await derivedPages()
+const TEXTS = new Map(
+  globSync(['*.md', 'content/README.md', 'docs/**/*.md'], { cwd: ROOT }).map((page) => [
+    page,
+    readFileSync(join(ROOT, page), 'utf8'),
+  ]),
+)
+const ALL = [...TEXTS.values()].join('\n')
+/** What the /slo examples assume. */
+const LEDGER = ['/slo set checkout 99.9 30d', '/slo log checkout 20m yesterday', '/slo note action: add fencing']
+const WITH_PHASES = '/slo log checkout phases: 14:02-14:20; 14:20-14:49 50%'
+const bot = await openBot()
+
+describe('the documentation', () => {
+  test.each([...PAGES])('%s is what `npm run docs` makes', (path, expected) => {
+    expect(readFileSync(join(ROOT, path), 'utf8')).toBe(expected)
+  })
+
+  test.each([...TEXTS])('%s shows chat commands that are answered', async (_, text) => {
+    // The first column of the command list is syntax.
+    const examples = text.replace(/^\| `[^`]*` (?=(?:\|.*){4})/gm, '').replaceAll('\\|', '|')
+    const lines = [...examples.matchAll(/(?:`|^ {4})(\/(\w+)[^`\n]*)/gm)]
+      .filter(([, line = '', name]) => commands.some((each) => each.name === name) && !/<\w+>/.test(line))
+      .map(([, line = '']) => line)
+    const refused: string[] = []
+    for (const line of new Set(lines)) {
+      const who = asker({
+        manager: true,
+        workspace: randomUUID(),
+        zone: async () => 'UTC',
+        now: Temporal.Instant.from('2026-11-22T16:00Z'),
+      })
+      if (line.startsWith('/slo')) for (const command of LEDGER) await bot.answer({ command }, who)
+      if (/phase=|join|end=running/.test(line)) await bot.answer({ command: WITH_PHASES }, who)
+      if (line.startsWith('/slo join')) await bot.answer({ command: '/slo edit 1 yesterday 10:00-10:20' }, who)
+      if (line.startsWith('/slo end')) await bot.answer({ command: '/slo log checkout since 14:02' }, who)
+      const { answer } = (await bot.answer({ command: line }, who)).reply
+      // These were read, and only lack a server. test/prometheus runs them against one.
+      if ('code' in answer && (answer.code === 'no-prometheus' || answer.code === 'not-connected')) continue
+      // This one only lacks a thread, which test/review/imports/catch-up.full.test.ts gives it.
+      if ('code' in answer && answer.code === 'no-history') continue
+      if (answer.type === 'refusal' || answer.type === 'bug') refused.push(`${line}: ${JSON.stringify(answer)}`)
+    }
+    expect(refused).toEqual([])
+  })
+
+  test('shows shell commands that work', async () => {
+    const typed = /(?:npm start (?:--silent )?--|node src\/main\.ts|(?:`|^ {4,})nines) ([a-z][^`\n>#]*)/gm
+    // The page of calls has "nines help", which is no shell command.
+    const lines = new Set(
+      [...ALL.replace(TEXTS.get('docs/reference/calls.md') ?? '', '').matchAll(typed)].map(([, line = '']) =>
+        line.trim(),
+      ),
+    )
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'nines-docs-'))
+    const discord = await startDiscord()
+    onTestFinished(() => discord.stop())
+    const model = await serveModel()
+    onTestFinished(model.close)
+    const env = {
+      DATA_DIR: folder.path,
+      PORT: '0',
+      DISCORD_API_URL: discord.url,
+      DISCORD_TOKEN: TOKEN,
+      DISCORD_APPLICATION_ID: APPLICATION,
+    }
+
+    expect(lines.size).toBeGreaterThan(8)
+    writeFileSync(
+      join(folder.path, 'outages.csv'),
+      `service,start,minutes\ncheckout,${new Date(Date.now() - 86_400_000).toISOString()},5\n`,
+    )
+    // The first lines leave an SLO to import into, a database to back up, and commands for the doctor to find.
+    for (const line of ['ask "/slo set checkout 99.9"', 'reports', 'register', ...lines]) {
+      const args = (line.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
+        word.endsWith('.db')
+          ? join(folder.path, 'copy.db')
+          : /^(?:outages\.csv|exports)$/.test(word)
+            ? join(folder.path, word)
+            : word.replaceAll('"', ''),
+      )
+      expect({ line, ...(await run(args, args[0] === 'eval' ? { ...env, ...model.env } : env)) }).toMatchObject({
+        line,
+        status: 0,
+      })
+    }
+  })
+
+  test('names npm scripts that exist', () => {
+    const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+    expect(ALL.match(/(?<=npm run )[\w:]+/g)?.filter((name) => !(name in scripts))).toEqual([])
+  })
+
+  test('shows an example of each form beside it', () => {
+    const rows = [...commandsPage(commands).matchAll(/^\| `\/(\S+)([^`]*)` \|.*\| `([^`]+)` \|(?: +\|)?$/gm)]
+    expect(rows.length).toBe(commandsPage(commands).match(/^\| `/gm)?.length)
+    for (const [, name = '', typed = '', example = ''] of rows) {
+      const command = commands.find((each) => each.name === name)
+      if (!command || command.picks !== undefined || command.reads) continue
+      const [word = ''] = typed.trim().split(' ')
+      const form = Object.hasOwn(command.subcommands, word) ? word : command.usual
+      expect([example, readLine(example.replaceAll('\\|', '|'), commands, '')?.call]).toEqual([
+        example,
+        expect.objectContaining({ command: name, form }),
+      ])
+    }
+  })
+
+  test("quotes the demo's real replies in the README", async () => {
+    const examples = [...(TEXTS.get('README.md') ?? '').matchAll(/ \| `([^`]+)` \| (.*) \|$/gm)]
+    const { parts, ...empty } = await open(demoConfig(), {})
+    onTestFinished(parts.close)
+    await parts.store()
+    const visitor = asker({ manager: true, zone: async () => 'UTC' })
+    const demo = await beginDemo(empty.bot, visitor)
+    const { questions } = (await parts.quiz()).bank
+    const posts = questions.map((question) =>
+      questionMessage({ post: { id: 'post', key: '2026-11-24' }, question, answered: 0 }),
+    )
+
+    expect(examples).toHaveLength(4)
+    for (const [, say = '', quote = ''] of examples) {
+      const replies = say.startsWith('/quiz') ? posts : [(await demo.bot.answer({ say }, visitor)).reply]
+      const pieces = quote.replaceAll('**', '').split(/ … ?/)
+      expect(
+        replies.some((reply) => pieces.every((piece) => plainReply(reply).includes(piece))),
+        say,
+      ).toBe(true)
+    }
+  })
+
+  test('shows a real conversation on the page on reviews', async () => {
+    const turns = [...(TEXTS.get('docs/reviews.md') ?? '').matchAll(/^ {4}> (.*)\n((?: {4}[^>].*\n)+)/gm)]
+    const inOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ')
+    const chat = openChat()
+    await chat.say('/slo set checkout 99.9 30d')
+
+    expect(turns).toHaveLength(7)
+    for (const [, said = '', reply = ''] of turns)
+      expect.soft(inOneLine((await chat.say(said)).text)).toBe(inOneLine(reply))
+  })
+
+  test('begins with a short README that links to every page of the manual', () => {
+    const readme = TEXTS.get('README.md') ?? ''
+    expect(readme.split('\n').length).toBeLessThan(60)
+    expect(globSync('docs/*.md', { cwd: ROOT }).filter((page) => !readme.includes(page))).toEqual([])
+  })
+
+  test('has only figures in the README that the page on accuracy has too', () => {
+    const figures = (page: string): string[] =>
+      TEXTS.get(page)
+        ?.match(/^[|-] [^`\n]*$/gm)
+        ?.flatMap((row) => row.match(/\d+ of \d+|\d+%/g) ?? []) ?? []
+
+    expect(figures('README.md').length).toBeGreaterThan(3)
+    expect(figures('docs/accuracy.md')).toEqual(expect.arrayContaining(figures('README.md')))
+  })
+
+  test("names today's schema in the steps to upgrade", () => {
+    const stored = globSync('schema-*.db', { cwd: join(ROOT, 'test/stored') })
+    const latest = Math.max(...stored.map((name) => Number(/\d+/.exec(name))))
+
+    expect(TEXTS.get('docs/operating.md')).toMatch(new RegExp(`^\\| Schema \\|.* ${latest} \\|$`, 'm'))
+    expect(TEXTS.get('CHANGELOG.md')?.match(/to schema (\d+)/)?.[1]).toBe(String(latest))
+  })
+})

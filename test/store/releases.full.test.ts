@@ -1,0 +1,127 @@
+// The buttons and typed lines of each earlier release get the answers that they got there, on a store that the release wrote.
+
+import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import type { Asker } from '../../src/declarations/context.ts'
+import { openChat } from '../support/chat.ts'
+import { openBot, remembering } from '../support/world.ts'
+
+type Answer = { type: string; code?: string; doubts?: object[] }
+type Where = { workspace?: string; place?: string; placeName?: string; thread?: string }
+type Turn = Where & { now: string; answer: Answer; isYes?: boolean } & ({ say: string } | { press: string })
+
+const FOLDER = join(import.meta.dirname, '../stored/releases')
+const RELEASES = globSync('*.db', { cwd: FOLDER }).map((file) => basename(file, '.db'))
+const WITH_THREADS = globSync('*-threads.jsonl', { cwd: FOLDER }).map((file) => basename(file, '-threads.jsonl'))
+
+/** By an answer's type, the fields that only have to exist: wording, rankings, and what follows the library or the quiz's questions. */
+const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
+  documents: ['documents', 'incidents'],
+  postmortem: ['markdown', 'missing'],
+  'quiz-question': ['question', 'topic', 'concept', 'difficulty', 'options'],
+  refusal: ['message', 'example'],
+  review: ['missing'],
+  'similar-incidents': ['incidents', 'documents'],
+  'slo-export': ['text'],
+  terms: ['ids'],
+  topics: ['ids'],
+}
+
+function expectedAnswer({ answer }: Turn): object {
+  const fields = (MAY_DIFFER[answer.type] ?? []).filter((field) => field in answer)
+  // A doubt's text is wording too.
+  const doubts = answer.doubts?.map((doubt) => ({ ...doubt, text: expect.any(String) }))
+  return {
+    ...answer,
+    ...(doubts && { doubts }),
+    ...Object.fromEntries(fields.map((field) => [field, expect.anything()])),
+  }
+}
+
+const readRecording = <Line>(name: string): Line[] =>
+  readFileSync(join(FOLDER, `${name}.jsonl`), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+
+/** The release's channel, in a fresh copy of its store. */
+async function openRelease(release: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'nines-release-'))
+  const file = join(folder, 'nines.db')
+  copyFileSync(join(FOLDER, `${release}.db`), file)
+  const parts = remembering({ store: { engine: 'sqlite', file } })
+  await parts.store()
+  onTestFinished(async () => {
+    await parts.close()
+    rmSync(folder, { recursive: true })
+  })
+  return openChat({ manager: true }, await openBot(parts))
+}
+
+function inIncidentChannel(name: string): Partial<Asker> {
+  const incidentChannel = { name, isPrivate: false }
+  const read = async () => ({ messages: [] })
+  return { incidentChannel, channelReader: { isTopLevel: true, describe: async () => incidentChannel, read } }
+}
+
+async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
+  const { workspace = 'W1', place = 'C1', placeName, thread = turn.now } = turn
+  const who = {
+    workspace,
+    place,
+    now: Temporal.Instant.from(turn.now),
+    conversation: { id: thread },
+    ...(placeName && inIncidentChannel(placeName)),
+  }
+  const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
+  // A released button that deletes or replaces something may ask once more than it did.
+  if ('press' in turn && reply.answer.code === 'confirm' && turn.answer.code !== 'confirm')
+    return chat.press(reply.tokenOf('Yes'), who)
+  // Version 0.1.0 wrote the postmortem of the latest incident without asking, which is the first choice.
+  if (turn.answer.type === 'postmortem' && reply.answer.code === 'which')
+    return chat.press(reply.tokenOf(reply.labels[0] ?? ''), who)
+  return reply
+}
+
+async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
+  const chat = await openRelease(release)
+  for (const turn of turns) {
+    const { answer, text } = await replay(chat, turn)
+    expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
+    // A typed verdict's fields only have the logged figures, so they wouldn't show that an unconfirmed outage was lost.
+    if (turn.isYes !== undefined) expect.soft(text.startsWith('Yes'), text).toBe(turn.isYes)
+  }
+}
+
+describe.each(RELEASES)('version %s', (release) => {
+  const recorded = readRecording<Turn>(release)
+
+  test.each([
+    ['buttons', 'press'],
+    ['typed lines', 'say'],
+  ])('its %s get the same answers', async (_, key) => {
+    const turns = recorded.filter((turn) => key in turn)
+
+    expect(turns.length).toBeGreaterThan(10)
+    await expectSameAnswers(release, turns)
+  })
+})
+
+describe.each(WITH_THREADS)('a thread that %s left open keeps its meaning', (release) => {
+  const cases = readRecording<{ name: string; turns: Turn[] }>(`${release}-threads`)
+
+  test.each(cases.map(({ name, turns }) => [name, turns] as const))('%s', (_, turns) =>
+    expectSameAnswers(release, turns),
+  )
+})
+
+test("a button of 1.4.0 with a document's text goes with that document", async () => {
+  const chat = await openRelease('1.4.0')
+  const asked = await chat.press((await chat.say('/nines documents')).tokenOf('Remove 2. The order queue jams'))
+  await chat.press(asked.tokenOf('Yes'))
+
+  const year = await chat.press('1!~iQkVS--Fbv0YCmF8bdyVn4', { conversation: { id: 'yearless' } })
+  expect(year.answer.code).toBe('unknown-button')
+})
