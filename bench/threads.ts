@@ -7,7 +7,7 @@ import type { Bot } from '../src/bot/bot.ts'
 import { TALK } from '../src/cli/demo-team.ts'
 import type { ThreadMessage } from '../src/declarations/history.ts'
 import { mention } from '../src/format/mentions.ts'
-import { REVIEW_TRAINING } from '../src/runtime/paths.ts'
+import { ROOT } from '../src/runtime/paths.ts'
 import { asker, openBot } from './bot.ts'
 import { median, type Row, table } from './rows.ts'
 
@@ -20,7 +20,7 @@ const DAY = asker.now.toZonedDateTimeISO('UTC').subtract({ days: 1 })
 const timeOf = (time: string): number => DAY.withPlainTime(time).epochMilliseconds
 
 /** All sorts of messages about outages, so that there are as many times, shares and lines to weigh as in a real thread. */
-const CHATTER = readFileSync(join(REVIEW_TRAINING, 'chat/noisy-channels.txt'), 'utf8')
+const CHATTER = readFileSync(join(ROOT, 'training/reviews/chat/noisy-channels.txt'), 'utf8')
   .trim()
   .split('\n\n')
   .flatMap((thread) => parseThread(thread).items.filter(({ isApp }) => !isApp))

@@ -55,7 +55,7 @@ export function phraseFaults(entries: readonly Concept[], library: Library): Fau
   const missed = tried.filter(({ id, phrase }) => !ids(library.look(phrase)).three.includes(id))
   if (missed.length < tried.length / 50) return []
   return missed.map(({ id, phrase, line }) => ({
-    file: `training/asked/concepts/${id}.txt`,
+    file: `content/asked/concepts/${id}.txt`,
     line,
     problem: `"${phrase}" doesn't find its entry, and too many phrases don't`,
   }))

@@ -3,14 +3,13 @@
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { commands } from '../../src/commands.ts'
-import { LINES } from '../../src/english/models/weights.ts'
-import { COMMAND_LINES, LIBRARY, routeFeatures, routesOf } from '../../src/english/readers/route.ts'
+import { LIBRARY, routeFeatures, routesOf } from '../../src/english/readers/route.ts'
 import type { LinearModel } from '../../src/math/regression.ts'
 import { FOLDS, type TrainingData } from './build.ts'
 import { taught } from './examples.ts'
 import { readLabelled } from './labelled.ts'
 import { librarySample } from './library-sample.ts'
-import { linesOf, oneIn, SPEECH_LINES } from './lines.ts'
+import { LINES, linesOf, oneIn, SPEECH_LINES } from './lines.ts'
 import { type Dataset, type Judged, train } from './train.ts'
 
 interface Sentence {
@@ -28,7 +27,7 @@ function ownSentences(): Sentence[] {
   )
   const known = new Set([LIBRARY, ...subcommands])
   let name = ''
-  for (const text of linesOf(join(COMMAND_LINES, '*.txt'))) {
+  for (const text of linesOf(join(LINES, 'commands/*.txt'))) {
     if (text.startsWith('# ')) name = text.slice(2)
     else if (known.has(name)) sentences.push({ name, text })
     else throw new Error(`"${name}" isn't a form`)

@@ -6,12 +6,12 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { type Concept, unmarkedText } from '../../src/content/entry.ts'
-import { TRAINING } from '../../src/runtime/paths.ts'
-import { linesOf, oneIn } from './lines.ts'
+import { CONTENT } from '../../src/runtime/paths.ts'
+import { linesOf, oneIn, TRAINING } from './lines.ts'
 
 const FOLDER = join(TRAINING, 'library')
 
-const asked = (folders: string): string[] => linesOf(join(TRAINING, 'asked', folders, '*'))
+const asked = (folders: string): string[] => linesOf(join(CONTENT, 'asked', folders, '*'))
 
 const spoken = (kind: string, folder: string, every: number): string[] =>
   asked(folder).flatMap((text, at) => (at % every === 0 ? `${kind} | ${text}` : []))

@@ -3,8 +3,10 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { LINES } from '../../src/english/models/weights.ts'
+import { ROOT } from '../../src/runtime/paths.ts'
 
+export const TRAINING = join(ROOT, 'training')
+export const LINES = join(TRAINING, 'messages')
 export const SPEECH_LINES = join(LINES, 'speech/said.txt')
 
 /** One for each voice. Those in `threads` hold whole threads, with an empty line after each. */

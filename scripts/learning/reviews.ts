@@ -3,24 +3,23 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Concept } from '../../src/content/entry.ts'
-import { LINES } from '../../src/english/models/weights.ts'
 import { denialClauses, denialFeatures } from '../../src/english/tagger/denials.ts'
 import { gistFeatures } from '../../src/english/tagger/gist.ts'
 import { isOf } from '../../src/english/tagger/kinds.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
 import { causeFeatures } from '../../src/features/review/search/failures.ts'
 import { EDGES, lineFeatures } from '../../src/features/review/timeline/edge-lines.ts'
-import { CONTENT, REVIEW_TRAINING } from '../../src/runtime/paths.ts'
+import { CONTENT } from '../../src/runtime/paths.ts'
 import type { TrainingData } from './build.ts'
 import { librarySample } from './library-sample.ts'
-import { linesOf, oneIn, SPEECH_LINES } from './lines.ts'
+import { LINES, linesOf, oneIn, SPEECH_LINES, TRAINING } from './lines.ts'
 import type { Marked } from './parts.ts'
 import { edgeDataset, kindDatasets, readMarked } from './parts.ts'
 import { roleDatasets, sideDataset } from './roles.ts'
 import type { Dataset } from './train.ts'
 
 export const textsIn = (folder: string): string[] =>
-  globSync(join(REVIEW_TRAINING, folder, '*.txt'))
+  globSync(join(TRAINING, 'reviews', folder, '*.txt'))
     .sort()
     .map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n').trim())
 

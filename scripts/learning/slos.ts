@@ -2,11 +2,10 @@
 
 import { join } from 'node:path'
 import { NAME } from '../../src/declarations/message.ts'
-import { LEDGER_WANTS, ledgerFeatures, SLO_LINES } from '../../src/english/models/ledger.ts'
-import { LINES } from '../../src/english/models/weights.ts'
+import { LEDGER_WANTS, ledgerFeatures } from '../../src/english/models/ledger.ts'
 import type { TrainingData } from './build.ts'
 import { readLabelled } from './labelled.ts'
-import { linesOf } from './lines.ts'
+import { LINES, linesOf } from './lines.ts'
 import type { Example } from './train.ts'
 
 /** Reads "log | log 5 minutes on [checkout]" twice: as if the SLO were known, and as if it weren't. */
@@ -18,7 +17,7 @@ function ledgerExamples(line: string): readonly Example[] {
 }
 
 export function sloData(): TrainingData {
-  const sloExamples = linesOf(SLO_LINES).flatMap(ledgerExamples)
+  const sloExamples = linesOf(join(LINES, 'slos/said.txt')).flatMap(ledgerExamples)
   // Questions that bring their own numbers want nothing that is stored.
   const others = linesOf(join(LINES, '*.txt'))
     .filter((_, at) => at % 6 === 0)

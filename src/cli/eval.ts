@@ -15,7 +15,7 @@ import type { TokenUsage } from '../llm/client.ts'
 import { buttonsOf, isUndo } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
 import { ConfigError, UsageError } from '../runtime/config.ts'
-import { ROOT } from '../runtime/paths.ts'
+import { CONTENT } from '../runtime/paths.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { type Config, open } from './open.ts'
@@ -41,7 +41,7 @@ type Case = z.infer<typeof expected> & Omit<z.infer<typeof group>, 'cases'>
 export const readCases = (): Case[] =>
   z
     .array(group)
-    .parse(parse(readFileSync(join(ROOT, 'training/eval.yaml'), 'utf8')))
+    .parse(parse(readFileSync(join(CONTENT, 'eval.yaml'), 'utf8')))
     .flatMap(({ cases, ...shared }) => cases.map((each) => ({ ...each, ...shared })))
 
 const timeAt = (time: string): Temporal.Instant => Temporal.Instant.from(`2026-11-20T${time}Z`)

@@ -5,7 +5,7 @@
 
 import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, relative, sep } from 'node:path'
-import { CONTENT, TRAINING } from '../runtime/paths.ts'
+import { CONTENT } from '../runtime/paths.ts'
 
 /** The folders with a Markdown file for each entry. What people say of an entry may stand in `asked/<folder>/<id>.txt`. */
 const FOLDERS = ['topics', 'concepts', 'comparisons', 'elsewhere'] as const
@@ -75,11 +75,9 @@ const foldersNamed = (parent: string, name: string): string[] =>
 
 function readFolder(directory: string, folder: string, kind: FileType): ContentFile[] {
   const isTeams = directory !== CONTENT
-  const folders = folder.split('/').reduce(
-    (above, name) => above.flatMap((parent) => foldersNamed(parent, name)),
-    // A team keeps everything in one folder.
-    [!isTeams && /^(?:asked|elsewhere)/.test(folder) ? TRAINING : directory],
-  )
+  const folders = folder
+    .split('/')
+    .reduce((above, name) => above.flatMap((parent) => foldersNamed(parent, name)), [directory])
   const paths = folders.flatMap((each) => [...filesIn(each)]).sort()
   // Nothing of a folder that is over the limit is read: it's probably the wrong folder, and would hold up the start for minutes.
   const tooMuch = (problem: string) => [skippedFile(folder, folders[0] ?? directory, problem)]

@@ -129,10 +129,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
       if (more[0]) reportFor(more[0])(1, problem)
       else if (section) reportFor(file)(section.line, problem)
       else
-        reportFor(file)(
-          1,
-          `create training/asked/${folder}/${file.id}.txt with ${least} to ${most} phrases, one a line`,
-        )
+        reportFor(file)(1, `create content/asked/${folder}/${file.id}.txt with ${least} to ${most} phrases, one a line`)
     }
     return phrases
   }

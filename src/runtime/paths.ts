@@ -13,8 +13,8 @@ export const INSTALLED = ROOT.split(sep).includes('node_modules')
 /** The content that comes with the package. */
 export const CONTENT = join(ROOT, 'content')
 
-/** What the search and the built-in reader learn from. Nobody is shown any of it. */
-export const TRAINING = join(ROOT, 'training')
+/** The file with the weights of one of the built-in reader's models. */
+export const weightsPath = (model: string): string => join(ROOT, 'weights', `${model}.bin`)
 
 /** Caches that were made with a package and are installed with it. Nothing writes here while the bot runs. */
 export const PACKAGED_CACHE = join(ROOT, 'dist/cache')
@@ -49,6 +49,3 @@ function home(): string {
     return sep
   }
 }
-
-/** The labelled messages of reviews, and the weights that were learned from them. */
-export const REVIEW_TRAINING = join(TRAINING, 'reviews')

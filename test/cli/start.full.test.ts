@@ -46,7 +46,7 @@ function copyCheckout(): string {
   const packages = readdirSync(join(ROOT, 'node_modules')).flatMap((name) =>
     name === '.cache' ? [] : `node_modules/${name}`,
   )
-  for (const path of new Set([...copied, 'content', 'training', ...packages]))
+  for (const path of new Set([...copied, 'content', 'weights', ...packages]))
     if (copied.includes(path)) cpSync(join(ROOT, path), join(copy, path), { recursive: true, dereference: true })
     else symlinkSync(join(ROOT, path), join(copy, path))
   return copy

@@ -189,7 +189,7 @@ why is my bread stale
   test('without phrases names the file to create', () => {
     const alone = () => loadContent([...NEIGHBOURS.filter(({ id }) => id !== 'cap'), CAP])
 
-    expect(alone).toThrow('create training/asked/concepts/cap.txt with 3 to 240 phrases')
+    expect(alone).toThrow('create content/asked/concepts/cap.txt with 3 to 240 phrases')
   })
 
   test('that claims an alias of another is refused', () => {

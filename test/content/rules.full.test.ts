@@ -40,7 +40,7 @@ test.each<[Partial<Concept>, string]>([
 
 test('phrases that lead elsewhere are named', () => {
   expect(phraseFaults([{ ...deadlock, asked: ['what is a quorum'] }], library)).toMatchObject([
-    { file: 'training/asked/concepts/deadlock.txt', line: 1 },
+    { file: 'content/asked/concepts/deadlock.txt', line: 1 },
   ])
 })
 

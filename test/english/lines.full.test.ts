@@ -5,8 +5,8 @@ import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { rolesOf } from '../../scripts/learning/examples.ts'
 import { type Labelled, readLabelled } from '../../scripts/learning/labelled.ts'
-import { labelledFiles } from '../../scripts/learning/lines.ts'
-import { LINES, openWeights, weightsFile } from '../../src/english/models/weights.ts'
+import { LINES, labelledFiles } from '../../scripts/learning/lines.ts'
+import { openWeights, weightsFile } from '../../src/english/models/weights.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 
 const files = labelledFiles().map((path) => relative(LINES, path))

@@ -19,9 +19,6 @@ const of = (keyword: string, stage = lines): string[] =>
   stage.filter((line) => line.startsWith(`${keyword} `)).map((line) => line.slice(keyword.length + 1))
 const commandOf = (json = ''): string[] => JSON.parse(json.slice(json.indexOf('['))) as string[]
 
-/** As .dockerignore has it. */
-const isCopied = (path: string): boolean => !/training\/(?:library|messages|reviews)\/.*\.txt$/.test(path)
-
 let bundled: string
 let app: string
 let data: string
@@ -39,7 +36,7 @@ function copyStage(stage: string[]): string {
   for (const copy of of('COPY', stage)) {
     const source = copy.startsWith('--from=bundle ') ? bundled : ROOT
     for (const each of copy.replace('--from=bundle /app/', '').split(' ').slice(0, -1))
-      cpSync(join(source, each), join(folder, each), { recursive: true, filter: isCopied })
+      cpSync(join(source, each), join(folder, each), { recursive: true })
   }
   mkdirSync(join(folder, 'node_modules'))
   for (const name of readdirSync(join(ROOT, 'node_modules')))

@@ -49,7 +49,19 @@ test('links lead to files that are in the package', () => {
   expect(LINKS.filter(({ target }) => !isPacked(target))).toEqual([])
 })
 
-const TOP_FOLDERS = ['src', 'adapters', 'scripts', 'bench', 'test', 'training', 'content', 'docs', '.ci', '.github']
+const TOP_FOLDERS = [
+  'src',
+  'adapters',
+  'scripts',
+  'bench',
+  'test',
+  'training',
+  'weights',
+  'content',
+  'docs',
+  '.ci',
+  '.github',
+]
 /** These look like folders, but are a team's own or the start of a model's name. */
 const NOT_OURS = ['archive/', 'templates/', 'anthropic/', 'openai/']
 

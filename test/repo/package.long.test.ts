@@ -191,11 +191,7 @@ describe.each([
   })
 
   test('has neither tests nor training lines, and asks for the Node that it checks for', () => {
-    expect(
-      files(installed).filter((path) =>
-        /^(?:test|src)|\.ts$|^training\/(?:library|passages|messages|reviews).*\.txt$/.test(path),
-      ),
-    ).toEqual([])
+    expect(files(installed).filter((path) => /^(?:test|src|training)|\.ts$/.test(path))).toEqual([])
     expect(packageJson().engines.node).toBe(`>=${OLDEST_NODE}`)
     expect(tooOld('20.20.2')).toBe('Nines needs Node 24 or later, and this is Node 20.20.2.')
     expect(tooOld('24.0.0')).toBeUndefined()

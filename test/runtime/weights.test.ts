@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { alignedLength, openModels } from '../../src/runtime/weights.ts'
 
-const FILES = globSync(join(import.meta.dirname, '../../training/**/weights.bin'))
+const FILES = globSync(join(import.meta.dirname, '../../weights/*.bin'))
 
 // Reading one blocks the process, and a single message in a review may need them all.
 test('no file is read again, however many are in use', () => {

@@ -1,17 +1,15 @@
 // What a message wants of the team's SLOs and incidents, learned from the lines in `training/messages/slos`.
 
-import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Message } from '../../declarations/message.ts'
 import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { indexOfNoteColon } from '../../values/outage/clauses.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { LINES } from './weights.ts'
 
-export const SLO_LINES = join(LINES, 'slos/said.txt')
-export const SLO_WEIGHTS = join(LINES, 'slos/weights.bin')
+export const SLO_WEIGHTS = weightsPath('slos')
 
 export const LEDGER_WANTS = [
   'none',

@@ -1,12 +1,10 @@
 // Opens the learned weights for questions with numbers.
 
-import { join } from 'node:path'
 import type { LinearModel } from '../../math/regression.ts'
-import { ROOT } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 
-export const LINES = join(ROOT, 'training/messages')
-export const weightsFile = join(LINES, 'weights.bin')
+export const weightsFile = weightsPath('questions')
 
 export interface LearnedModels extends Models {
   readonly judge: readonly number[]

@@ -2,14 +2,13 @@
 //
 // Its weights are learned from `training/reviews/chat`, and are frozen. What is exact has rules, in `alerts.ts` and `asides.ts`.
 
-import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Heard, HeardTime, Item } from '../../features/review/transcripts.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MOST_PHASES } from '../../values/outage/report.ts'
@@ -32,7 +31,7 @@ import {
   typedValues,
 } from './times.ts'
 
-export const CHAT_WEIGHTS = join(REVIEW_TRAINING, 'chat/weights.bin')
+export const CHAT_WEIGHTS = weightsPath('chat')
 
 /** The models in the order of their file. */
 const MODELS = ['signs', 'start', 'end', 'share', 'outage', 'phases', 'heading'] as const

@@ -1,21 +1,19 @@
 // Picks the command and subcommand that a sentence asks for. Its words suggest a few subcommands, the options of each take their values, and a judge
 // weighs how well they fit. Both steps are learned by `scripts/learn.ts`.
 
-import { join } from 'node:path'
 import { asCall, type Call } from '../../declarations/call.ts'
 import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { addScores, type LinearModel, toLogs, weigh } from '../../math/regression.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { terms } from '../../values/scan/words.ts'
 import { missingOf, takeSpots, withoutQuantities } from '../../values/take-values.ts'
 import { hashOf, mix, tokensOf } from '../models/tokens.ts'
-import { LINES } from '../models/weights.ts'
 
-export const COMMAND_LINES = join(LINES, 'commands')
-export const COMMAND_WEIGHTS = join(COMMAND_LINES, 'weights.bin')
+export const COMMAND_WEIGHTS = weightsPath('commands')
 
 /** Stands for every sentence that asks for no command. The other names are a command and a subcommand: "calc quorum". */
 export const LIBRARY = 'library'

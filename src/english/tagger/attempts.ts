@@ -1,12 +1,11 @@
 // Tells an attempt that didn't help from a fix. The tagger can't, since it only marks the step and not how it went.
 
-import { join } from 'node:path'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { gistFeatures } from './gist.ts'
 
-export const ATTEMPT_WEIGHTS = join(REVIEW_TRAINING, 'attempts/weights.bin')
+export const ATTEMPT_WEIGHTS = weightsPath('attempts')
 
 /** The chance that a text tells of an attempt that didn't help. */
 export function failedChance(text: string): number {

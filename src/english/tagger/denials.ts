@@ -1,15 +1,14 @@
 // Spots words that take a whole outage back: it was a drill, a false alarm, or didn't touch the team's service.
 
-import { join } from 'node:path'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { EDGE, hashesOf, mix } from '../models/tokens.ts'
 import { tokensOf } from './features.ts'
 import { gistFeatures } from './gist.ts'
 import { MOST_TOKENS } from './parts.ts'
 
-export const DENIAL_WEIGHTS = join(REVIEW_TRAINING, 'denials/weights.bin')
+export const DENIAL_WEIGHTS = weightsPath('denials')
 
 /** Leaving a real outage out does more harm than counting a drill. */
 const LEAST_CHANCE = 0.7

@@ -1,8 +1,7 @@
 // Judges a message as a whole, for the decisions that mustn't hang on where the tagger cuts it.
 
-import { join } from 'node:path'
 import { chancesOf } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { EDGE, mix } from '../models/tokens.ts'
@@ -22,7 +21,7 @@ export interface Gist {
   readonly isLookAlike: number
 }
 
-export const GIST_WEIGHTS = join(REVIEW_TRAINING, 'said/gist.bin')
+export const GIST_WEIGHTS = weightsPath('gist')
 
 export function gistFeatures(text: string): number[] {
   const tokens = tokensOf(text).slice(0, MOST_TOKENS)

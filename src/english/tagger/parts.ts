@@ -2,11 +2,10 @@
 //
 // A linear-chain conditional random field finds their edges, and a regression their kinds.
 
-import { join } from 'node:path'
 import { MENTION } from '../../format/mentions.ts'
 import { tagChances } from '../../math/chain.ts'
 import { addScores, chancesOf, type LinearModel } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { cachePerObject, cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
@@ -50,9 +49,9 @@ export const SURE = 0.9
 /** The chance from which a part is kept as its kind. */
 export const LIKELY = 0.5
 
-export const PART_WEIGHTS = join(REVIEW_TRAINING, 'said/weights.bin')
+export const PART_WEIGHTS = weightsPath('said')
 
-export const KIND_WEIGHTS = join(REVIEW_TRAINING, 'said/kinds.bin')
+export const KIND_WEIGHTS = weightsPath('kinds')
 
 export function scoresOf(model: LinearModel, features: readonly number[]): Float64Array {
   const scores = new Float64Array(TAGS)

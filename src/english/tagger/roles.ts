@@ -3,11 +3,10 @@
 // Two opinions are averaged, because they err in different places. The tagger knows the part that a value is in, and a regression
 // knows the words next to the value and what the thread has been told.
 
-import { join } from 'node:path'
 import type { TextRange } from '../../declarations/values.ts'
 import type { LinearModel } from '../../math/regression.ts'
 import { chancesOf } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
@@ -168,7 +167,7 @@ export const roleValuesIn = (text: string): ChatValue[] => chatValuesIn(text).fi
 /** A value with this chance is offered, and not written. */
 const UNSURE = 0.4
 
-export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
+export const ROLE_WEIGHTS = weightsPath('roles')
 
 export function rolesOf(text: string, parts: readonly MessagePart[], told: Told): RoledValue[] {
   const values = roleValuesIn(text)

@@ -2,17 +2,16 @@
 //
 // Taking one for the other turns 3% into 97%. After a change, run `npm run learn -- sides chat`.
 
-import { join } from 'node:path'
 import { toNumber } from '../../math/rational.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { weightsPath } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { overlap } from '../../values/spots.ts'
 import { EDGE, hashesOf, hashOf, mix } from '../models/tokens.ts'
 import { type Token, tokensOf } from './features.ts'
 
-export const SIDE_WEIGHTS = join(REVIEW_TRAINING, 'sides/weights.bin')
+export const SIDE_WEIGHTS = weightsPath('sides')
 
 /** As the training lines mark them. */
 export const SIDES = ['plain', 'fine', 'none'] as const

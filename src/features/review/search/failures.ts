@@ -1,15 +1,14 @@
 // Which of the library's failures a cause describes. The weights are learned from `training/reviews/causes`.
 
-import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Concept } from '../../../content/entry.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { chancesOf, type LinearModel } from '../../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../../runtime/paths.ts'
+import { weightsPath } from '../../../runtime/paths.ts'
 import { openModels } from '../../../runtime/weights.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 
-export const CAUSE_WEIGHTS = join(REVIEW_TRAINING, 'causes/weights.bin')
+export const CAUSE_WEIGHTS = weightsPath('causes')
 /** Only this many characters of a cause are read, since it has named its failure by then. */
 const LONGEST = 1000
 

@@ -1,17 +1,16 @@
 // Checks the lines that the rules picked as a timeline's start, detection and end (its "edges"), with models learned
 // from `training/reviews/timelines`.
 
-import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { chancesOf, type LinearModel } from '../../../math/regression.ts'
-import { REVIEW_TRAINING } from '../../../runtime/paths.ts'
+import { weightsPath } from '../../../runtime/paths.ts'
 import { openModels } from '../../../runtime/weights.ts'
 import { words } from '../../../values/scan/words.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import type { Roles, TimelineLine, UnclearEdge } from '../../../values/timeline/roles.ts'
 import { uncountedLines } from '../../../values/timeline/uncounted.ts'
 
-export const EDGE_WEIGHTS = join(REVIEW_TRAINING, 'timelines/weights.bin')
+export const EDGE_WEIGHTS = weightsPath('timelines')
 /** The moments to find in a timeline. Each has its own learned model, which says how likely a line is to mark it. */
 export const EDGES = ['start', 'detected', 'end'] as const
 type Edge = (typeof EDGES)[number]
