@@ -25,16 +25,11 @@ const STARTING_MS = 10_000
 const MODEL_GRACE_MS = 3000
 /** The same for a change that waits for the database. */
 const WRITE_GRACE_MS = 5000
-/** NODE_OPTIONS doesn't take these. */
-const V8_FLAGS = [
-  // How far the heap may grow between two full garbage collections. Under steady load, V8's own choice sinks to 10%, and it then marks
-  // the whole library every few seconds.
-  '--heap-growing-percent=60',
-  // An answer's time is spread over thousands of functions that run once or twice. By default, V8 only optimizes each after 400 calls,
-  // and after 500 more whenever it meets a new shape. These flags move about 4% of a new process's work to the compiler's threads.
-  '--invocation-count-for-maglev=100',
-  '--minimum-invocations-after-ic-update=50',
-].join(' ')
+/**
+ * How far the heap may grow between two full garbage collections. Under steady load, V8's own choice sinks to 10%, and it then marks
+ * the whole library every few seconds. NODE_OPTIONS doesn't take this flag.
+ */
+const HEAP_GROWTH_FLAG = '--heap-growing-percent=60'
 
 /** Runs the adapters that have credentials until a signal stops them. */
 export async function serve(config: Config): Promise<number> {
@@ -137,7 +132,7 @@ export async function serve(config: Config): Promise<number> {
   try {
     await warmUp(FIRST_MESSAGES, library, stopping.signal)
     // Only now that the sources are loaded, because V8 rejects cached code that was compiled under other flags.
-    setFlagsFromString(V8_FLAGS)
+    setFlagsFromString(HEAP_GROWTH_FLAG)
     await http?.start()
     await api?.start()
     const begun = startAdapters(adapters, {
