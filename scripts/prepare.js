@@ -5,6 +5,14 @@ import { spawnSync } from 'node:child_process'
 
 const isPackage = Boolean(process.env.npm_package_resolved)
 
+/** Runs Node, and reports a failure. That doesn't fail the installation, because these steps only make the first start quicker. */
+function runStep(name, args, options = {}) {
+  const { status, signal, error, stderr } = spawnSync(process.execPath, args, options)
+  if (status === 0) return
+  const reason = signal ?? (status === null ? error.message : `exit code ${status}`)
+  console.error(`${name} failed (${reason}). To try again, run "npm run prepare".\n${stderr ?? ''}`)
+}
+
 if (Number.parseInt(process.versions.node, 10) < 24) {
   console.error(`Nines needs Node 24 or later, and this is Node ${process.versions.node}.`)
   // A checkout can still be run by a newer Node, but a package would have no command in it.
@@ -12,10 +20,9 @@ if (Number.parseInt(process.versions.node, 10) < 24) {
 } else if (isPackage) await import('./package.ts')
 else {
   console.log('Indexing the library. This takes a few seconds.')
-  // A failure mustn't fail the installation. The first start tries again and says what's wrong.
-  spawnSync(process.execPath, ['scripts/bundle.ts'])
+  runStep('Bundling the sources', ['scripts/bundle.ts'])
   // The flag is that of `npm start`, because Node keeps a compile cache for each set of flags.
-  spawnSync(process.execPath, ['--max-semi-space-size=16', 'main.ts', 'console', '--jsonl'], {
+  runStep('Indexing the library', ['--max-semi-space-size=16', 'main.ts', 'console', '--jsonl'], {
     // Away from the checkout's nines.env.
     cwd: 'src',
     input: '/quiz practice',
