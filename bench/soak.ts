@@ -1,5 +1,5 @@
-// `npm run soak`: ten minutes (SOAK_MINUTES) of 100 commands a second (SOAK_RATE) through both adapters of the running program, half
-// each, and every answer looked at. They are sent by the clock, whether those before are answered or not.
+// `npm run soak`: ten minutes (SOAK_MINUTES) of commands through both adapters of the running program, with every answer checked.
+// They're sent by the clock, whether or not those before are answered, at half the rate that a short first run sustains (SOAK_RATE).
 //
 // Fails, with exit code 1, where anything goes wrong or the memory grows. Wrong is: no answer within the 3 s that the platforms wait,
 // another status than 200, an empty card, an apology, a card that does not show what was asked for, a warning in the log, a call that
@@ -28,17 +28,24 @@ import { type Button, type Shown, wrongWith } from './soak-shown.ts'
 import { openSlack } from './soak-slack.ts'
 
 const MINUTES = Number(process.env.SOAK_MINUTES ?? 10)
-const RATE = Number(process.env.SOAK_RATE ?? 100)
+const GIVEN_RATE = process.env.SOAK_RATE ? Number(process.env.SOAK_RATE) : undefined
 const REFUSED = Number(process.env.SOAK_REFUSED ?? 0)
 const DOCS_MB = Number(process.env.SOAK_DOCS_MB ?? 2)
 /** A sample stops the bot for up to a second, and costs it compiled code. So a run takes about 20. */
 const EVERY_MS = Math.max(10_000, MINUTES * 3000)
 const LATE_MS = REFUSED > 0 ? 10_000 : 3000
+/** The first run keeps enough commands open that the bot never waits. Its start isn't counted, because the code is still cold. */
+const FIRST_RUN = { atOnce: 16, warmUpSeconds: 15, seconds: 20 }
 const SETTLING_MS = 2000
 const INDEXING_SECONDS = 300
 /** Buttons that may be pressed still: the latest. */
 const BUTTONS = 500
 const MOST_ERRORS_SHOWN = 20
+
+if (GIVEN_RATE !== undefined && !(GIVEN_RATE > 0 && Number.isFinite(GIVEN_RATE))) {
+  console.error('SOAK_RATE has to be a number of commands a second, such as 100.')
+  process.exit(2)
+}
 
 const archive = mkdtempSync(join(tmpdir(), 'nines-documents-'))
 process.once('exit', () => rmSync(archive, { recursive: true }))
@@ -69,6 +76,8 @@ type Side = (typeof surfaces)[number]
 let sent = 0
 let answered = 0
 let silent = 0
+/** While the bot is saturated on purpose, a late answer isn't an error. A wrong one still is. */
+let isSaturated = false
 const took: number[] = []
 const ms = (times: readonly number[], share: number): string => `${quantile(times, share).toFixed(1)} ms`
 
@@ -122,6 +131,7 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
       silent++
       return
     }
+    if (!answer && isSaturated) return
     if (!answer) {
       const tellLate = (): void =>
         console.log(`late: ${action} was answered after ${ms([performance.now() - started], 1)}`)
@@ -154,14 +164,42 @@ async function untilIndexed(): Promise<void> {
   failed(`the documents weren't indexed within ${INDEXING_SECONDS} s`)
 }
 
+/** Sends each command as soon as another is done. Resolves to the right answers a second. */
+async function sustainedRate(): Promise<number> {
+  let isOver = false
+  isSaturated = true
+  const senders = Array.from({ length: FIRST_RUN.atOnce }, async (_, first) => {
+    for (let turn = first; !isOver && bot.alive(); turn++)
+      await one(surfaces[turn % surfaces.length] as Side, asks.kind())
+  })
+  await pause(FIRST_RUN.warmUpSeconds * 1000)
+  const before = answered
+  await pause(FIRST_RUN.seconds * 1000)
+  const sustained = (answered - before) / FIRST_RUN.seconds
+  isOver = true
+  await Promise.all(senders)
+  isSaturated = false
+  if (sustained === 0) failed('the first run got no answer')
+  return sustained
+}
+
+async function chooseRate(): Promise<{ rate: number; reason: string }> {
+  if (GIVEN_RATE !== undefined) return { rate: GIVEN_RATE, reason: 'set by SOAK_RATE' }
+  console.log(`measuring what this machine sustains, for ${FIRST_RUN.warmUpSeconds + FIRST_RUN.seconds} s`)
+  const sustained = Math.ceil(await sustainedRate())
+  return { rate: sustained / 2, reason: `half of the ${sustained} that the first run sustained` }
+}
+
 // It greets its servers; the store and the questions are opened by the first who need them. Neither is the load that is measured.
 discord.join()
 await pause(SETTLING_MS)
 if (documents) await untilIndexed()
 for (const kind of asks.kinds) for (const side of surfaces) await one(side, kind)
+const { rate, reason } = await chooseRate()
 
 took.length = 0
 answered = 0
+const silentAtStart = silent
 const atStart = await bot.measure()
 const ownAtStart = process.cpuUsage()
 const began = performance.now()
@@ -195,9 +233,9 @@ function tellMinute(): void {
   told = { minute: told.minute + 1, sent, took: took.length }
 }
 
-console.log(`${RATE} commands a second for ${MINUTES} minutes`)
+console.log(`${MINUTES} minutes of ${rate} commands a second, ${reason}`)
 while (minutes() < MINUTES && bot.alive()) {
-  const due = Math.floor(((performance.now() - began) / 1000) * RATE)
+  const due = Math.floor(((performance.now() - began) / 1000) * rate)
   while (sent < due) {
     begin(one(surfaces[sent++ % surfaces.length] as Side, asks.kind()))
   }
@@ -222,7 +260,8 @@ const growths = (['heap', 'rss'] as const).map((what) => ({ what, growth: growth
 const cpu = (atEnd?.cpu ?? 0) - atStart.cpu
 const outcomes = [...bot.outcomes].sort(([, a], [, b]) => b - a).map(([outcome, count]) => `${outcome} ${count}`)
 console.log(`
-commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
+rate      ${rate} a second, ${reason}
+commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent - silentAtStart} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
 outcomes  ${outcomes.join(', ')}
 reviews   ${reviews.join(' and ')} to their end, on Slack and Discord
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
