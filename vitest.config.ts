@@ -9,7 +9,16 @@ const named = (endings: string): string[] => [`test/**/*.{${endings}}.test.ts`]
 const ALL = ['test/**/*.test.ts']
 
 const PROJECTS = [
-  { name: 'quick', include: ALL, exclude: named('full,sweep,long'), testTimeout: 120_000, hookTimeout: 120_000 },
+  {
+    name: 'quick',
+    include: ALL,
+    exclude: named('full,sweep,long'),
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
+    // These hardly wait, and each worker has to load and compile the whole program. Vitest wants a group for each number of workers.
+    maxWorkers: 2,
+    sequence: { groupOrder: 0 },
+  },
   { name: 'full', include: named('full,sweep') },
   { name: 'long', include: named('long,sweep'), env: { THOROUGH: '1' } },
 ]
@@ -60,7 +69,7 @@ export default defineConfig(({ mode }) => ({
       ? { include: ALL, env: { TIMED: '1' } }
       : { projects: PROJECTS.map((test) => ({ extends: true, test })) }),
     tags: [{ name: 'timed', skip: mode !== 'timed' }],
-    sequence: { sequencer: WeightsFirst },
+    sequence: { sequencer: WeightsFirst, groupOrder: 1 },
     // Besides the progress, only failures with what they printed, and the totals.
     reporters: ['minimal', progress()],
     silent: 'passed-only',
