@@ -70,6 +70,8 @@ export async function startSlack(): Promise<Slack> {
   const server = createServer((request, response) => {
     handle(request, response).catch((error) => response.destroy(error))
   })
+  // A busy worker would send its next request on an idle connection just as that times out.
+  server.keepAliveTimeout = 0
   const socket = serveSockets(server)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
