@@ -41,12 +41,12 @@ test('links lead to pages and headings that exist', () => {
   expect(dead).toEqual([])
 })
 
-test('links lead to files that are in the package', () => {
+test('links in the package lead to files that are in it', () => {
   const { files } = JSON.parse(read('package.json')) as { files: string[] }
   const isPacked = (path: string): boolean =>
     path === 'LICENSE' || files.some((each) => matchesGlob(path, `${each}{,/**}`))
 
-  expect(LINKS.filter(({ target }) => !isPacked(target))).toEqual([])
+  expect(LINKS.filter(({ page, target }) => isPacked(page) && !isPacked(target))).toEqual([])
 })
 
 const TOP_FOLDERS = [
