@@ -84,12 +84,6 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
     expect((await team.aside('/slo report period=2026-11')).text).not.toContain('unconfirmed')
   })
 
-  test("leaves none of the reminder's calls after a year", async () => {
-    const { team } = await open()
-    for (const hours of [TO_MONDAY_AT_NINE, 366 * 24]) await team.wait(hours)
-    expect([team.reminders().length, await direct(team.config, 'select hash from calls')]).toEqual([1, []])
-  })
-
   test.each(['/slo', '/slo checkout'])('has its overspent figure once in %s', async (line) => {
     expect((await (await open()).team.aside(line)).text.match(/by 17 minutes/g)).toHaveLength(1)
   })

@@ -4,7 +4,6 @@ import type { Poster } from '../../../declarations/adapter.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { CALL_RETENTION_MS } from '../../../store/expiring.ts'
 import type { ChannelReviewRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -18,8 +17,8 @@ import { withoutLogged } from '../record/channel.ts'
 import { logCalls, logLabel, startToLoggable, toLoggable } from './log-buttons.ts'
 
 const OLDEST_MS = 7 * DAY_MS
-/** A stored call is deleted 90 days after its time, so the reminder's are dated ahead to last a year. */
-const KEPT_MS = 365 * DAY_MS - CALL_RETENTION_MS
+/** A stored call is deleted 90 days after its time, so the reminder's are dated far ahead. */
+const KEPT_MS = 100 * 365 * DAY_MS
 
 /** What is still worth asking about of a row. */
 async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Promise<UnloggedOutage[]> {
