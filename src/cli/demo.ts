@@ -3,6 +3,7 @@
 import type { Bot } from '../bot/bot.ts'
 import type { Asker } from '../declarations/context.ts'
 import { type Block, bold, code, list, spans, text } from '../declarations/reply.ts'
+import { withoutButtons } from '../replies/layout.ts'
 import { addDemoTeam, addDemoThread, JOBS, MENTIONS, STORY, SUGGESTIONS, TALK } from './demo-team.ts'
 
 const IN_THREAD = [
@@ -36,7 +37,7 @@ export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; gre
     // It's asked now, because the answer's buttons only last a day.
     const { reply } = await bot.answer({ say: each.text }, { ...asker, ...thread })
     // As at the prompt, only the latest answer's buttons have numbers.
-    const blocks = reply.blocks.filter(({ kind }) => kind !== 'buttons' || each === MENTIONS.at(-1))
+    const { blocks } = each === MENTIONS.at(-1) ? reply : withoutButtons(reply)
     greeting.push(text(`${each.time} `, bold(each.name), `  @nines ${each.text}`), ...blocks)
   }
   greeting.push(...IN_THREAD)
