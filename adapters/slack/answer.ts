@@ -22,7 +22,7 @@ import { isPerson, linkTo } from './profiles.ts'
 import { readAppAuthor, readCommand, readDeletion, readMessage, type Sender, type SlackFile } from './receive.ts'
 import { render, renderModal, type SlackMessage } from './render.ts'
 import {
-  amend,
+  editPressedMessage,
   type Origin,
   post,
   postReply,
@@ -55,10 +55,11 @@ export interface ListenerServices {
 
 const now = (): Temporal.Instant => Temporal.Now.instant()
 
-/** Sends an outcome with its files by a response URL. */
+/** Uploads an outcome's files, and sends its reply by the response URL unless the upload has posted that too. */
 async function respondWithFiles(origin: Origin, outcome: Outcome): Promise<void> {
   const { reply, isPosted } = await uploadFiles(origin.client, origin.asker, outcome.to, outcome.reply)
   if (!isPosted) await respondAs(origin, { ...outcome, reply })
+  // The upload has shared the answer, so its private copy can go.
   else if (outcome.act === 'share') await respondAs(origin, { ...outcome, act: 'retract' })
 }
 
@@ -118,7 +119,7 @@ interface Opener {
 const RESPONSE_URL_MS = 30 * 60_000
 const openerKey = ({ place, person }: Sender, submit: string): string => `${place} ${person} ${submit}`
 
-/** Sends the outcome of a button on a message, and amends that message. */
+/** Answers a press on a message: sends the reply, edits that message, or both, as planned. */
 async function answerOnMessage(
   origin: Origin,
   { pressed }: ButtonPress,
@@ -126,7 +127,8 @@ async function answerOnMessage(
   { sent, messageEdit }: DeliveryPlan,
 ): Promise<void> {
   if (sent) await respondWithFiles(origin, sent)
-  const isAmended = messageEdit && pressed && (await amend(origin, pressed, messageEdit))
+  const isAmended = messageEdit && pressed && (await editPressedMessage(origin, pressed, messageEdit))
+  // The edit was to be the only answer, and it failed.
   if (messageEdit && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
 }
 
@@ -149,7 +151,7 @@ async function answerInModal(
   if (on === 'modal' && sent?.to === 'place' && !isPosted) await postToPlace(client, asker, sent.reply)
 }
 
-/** Listens to everything but commands. */
+/** Registers the handlers for messages, buttons, shortcuts and forms. Commands go to `createCommandListener`. */
 export function addListeners(
   app: App,
   { answer, forgetMessages, locate, respond, claims, links }: ListenerServices,
@@ -159,7 +161,8 @@ export function addListeners(
   const openers = new LRUCache<string, Opener>({ max: 500, ttl: RESPONSE_URL_MS })
   // A form may be sent long after somebody else's answer has replaced the question that opened it. That answer has to stay.
   const replaced = new LRUCache<string, true>({ max: 5000 })
-  function placedOn(
+  /** Plans the delivery for a press or a form that came from a public message. Only its first answer replaces a question. */
+  function planPublicDelivery(
     outcome: Outcome,
     { place }: Sender,
     source: Source | undefined,
@@ -222,7 +225,7 @@ export function addListeners(
     const placement =
       input.on === 'private' || on !== 'message'
         ? planDelivery(outcome, { on: 'private', token: input.press })
-        : placedOn(outcome, asker, source, input.press)
+        : planPublicDelivery(outcome, asker, source, input.press)
     if (on !== 'message') await answerInModal(origin, press, outcome, placement)
     else if (!form) await answerOnMessage(origin, press, outcome, placement)
     else {
@@ -260,7 +263,7 @@ export function addListeners(
     if (wrong && !isLate) return ack({ response_action: 'errors', errors: { [wrong.field]: wrong.message } })
     const form = formOf(reply)
     const opener = openers.get(openerKey(asker, input.fill))
-    const { sent, messageEdit } = placedOn(outcome, asker, source, opener?.token)
+    const { sent, messageEdit } = planPublicDelivery(outcome, asker, source, opener?.token)
     const view = openedIn(asker, form ? renderForm(form) : renderModal(reply, title), source)
     const isReplaced = source !== undefined && sent?.act === 'replace' && sent.to === 'place'
     // The modal closes if the card or the question behind it shows what came of it.
@@ -270,7 +273,7 @@ export function addListeners(
         : ack({ response_action: 'update', view }))
     // The modal may have been closed in the meantime.
     else await client.views.update({ view_id: body.view.id, view }).catch(() => postReply(client, asker.person, reply))
-    if (opener && messageEdit) await amend(opener.origin, opener.pressed, messageEdit)
+    if (opener && messageEdit) await editPressedMessage(opener.origin, opener.pressed, messageEdit)
     if (sent?.to === 'place' && !isPosted) {
       const edited = isReplaced ? await post(sent.reply, updateIn(client, asker.place, source.ts)) : undefined
       // If the bot isn't in the channel, the modal is the only confirmation.

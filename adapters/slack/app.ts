@@ -69,6 +69,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
   const lookUp = createProfiles()
   const links = createThreadLinks(store)
+  /** Finds the conversation that a Slack thread belongs to. In a channel, `join` can link the thread to another review's. */
   async function conversationIn(thread: string, sender: Sender): Promise<NonNullable<Sender['conversation']>> {
     const id = await links.resolve(sender, thread)
     if (sender.direct) return { id }
@@ -77,6 +78,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     const join = (to: string): Promise<void> => links.link(sender, thread, to)
     return { id, inChannel: { isInThread, repliesTo: isInThread ? `${sender.place}/${thread}` : undefined, join } }
   }
+  /** Adds what the payload lacks (the conversation, the files' contents and profile lookups), and asks the bot. */
   const answer: AnswerInput = async (client, input, sender, files) => {
     const thread = threadOf(sender)
     const linked = thread && { thread, conversation: await conversationIn(thread, sender) }

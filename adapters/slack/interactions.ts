@@ -31,18 +31,23 @@ interface Interaction extends z.infer<typeof interaction> {
   readonly view?: { readonly app_installed_team_id?: string | null | undefined } | undefined
 }
 
-/** In a modal or on the home tab there's no channel to share the answer in, so those count as direct. */
-const actorOf = (
+const isDirectChannel = (id: string): boolean => id.startsWith('D')
+
+/** Says who used a button, a shortcut or a form, and where. */
+const senderOfInteraction = (
   { user, team, view }: Interaction,
   place: string,
-  id: string | undefined,
+  conversationId: string | undefined,
   now: Temporal.Instant,
-): Sender =>
-  senderOf((view?.app_installed_team_id || team?.id) ?? user.team_id ?? '', user.id, place, now, {
+): Sender => {
+  const teamId = (view?.app_installed_team_id || team?.id) ?? user.team_id ?? ''
+  return senderOf(teamId, user.id, place, now, {
     name: user.username ?? user.name ?? '',
-    direct: view !== undefined || place.startsWith('D'),
-    ...(id && { conversation: { id } }),
+    // A view (a modal or the home tab) has no channel to share the answer in, so it counts as direct.
+    direct: view !== undefined || isDirectChannel(place),
+    ...(conversationId && { conversation: { id: conversationId } }),
   })
+}
 
 /** A card or a question that everybody sees. */
 export interface Source {
@@ -122,20 +127,23 @@ export interface ButtonPress extends Used {
   readonly trail: readonly string[]
 }
 
+/** Parses the payload of a pressed button or menu item: its token, who pressed it, and the message or view that it's on. */
 export function readAction(payload: unknown, now: Temporal.Instant): ButtonPress {
   const it = action.parse(payload)
   const on = it.view === undefined ? 'message' : it.view.type === 'home' ? 'home' : 'modal'
   const place = it.channel?.id ?? it.container.channel_id ?? it.view?.private_metadata?.place ?? it.user.id
   const thread = it.message?.thread_ts ?? it.container.thread_ts
   const [pressed] = it.actions
+  // Slack may not name the thread, so a modal's metadata or the button's id ("nines:card:0@thread") carries it.
   const carried = it.view?.private_metadata?.conversation ?? pressed?.action_id.split('@')[1]
-  const conversation = thread ?? carried ?? (place.startsWith('D') ? DIRECT : undefined)
+  const conversation = thread ?? carried ?? (isDirectChannel(place) ? DIRECT : undefined)
   const token = pressed?.selected_option?.value ?? pressed?.value ?? ''
   const trail = on === 'modal' ? (it.view?.private_metadata?.tokens ?? '').split('\n').filter(Boolean) : []
   return {
+    // Back has the token of the page before, and shortens the trail.
     trail: token === trail.at(-2) ? trail.slice(0, -1) : [...trail, token],
     input: { press: token, on: on === 'modal' || it.container.is_ephemeral === true ? 'private' : 'public' },
-    asker: actorOf(it, place, conversation, now),
+    asker: senderOfInteraction(it, place, conversation, now),
     on,
     thread,
     view: it.view?.id,
@@ -173,7 +181,7 @@ export function readShortcut(payload: unknown, now: Temporal.Instant): Used {
   const it = shortcut.parse(payload)
   const { callback_id: item, channel, message_ts } = it
   const conversation =
-    it.message.thread_ts ?? (channel.id.startsWith('D') ? DIRECT : item.inThread ? message_ts : undefined)
+    it.message.thread_ts ?? (isDirectChannel(channel.id) ? DIRECT : item.inThread ? message_ts : undefined)
   return {
     trigger: it.trigger_id,
     url: it.response_url,
@@ -184,7 +192,7 @@ export function readShortcut(payload: unknown, now: Temporal.Instant): Used {
       author: it.message.username ?? (it.message.user && mention(it.message.user)),
       link: message_ts && messageUrl(it.team?.domain, channel.id, message_ts, it.message.thread_ts),
     }),
-    asker: actorOf(it, channel.id, conversation, now),
+    asker: senderOfInteraction(it, channel.id, conversation, now),
     thread: it.message.thread_ts,
   }
 }
@@ -214,7 +222,7 @@ export function readSubmission(
   )
   return {
     input: { fill: view.private_metadata.tokens, values },
-    asker: actorOf(it, view.private_metadata.place ?? it.user.id, view.private_metadata.conversation, now),
+    asker: senderOfInteraction(it, view.private_metadata.place ?? it.user.id, view.private_metadata.conversation, now),
     title: view.title.text,
     source: view.private_metadata.source,
     ...filesOf(inputs),

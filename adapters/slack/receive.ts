@@ -23,6 +23,7 @@ const assumeSo = async (): Promise<boolean> => true
 /** Until channels.ts and profiles.ts have looked them up, strangers may be asking or reading along. */
 const UNKNOWN = { ...INSIDER, hasOutsiders: assumeSo, isRestricted: assumeSo }
 
+/** Builds a sender from Slack's ids, with cautious defaults for anything that `more` leaves out. */
 export const senderOf = (
   team: string,
   person: string,
@@ -62,6 +63,7 @@ export interface ReceivedInput {
   readonly url: string
 }
 
+/** Parses a slash command's payload into the typed line, its sender, and the means to answer it. */
 export function readCommand(payload: unknown, now: Temporal.Instant): ReceivedInput {
   const it = command.parse(payload)
   const direct = it.channel_name === 'directmessage'

@@ -44,14 +44,14 @@ interface BlockWithText {
 export function render(reply: Shown, options: RenderOptions = {}): readonly SlackMessage[] {
   const renderer = createBlockRenderer(options)
   const messages = groupedWithin(
-    reply.blocks.flatMap((block) => withText(renderer, block)),
+    reply.blocks.flatMap((block) => renderWithPlainText(renderer, block)),
     [LIMITS.messageCharacters, ({ block }) => textOf(block).length],
     [LIMITS.blocks[options.surface ?? 'message'], () => 1],
     [LIMITS.tables, ({ block }) => Number(block.type === 'table')],
     [LIMITS.charts, ({ block }) => Number(block.type === 'data_visualization')],
   )
   let button = 0
-  // A press tells what its message is by the button's id.
+  // A button's id carries the kind of its message (card or question) and its thread, for `readAction` to read back.
   const prefix = reply.look ? `nines:${reply.look}:` : 'nines:'
   const suffix = options.thread === undefined ? '' : `@${options.thread}`
   const numberButtons = (block: SlackBlock): SlackBlock =>
@@ -76,22 +76,22 @@ export function render(reply: Shown, options: RenderOptions = {}): readonly Slac
 
 const undrawnRenderer = createBlockRenderer({ drawn: false })
 
-/** The rendered blocks, each with its plain text. */
-function withText(renderer: Renderer<readonly SlackBlock[]>, block: Block): BlockWithText[] {
-  if (block.kind === 'file') return insteadOf(block).flatMap((each) => withText(renderer, each))
+/** Renders one block of a reply as Slack blocks, each with plain text for notifications and screen readers. */
+function renderWithPlainText(renderer: Renderer<readonly SlackBlock[]>, block: Block): BlockWithText[] {
+  if (block.kind === 'file') return insteadOf(block).flatMap((each) => renderWithPlainText(renderer, each))
   const blocks = renderBlock(renderer, block)
   return blocks.map((each, at) => ({
     block: each,
-    // The plain text of a whole block reads better than its characters, but it can't be split.
+    // `plainBlock` reads better, but only works on a whole block.
     text: blocks.length === 1 ? plainBlock(block) : textOf(each),
-    // A drawing is the last of its blocks; those before it are the same without it.
+    // A table or chart gets a text version, in case Slack refuses it. It comes last, so the blocks before it need none.
     ...((each.type === 'table' || each.type === 'data_visualization') && {
       undrawn: renderBlock(undrawnRenderer, block).slice(at),
     }),
   }))
 }
 
-/** A message as Slack sent it back, without the buttons that are spent and with a reply's blocks under its text. */
+/** Updates a message after a press: removes the buttons that are used up, and adds the reply above the remaining ones. */
 export function applyMessageEdit(message: SlackMessage, { isSpent, blocks: added }: MessageEdit): SlackMessage {
   const rows = message.blocks.flatMap((block) => {
     if (block.type !== 'actions') return []
@@ -108,7 +108,7 @@ export function applyMessageEdit(message: SlackMessage, { isSpent, blocks: added
   }
 }
 
-/** The text that a rendered block shows. */
+/** Collects the text of a Slack block and of everything nested in it, except for buttons. */
 export function textOf(value: unknown): string {
   if (Array.isArray(value)) return value.map(textOf).filter(Boolean).join(' ')
   if (typeof value !== 'object' || value === null) return ''

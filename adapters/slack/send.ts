@@ -134,7 +134,10 @@ export interface Origin {
   readonly onShared?: ((message: string) => Promise<void>) | undefined
 }
 
-/** Answers a button or shortcut: `act` says what becomes of the message with the button. */
+/**
+ * Sends an outcome to where a button, shortcut or command was used. `act` says whether it posts a new message, or
+ * replaces, removes or shares the one with the button.
+ */
 export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Promise<unknown> {
   const { client, respond, asker, url, thread, onShared } = origin
   const remove = (): Promise<void> => retried(() => respond(url, { delete_original: true }))
@@ -185,8 +188,8 @@ export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Pr
   }
 }
 
-/** Changes the message that a button stands on. Resolves to whether Slack took that. */
-export async function amend(
+/** Edits the message whose button was pressed. Resolves to whether Slack accepted the edit. */
+export async function editPressedMessage(
   { respond, url }: Origin,
   message: SlackMessage,
   messageEdit: MessageEdit,

@@ -97,7 +97,7 @@ function createCore(options: BotOptions): Core {
   return core
 }
 
-/** Gives the asker what the operator lets the bot read around their message: the channel's talk, and the message above. */
+/** Lets the turn read around the message, as far as the operator allows: the channel's recent messages, and the one above. */
 async function withSurroundings(input: Input, asker: Asker, core: Core): Promise<Asker> {
   const ownThread = () => loadThread(createLookups(core.store, core.storeBreaker, asker), asker)
   const widened = core.readsChannels ? await withChannelTalk(asker, ownThread) : asker
@@ -151,8 +151,8 @@ export function createBot(options: BotOptions): Bot {
         input = withAlertShortened(withFilesPasted(sent))
         const hasFileText = 'say' in input && readableFiles(sent).length > 0
         answered = await answerInput({ input, asker: await withSurroundings(input, asker, core), hasFileText }, core)
-        if (sent.files && (await withModel?.(asker, async (model) => model !== undefined)))
-          answered = await offeringModel(answered, sent, asker, storeBreaker, core)
+        const mayOfferModel = sent.files && (await withModel?.(asker, async (model) => model !== undefined))
+        if (mayOfferModel) answered = await offeringModel(answered, sent, asker, storeBreaker, core)
       } catch (error) {
         answered = bug(error, input)
       }

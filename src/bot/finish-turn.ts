@@ -20,7 +20,7 @@ interface Finished {
   readonly kept: Thread
 }
 
-/** Turns a reply's parts into blocks, and stores the calls that don't fit their buttons. */
+/** Arranges a reply's parts into its final blocks, and stores any call that is too long for its button's token. */
 export async function withLayout(result: TurnResult, { loaded, context, buttons }: OpenTurn): Promise<TurnResult> {
   const { outcome, changes } = result
   const isInReview = ('say' in loaded.input || outcome.to === 'place') && isReview({ ...context.thread, ...changes })
@@ -62,6 +62,7 @@ export async function deliverTurn(
   cards: Cards | undefined,
 ): Promise<TurnResult> {
   const { context, loaded, progress, written } = turn
+  // The meaning lets an adapter tell later whether an edit of the message asks for anything new.
   const meaning = progress.meaning && meaningAfter(progress.meaning, result.outcome.reply)
   const outcome = await withPlacing(result, loaded.input, context, kept)
   const placed = { ...result, outcome: meaning ? { ...outcome, meaning } : outcome }

@@ -23,7 +23,10 @@ export async function runCalls(reading: Reading, turn: Turn, core: Core): Promis
   return withReportPlaced(all, turn, (request, thread) => runNext(request, thread, turn, core))
 }
 
-/** Runs the first call, and those behind it: a model's or a button's further calls, and any that have waited for this answer. */
+/**
+ * Runs the input's first call, then any further ones: from the model, a button or the reply, or held up by a question
+ * that is now answered.
+ */
 async function runSequence(reading: Reading, turn: Turn, core: Core): Promise<TurnResult> {
   const { context, buttons, lookups } = turn
   const first = withOtherSources(await runRequest(reading, turn), context)

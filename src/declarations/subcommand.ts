@@ -23,7 +23,10 @@ export function noSuchOption(name: string, options: Options, example: string | u
 export const UNSAID = '?'
 const isAsked = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(text)
 
-/** The only parser of arguments. Unknown names, missing and unreadable values are refusals that name the option at fault. */
+/**
+ * Parses a call's arguments from text into values, which nothing else does. Throws a Refusal that names any unknown,
+ * missing or unreadable option.
+ */
 export function readArgs<O extends Options>(options: O, raw: Raw, context: Context, example?: string): Args<O> {
   const unknown = Object.keys(withoutWording(raw)).find((name) => !Object.hasOwn(options, name))
   if (unknown !== undefined) throw noSuchOption(unknown, options, example)
@@ -33,6 +36,7 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
     const read = (): unknown => option.kind.read(text, context)
     if (text !== '' && !isAsked(text)) return [name, amendingRefusal(read, (refusal) => refusal.at(name, example))]
     if (text === '' && !option.needed) return [name, undefined]
+    // The value is missing or a placeholder (see `UNSAID`), so ask for it.
     const { expects, likely = [], question = option.question } = option.kind
     const readings = text
       .slice(1)

@@ -18,12 +18,12 @@ import {
 
 export const MOST_BUTTONS = 3
 
-/** Its label may say what it takes back, as in "Undo the note". */
+/** Whether a button is an Undo. Its label may say what it takes back, as in "Undo the note". */
 export const isUndo = ({ label }: Pick<Button, 'label'>): boolean => label === 'Undo' || label.startsWith('Undo the ')
 
 const FROM_THE_LEFT: readonly Rank[] = ['retry', 'answer', 'first', 'usual', 'spare', 'last', 'extra']
 const NEVER_CUT: readonly Rank[] = ['retry', 'answer']
-const BY_CLAIM_TO_ROOM: readonly Rank[] = [...NEVER_CUT, 'extra', 'first', 'last', 'usual', 'spare']
+const BY_PRIORITY: readonly Rank[] = [...NEVER_CUT, 'extra', 'first', 'last', 'usual', 'spare']
 
 /** A caveat stands right under what leads. */
 const WITH_ANSWER: readonly Role[] = ['answer', 'caveat', 'change', 'question']
@@ -67,7 +67,7 @@ export function withRankedButtons(reply: Reply, rank: Rank): Reply {
   return { ...reply, blocks: words, parts: [...own, ...(reply.parts ?? [])] }
 }
 
-/** The parts in their order. Two calls of one message may come with the same caveat, which is said once. */
+/** Orders a reply's texts by their roles. A premise opens the first paragraph. */
 function orderedWords(parts: readonly TextPart[]): Block[] {
   const order = parts.some(({ role, blocks }) => role === 'answer' && blocks[0]) ? WITH_ANSWER : WITHOUT_ANSWER
   const [first, ...rest] = order.flatMap((role) => blocksWith(role, parts))
@@ -78,26 +78,31 @@ function orderedWords(parts: readonly TextPart[]): Block[] {
   return [{ ...first, text: spans(...premise.text, gap, ...first.text) }, ...rest]
 }
 
+/** The blocks of all parts with this role. Two calls of one message may come with the same caveat, which is said once. */
 function blocksWith(role: Role, parts: readonly TextPart[]): Block[] {
   const all = parts.filter((part) => part.role === role).map(({ blocks }) => blocks)
   return all.filter((blocks, at) => !all.slice(0, at).some((earlier) => isDeepStrictEqual(earlier, blocks))).flat()
 }
 
-/** A kept line ends as its author left it, and would run into the next note. */
+/** Whether a note ends without punctuation, as somebody's quoted line may, and would run into the next note. */
 function lacksStop(note: BlockOf<'text'>['text']): boolean {
   const last = note.at(-1)
   return last !== undefined && 'text' in last && /[\p{L}\p{N})%]$/u.test(last.text)
 }
 
+/** Joins all notes into one line of small print. */
 function smallPrint(parts: readonly TextPart[]): Block[] {
   const notes = blocksWith('note', parts).flatMap((block) => (block.kind === 'text' ? [block.text] : []))
   const line = notes.flatMap((each, at) => spans(...each, at < notes.length - 1 && (lacksStop(each) ? '. ' : ' ')))
   return line.length > 0 ? [{ kind: 'text', text: line, small: true }] : []
 }
 
-/** Fills the row. If two parts have a button with the same label or call, the stronger claim counts. */
+/**
+ * Picks the main row's buttons by rank, and orders them. Undo, answers and a few others show even beyond `room`. If two
+ * parts have a button with the same label or call, the higher rank wins.
+ */
 function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
-  const claims = BY_CLAIM_TO_ROOM.flatMap((rank) => parts.filter((part) => part.rank === rank))
+  const claims = BY_PRIORITY.flatMap((rank) => parts.filter((part) => part.rank === rank))
     .flatMap((part) => part.buttons.map((button) => ({ button, part })))
     .filter(({ button: { label, token }, part }, at, all) =>
       all
@@ -131,6 +136,7 @@ function withoutRepeats(blocks: readonly Block[]): Block[] {
   return keepButtons(blocks, ({ token }) => !offered.has(token) && Boolean(offered.add(token)))
 }
 
+/** Merges a reply's own blocks with the parts that were added to it: texts, small print, buttons, menus, and last any asides. */
 function arrange(reply: Draft): Block[] {
   const { words, rows } = splitRows(reply.blocks)
   const ownRow = rows.find((row) => !row.menu)

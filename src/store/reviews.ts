@@ -68,7 +68,7 @@ async function handOver(db: Db, { workspace, place, slo, number }: Leaving): Pro
       ${number === undefined ? sql`` : sql`and incident = ${number}`} and exists (${heir})`.execute(db)
 }
 
-/** Throws a Conflict if somebody else was faster. */
+/** Writes the rows of one change, inside a transaction. Throws a Conflict if somebody else has changed one first. */
 async function write(db: Db, writes: Writes): Promise<void> {
   const { incidents = [], logged = [], unlogged = [], lines = [], added = [], link = [] } = writes
   const must = async (step: Promise<boolean | number>): Promise<void> => {

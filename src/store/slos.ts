@@ -68,7 +68,7 @@ export function storedSlos(db: Db) {
         and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`,
   )
 
-  /** The highest number of an incident there, or 0. What is read afterwards has every incident up to it. */
+  /** The channel's highest incident number, or 0. It drops the turn's cached incidents, so later reads have all up to that number. */
   async function lastNumber({ workspace, place }: InPlace): Promise<number> {
     const last = await incidents.select({ workspace, place }).orderBy('number', 'desc').limit(1).executeTakeFirst()
     forgetReads(['incidents'])

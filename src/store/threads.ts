@@ -20,6 +20,7 @@ export interface ThreadWrite {
   change(row: string | undefined): string
 }
 
+/** Applies a change to a thread's row, and retries if somebody else writes first. */
 export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Promise<void> {
   const threads = storedThreads(db)
   for (;;) {
@@ -41,7 +42,7 @@ export function storedThreads(db: Db) {
     threads.select({ workspace, place, thread }),
   )
   return {
-    /** JSON of the last question; undefined if there is none, or it has expired. */
+    /** The thread as JSON, which is in the column `question`. Undefined if there's none, or it has expired. */
     async find({ workspace, place, thread }: ThreadKey, at: Ms): Promise<string | undefined> {
       const [row] = await byKey(workspace, place, thread)
       return row && row.at >= at - THREAD_RETENTION_MS ? row.question : undefined
@@ -49,11 +50,14 @@ export function storedThreads(db: Db) {
     /** The threads of a channel that may work on a review. Their subject has to be checked. */
     naming: ({ workspace, place }: InPlace, review: string): Promise<{ thread: string; question: string }[]> =>
       threads.select({ workspace, place }).where('question', 'like', `%"review":"${review}"%`).execute(),
-    /** Replaces the question of the thread. */
+    /** Stores the thread's JSON, whatever was there. */
     async keep({ workspace, place, thread }: ThreadKey, question: string, at: Ms): Promise<void> {
       await threads.put({ workspace, place, thread, question, at }, { question, at })
     },
-    /** The same if the thread still is `before`, or else false. Undefined stands for none, or one that has expired. */
+    /**
+     * Stores the thread's JSON only if it's still `before`, and says whether it did. Undefined stands for a missing or
+     * expired row.
+     */
     async swap(
       { workspace, place, thread }: ThreadKey,
       before: string | undefined,

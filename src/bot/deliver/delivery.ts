@@ -28,8 +28,8 @@ export function deliver(
     const shared = withParts(visible, note('Shared by ', person(asker.name), '.'), ranked('extra', back))
     return { to: 'place', act: 'share', reply: shared }
   }
-  if ('say' in input || 'isPublic' in input || act === 'answer' || reply.public)
-    return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
+  const getsNewMessage = 'say' in input || 'isPublic' in input || act === 'answer' || reply.public
+  if (getsNewMessage) return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
   const isSeenAnyway = asker.direct || asker.canWhisper === false
   const isShareable = !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
   const share = isShareable && !isSeenAnyway ? toButton('Share', { act: 'share', call: again }) : undefined

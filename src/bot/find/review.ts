@@ -23,8 +23,9 @@ import { findRetro } from './retro.ts'
 const TIMEOUT_MS = 10_000
 
 /**
- * Returns the input with the conversation to answer it in. Mostly that's the one that it was sent in.
- * @param answer answers the call that joins a retro to its incident, which is a turn of its own
+ * Decides which conversation an input is answered in. That's usually its own, but it may join an incident review that
+ * is going on elsewhere in the channel.
+ * @param answer runs the call that links a retrospective's thread to its incident, as a turn of its own
  */
 export async function findReview(
   incoming: Incoming,
@@ -36,12 +37,13 @@ export async function findReview(
   if (retro) {
     const { outcome, event } = await answer({ ...incoming, input: { call: retro.call }, isRouted: true }, core)
     const wayOut = buttonsOf(outcome.reply).filter(({ label }) => label === 'Different incident')
-    if (!event.code) return { ...incoming, retroNote: [caveat(retro.sentence), ranked('answer', ...wayOut)] }
+    const isLinked = !event.code
+    if (isLinked) return { ...incoming, retroNote: [caveat(retro.sentence), ranked('answer', ...wayOut)] }
   }
   return core.cards ? { ...incoming, ...(await findByCard(incoming, core)) } : incoming
 }
 
-/** Looks among the reviews that have a card in the channel. Undefined if the input stays where it is. */
+/** Finds the input's review among those with a card (a summary message) in the channel. Undefined if the input stays where it is. */
 async function findByCard({ input, asker }: Incoming, core: Core): Promise<Route | undefined> {
   const { conversation } = asker
   const mayMove = conversation ? conversation.inChannel : 'press' in input || 'fill' in input

@@ -12,6 +12,7 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
   return parts.map((part) => ({ ...part, isReceipt: true }))
 }
 
+/** Puts a reply's receipts into words, ahead of its other parts. */
 export function withReceiptsDrawn(reply: Reply, context: Context): Reply {
   const parts = drawReceipts(reply.receipts ?? [], { stated: [], hasAnswer: false }, context)
   return parts[0] ? { ...reply, blocks: [], parts: [...parts, ...partsOfReply(reply, 'change', 'usual')] } : reply

@@ -62,8 +62,9 @@ export function withHistoryCached(asker: Asker): Asker {
 }
 
 /**
- * Creates a turn in a thread that has been loaded already.
- * @param shared the input's first turn, if this is for a later call of it. By default the turn has no language model and saves nothing.
+ * Builds a turn (the work on one input) from a loaded thread, with the context that its commands get.
+ * @param shared the input's first turn, if this is for a later call of it. By default the turn has no language model
+ * and saves nothing.
  */
 export function createTurn(input: Input, asker: Asker, thread: Thread, core: Core, shared: Partial<Turn> = {}): Turn {
   const { commands, store, storeBreaker, quiz, prometheus, documents, termCache, worked } = core
@@ -140,6 +141,7 @@ export function renderCall(
   })
 }
 
+/** Prepares a loaded turn for saving its changes, and turns a typed button label, such as "undo", into that press. */
 async function openTurn(loaded: Turn, written: TurnWrites, letPass: () => void): Promise<OpenTurn> {
   const { asker } = loaded.context
   const thread = beforeFailure(loaded.context.thread, loaded.input, asker)
@@ -160,7 +162,8 @@ export function withTurn<T>(
   work: (turn: OpenTurn) => Promise<T>,
 ): Promise<T> {
   const { workspace, place, channel = place, conversation } = asker
-  function start(model?: Model, letPass = () => {}): Promise<T> {
+  /** Loads the turn and runs `work` in it. Writes are only traced if there are cards to redraw. */
+  function loadAndRun(model?: Model, letPass = () => {}): Promise<T> {
     const written = followWrites(core.store, asker)
     const run = (): Promise<T> =>
       readingRowsOnce(async () => {
@@ -170,10 +173,10 @@ export function withTurn<T>(
       })
     return core.cards ? written.trace.run(run) : run()
   }
-  if (!core.withModel) return start()
+  if (!core.withModel) return loadAndRun()
   return core.withModel(asker, (model) =>
     model && conversation && 'say' in input
-      ? core.threadOrder(`${workspace} ${channel} ${conversation.id}`, (letPass) => start(model, letPass))
-      : start(model),
+      ? core.threadOrder(`${workspace} ${channel} ${conversation.id}`, (letPass) => loadAndRun(model, letPass))
+      : loadAndRun(model),
   )
 }

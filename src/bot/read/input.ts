@@ -50,8 +50,8 @@ const isSentence = (line: string, { call }: Candidate, { question }: Thread): bo
     (question !== undefined && Object.keys(call.raw).length < 2 && call.form !== 'compose'))
 
 /**
- * Turns a button, a form, named options or a menu item into a press. Throws a Refusal for a button or a form that can't
- * be read.
+ * Decodes any input that isn't text (a button, a form, named options or a menu item) into its call and what to do with
+ * that. A call that was too long for its button comes back as a reference (`kept`). Throws a Refusal for a bad token.
  */
 export function parsePress(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
   if ('call' in input) return { act: 'call', call: asCall(input.call) }
@@ -62,7 +62,10 @@ export function parsePress(input: Exclude<Input, { say: string } | { command: st
   throw badButton('form')
 }
 
-/** Lets the rules fill in what a command leaves out, such as the target of a saved SLO. */
+/**
+ * Makes a request of a parsed command. If it lacks a needed option, such as the target, the built-in reader tries to
+ * fill that in, for example from a saved SLO.
+ */
 async function completeCommand(typed: Candidate, context: Context, lookups: Lookups): Promise<CallRequest> {
   const subcommand = findSubcommand(context.commands, typed.call)
   if (typed.ask || !subcommand || missingOf(subcommand, typed.call.raw).length === 0)
@@ -71,7 +74,7 @@ async function completeCommand(typed: Candidate, context: Context, lookups: Look
   return { act: 'call', ...(await fillIn(typed, context, lookups)) }
 }
 
-/** A calculation that is whole doesn't wait for the store. */
+/** Whether a calculation is incomplete in a way that a saved SLO's name could explain. Only then does it wait for the store. */
 function mayNameSlo({ call, ask, unread = [] }: Candidate, { commands }: Context): boolean {
   const subcommand = findSubcommand(commands, call)
   return Boolean(ask || unread[0] || (subcommand && missingOf(subcommand, call.raw).includes('target')))
@@ -119,6 +122,7 @@ async function readLine(
   const aliased = split && (await readAlias(split, context))
   if (aliased) return completeCommand(aliased, context, lookups)
   const typed = await parseLine(line, context, prefix)
+  // If the subcommand is only a guess, or a calculation may name a saved SLO, the built-in reader gets a try first.
   if (typed?.ask instanceof GuessedName) {
     const { readGuess } = await loadReader()
     const guessed = await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), split, context, lookups)

@@ -22,35 +22,38 @@ import { type HeardRequest, leaveToModel, readOverheard } from './overheard.ts'
 export async function readRequest(turn: Turn, given?: Request): Promise<Reading> {
   const { input, context, progress } = turn
   let request = given
-  let withPending = context
+  let contextIfConfirmed = context
   try {
     checkFiles(input)
     checkLength(input)
     checkNotRetried(input, context.thread)
-    withPending = await applyPendingChanges(turn)
-    request = await readWithPendingChanges(turn, withPending, given, (each) => readInContext(turn, each))
-    if (request.act === 'take-back') return { request, withPending }
+    contextIfConfirmed = await applyPendingChanges(turn)
+    request = await readWithPendingChanges(turn, contextIfConfirmed, given, (each) => readInContext(turn, each))
+    if (request.act === 'take-back') return { request, contextIfConfirmed }
     if ('say' in input && progress) progress.meaning ??= hashMeaning(input.say, request)
     // A button may be old, so it's checked as a whole before its calls are unpacked.
     if ('press' in input && !given && request.act !== 'edit') {
       await checkAccess(request, turn)
       await askIfStale(request, context)
     }
-    const heard = await withOverheard(unpackCalls(request), turn, withPending, !given)
+    const heard = await withOverheard(unpackCalls(request), turn, contextIfConfirmed, !given)
     const meant = asMeantInWords(heard.request, context)
     return {
       ...heard,
       // What came with the same message isn't "from earlier".
       request: 'followsPaste' in input ? { ...meant, carried: [] } : meant,
-      withPending,
+      contextIfConfirmed,
       pressed: given ? undefined : request.call,
     }
   } catch (error) {
-    return { error, request, withPending }
+    return { error, request, contextIfConfirmed }
   }
 }
 
-/** Reads the input against one version of its thread. Throws a Refusal for input that can't be read. */
+/**
+ * Reads the input against the thread in `context`, which may be a copy with unconfirmed changes. Throws a Refusal if it
+ * can't be read.
+ */
 async function readInContext({ input, lookups, prefix }: Turn, context: Context): Promise<Request> {
   const read = (inContext: Context) =>
     readMentioning(input, context.commands, (each) => readInput(each, inContext, lookups, prefix))
@@ -64,13 +67,14 @@ async function readInContext({ input, lookups, prefix }: Turn, context: Context)
 async function withOverheard(
   request: CallRequest,
   turn: Turn,
-  withPending: Context,
+  contextIfConfirmed: Context,
   mayReread: boolean,
 ): Promise<HeardRequest> {
   const { input, context, lookups } = turn
   if (lookups.failure || isTyped(request, turn) || request.act === 'edit' || request.act === 'share') return { request }
   const forModel = await leaveToModel(asMeantInWords(request, context), context)
-  if (forModel || withPending !== context) return forModel ?? { request }
+  const hasProposals = contextIfConfirmed !== context
+  if (forModel || hasProposals) return forModel ?? { request }
   const reread = mayReread && !request.translation ? (each: Context) => readInContext(turn, each) : undefined
   return readOverheard(request, 'press' in input || 'fill' in input, context, reread)
 }

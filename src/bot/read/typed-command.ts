@@ -16,7 +16,7 @@ import { readWholeValues } from '../../typed/whole-values.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { clockFor } from './reader-context.ts'
 
-/** Reads a line without aliases. Undefined if it's no command. */
+/** Parses a typed command into a call or a question back, ignoring aliases. Undefined if the line isn't a command. */
 export function parseLine(line: string, context: Context, prefix = ''): Promise<Candidate | undefined> {
   const { commands } = context
   return orQuestionBack(async () => {
@@ -24,6 +24,7 @@ export function parseLine(line: string, context: Context, prefix = ''): Promise<
     const clock = () => clockFor(line.replace(/^\/\S+/, ''), context)
     const now = usesClock(line, grammar) ? await clock() : ANY_TIME
     const read = await readWholeValues(line, (text) => readTyped(text, now, grammar), context)
+    // A command such as /slo parses its own lines, because it has to know the saved names.
     const command = read?.call.form === UNREAD ? findCommand(commands, read.call.command) : undefined
     if (!command?.reads) return read
     const call = command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], await clock())
@@ -34,7 +35,7 @@ export function parseLine(line: string, context: Context, prefix = ''): Promise<
 const readMeaning = async (meant: Meaning, context: Context): Promise<Candidate | undefined> =>
   typeof meant === 'string' ? parseLine(meant.trim(), context) : { call: meant }
 
-/** Undefined unless the line asks for its usage, or is an alias. */
+/** Resolves a request for help, or an alias (another way to type a command), into its call. Undefined for any other line. */
 export async function readAlias(line: CommandLine, context: Context): Promise<Candidate | undefined> {
   const help = helpCall(line)
   if (help) return { call: help }

@@ -48,18 +48,25 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
   return /@|\dT\d/.test(line) ? reply : withParts(reply, note('Try your own numbers: ', code(line)))
 }
 
-/** Shortens a reply to what suits the place where it was asked. */
+/**
+ * Decides how much of a reply shows at first. In a conversation that's a few lines, and a typed calculation hides its
+ * working behind a button. The receipt of a change is never shortened.
+ */
 function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { act, call, message, wantsWorking } = request
   const { input, context, buttons } = turn
   if (reply.receipts?.length || wantsWorking) return reply
-  if (hasTrait(context.commands, call, 'supposesOutage') && call.raw.unsure && 'without' in reply.answer) {
+  // If the figure rests on a guess at an outage's times, the asker gets a way to correct those.
+  const countsGuessedOutage =
+    hasTrait(context.commands, call, 'supposesOutage') && call.raw.unsure && 'without' in reply.answer
+  if (countsGuessedOutage) {
     const sure = withArguments(call, { unsure: '', alone: '' })
     return withParts(reply, ranked('extra', buttons.button('Other times', { act: 'edit', call: sure })))
   }
-  const isRead = message !== undefined || act === 'answer'
-  const hasNumbers = isRead && calculates && !findSubcommand(context.commands, call)?.changes
-  const change = hasNumbers ? changeButton(call, context.commands, buttons.button) : undefined
+  const isFromWords = message !== undefined || act === 'answer'
+  const mayHaveMisreadNumbers = isFromWords && calculates && !findSubcommand(context.commands, call)?.changes
+  const change = mayHaveMisreadNumbers ? changeButton(call, context.commands, buttons.button) : undefined
+  // An offer to change a review needs all of its choices.
   if (reply.answer.type === 'review-offer') return reply
   const isChatMessage = context.asker.conversation && (message || (calculates && 'say' in input))
   if (act === 'answer' || isChatMessage) return brief(reply, call, buttons.button, change)
@@ -69,7 +76,10 @@ function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean
     : withoutWorking(reply, call, buttons.button, change)
 }
 
-/** Marks a calculation as a what-if. Only the thread knows that its outage is imagined. */
+/**
+ * Words a budget calculation as hypothetical if it follows a what-if in a review. The calculator can't tell, since only
+ * the thread knows that the outage is imagined.
+ */
 function asWhatIf(reply: Reply, { call, message }: CallRequest, { thread, commands }: Context): Reply {
   const { scenario, subject } = thread
   const isBudgetSum =
@@ -79,6 +89,7 @@ function asWhatIf(reply: Reply, { call, message }: CallRequest, { thread, comman
   return { ...asImagined(reply), answer: { ...reply.answer, hypothetical: true } }
 }
 
+/** Saves the outages that a call has only mentioned, as a calculation does, in the thread's review, and adds Undo to the reply. */
 async function withOutagesKept(reply: Reply, { call, next }: CallRequest, before: Context): Promise<Reply> {
   const kept = await keptOutages({ ...next, ...reply.thread }, call, before)
   if (!kept.subject) return reply
@@ -86,7 +97,10 @@ async function withOutagesKept(reply: Reply, { call, next }: CallRequest, before
   return withParts({ ...reply, thread: { ...reply.thread, ...kept } }, ranked('last', undo))
 }
 
-/** Lets each command add to the reply to a change. The change is stored by now, so a failure here mustn't hide its reply. */
+/**
+ * Runs the commands' `afterChange` hooks if the call wrote something or changed what the thread is about. The change is
+ * stored by now, so a failure here mustn't hide its reply.
+ */
 async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
   const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
   if (!hasSubject && !findSubcommand(context.commands, call)?.changes) return reply
@@ -96,12 +110,10 @@ async function afterChange(reply: Reply, { call, next }: CallRequest, { context 
   return whole
 }
 
-/**
- * Returns a sentence on who else sees a change to an incident, if anybody does who can't read this channel or thread.
- */
-function seenOutside(reply: Reply, asker: Asker): string | undefined {
-  const isGuest = reply.notices?.some(({ place }) => place !== placeOf(asker))
-  if (!changesLedger(reply) || reply.saysWhoSees || !(isGuest || asker.isPrivateThread)) return undefined
+/** Warns that outsiders can see a change to a logged incident, if it was made in a private thread or on another channel's SLO. */
+function visibilityWarning(reply: Reply, asker: Asker): string | undefined {
+  const isOnOthersSlo = reply.notices?.some(({ place }) => place !== placeOf(asker))
+  if (!changesLedger(reply) || reply.saysWhoSees || !(isOnOthersSlo || asker.isPrivateThread)) return undefined
   const who = asker.isPrivateThread ? 'People outside this thread' : 'Other channels'
   const isShared = reply.receipts?.some(({ before }) => before.incidents.some((it) => it.linesFrom === placeOf(asker)))
   const lines = isShared && !asker.isPrivateThread ? '' : " The review's lines stay in here."
@@ -112,8 +124,14 @@ function seenOutside(reply: Reply, asker: Asker): string | undefined {
 const changesLedger = ({ answer, thread, notices = [] }: Reply): boolean =>
   answer.type === 'incident' || notices.length > 0 || thread?.undo?.raw.incidents !== undefined
 
-/** Tells the channel of a shared SLO of a change from elsewhere. The reply itself may quote lines, so it's never passed on. */
-async function tellOwners({ notices = [], answer }: Reply, { context: { asker }, buttons, tell }: Turn): Promise<void> {
+/**
+ * Posts a notice in the channel that owns a shared SLO, if the call changed its incidents from elsewhere. The reply
+ * itself may quote a review's lines, so it's never passed on.
+ */
+async function notifyOwningChannels(
+  { notices = [], answer }: Reply,
+  { context: { asker }, buttons, tell }: Turn,
+): Promise<void> {
   for (const { place, blocks } of notices.filter((notice) => notice.place !== placeOf(asker))) {
     const who = person(await nameOf(asker))
     const bare = { blocks, answer: { type: answer.type } }
@@ -142,18 +160,19 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
     dispatch(call, known, (notice) => turn.tell?.(asker.workspace, asker.place, notice)),
   )
   const kept = await withOutagesKept(made, request, { ...context, thread: before })
+  // From here on, the reply is completed, shortened and addressed.
   const answered = withReceiptsDrawn(asWhatIf(await afterChange(kept, request, turn), request, context), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const fitted = fitReplyToInput(answered, request, calculates, turn)
   const cut = answered.awaits && !answered.receipts ? withRankedButtons(fitted, 'answer') : fitted
-  const shown = withParts(cut, caveat(subcommand?.changes && seenOutside(answered, asker)))
+  const shown = withParts(cut, caveat(subcommand?.changes && visibilityWarning(answered, asker)))
   const whole = withAlso(withReadingNotes(shown, request), request, buttons.button)
-  const isAloud = asker.canWhisper === false && !asker.direct
-  const reply = isAloud && !subcommand?.changes ? aloud(whole, call, buttons.button) : whole
+  const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
+  const reply = lacksPrivateReplies && !subcommand?.changes ? aloud(whole, call, buttons.button) : whole
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const delivered = deliver(input, act, call, reply, named, buttons.button)
-  await tellOwners(answered, turn)
+  await notifyOwningChannels(answered, turn)
   return {
     outcome: delivered,
     event: { ...callLogFields(context.commands, call), outcome: reply.answer.type },

@@ -33,20 +33,21 @@ type Post = (reply: Reply) => void
 /** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
 function runWithTimeout(subcommand: Subcommand, call: Call, context: Context, tell: Post): Promise<Reply> {
   const { prometheus, asker } = context
-  let isSlow = false
+  let usesPrometheus = false
   const watched: Context['prometheus'] =
     prometheus &&
     ((workspace) => {
-      isSlow = true
+      usesPrometheus = true
       return prometheus(workspace)
     })
+  /** Waits for the reply, and extends the limit once if the call turns out to be writing or querying Prometheus. */
   async function wait(answered: Promise<Reply>, attempt: Attempt): Promise<Reply> {
     try {
       return await within(subcommand.readsFiles ? FILE_PATIENCE_MS : PATIENCE_MS, answered)
     } catch (error) {
       // A change may still go through, so its asker has to hear how it ends.
       const isWriting = attempt.isChange || attempt.commits > 0
-      if (!(error instanceof TimeoutError) || !(isSlow || isWriting)) throw error
+      if (!(error instanceof TimeoutError) || !(usesPrometheus || isWriting)) throw error
       if (slowCalls >= SLOW.atOnce && !isWriting)
         throw new Refusal('no-data', 'Too many questions are waiting for Prometheus. Ask again in a minute.', '/slo')
       const stopped = Promise.withResolvers<never>()

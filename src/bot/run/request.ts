@@ -22,7 +22,7 @@ import { guardWrite } from './write-guard.ts'
 /** What came of reading an input: a request, or an error with as much of the request as was known by then. */
 export type Reading = {
   /** The context as if the changes that wait for a yes were confirmed. It's the turn's own if there are none. */
-  readonly withPending: Context
+  readonly contextIfConfirmed: Context
 } & (
   | { readonly error: unknown; readonly request: Request | undefined }
   | {
@@ -37,7 +37,7 @@ export type Reading = {
 /** Makes one call, unless something has to be asked first. Anything that is thrown becomes a reply. */
 export async function runRequest(reading: Reading, turn: Turn): Promise<TurnResult> {
   const { context } = turn
-  const { withPending } = reading
+  const { contextIfConfirmed } = reading
   let changes: Thread = {}
   try {
     if ('error' in reading) throw reading.error
@@ -49,17 +49,17 @@ export async function runRequest(reading: Reading, turn: Turn): Promise<TurnResu
 
     // The thread remembers the request's numbers even if the call is refused, so that a follow-up can complete them.
     const call = pinned instanceof Refusal ? request.call : pinned
-    const seen = contextForCall(request, turn, withPending)
-    const remembered = context.asker.conversation && !isFromTalk ? threadChanges({ ...request, call }, seen) : {}
-    changes = withoutProposed(remembered, context.thread, seen.thread)
+    const callContext = contextForCall(request, turn, contextIfConfirmed)
+    const remembered = context.asker.conversation && !isFromTalk ? threadChanges({ ...request, call }, callContext) : {}
+    changes = withoutProposed(remembered, context.thread, callContext.thread)
     if (pinned instanceof Refusal) throw pinned
-    if (!isFromTalk) await askFirst(request, pinned, changes, turn)
+    if (!isFromTalk) await throwQuestionBack(request, pinned, changes, turn)
 
-    const copy = seen === context ? undefined : { ...seen.thread, ...remembered }
+    const copy = callContext === context ? undefined : { ...callContext.thread, ...remembered }
     const answered = await makeCall(request, pinned, changes, { ...turn, hearing, copy })
-    return { ...(await withPendingChange(answered, withPending)), ...(pressed && { pressed }) }
+    return { ...(await withPendingChange(answered, contextIfConfirmed)), ...(pressed && { pressed }) }
   } catch (thrown) {
-    return withPendingChange(await replyToError(thrown, reading.request, changes, turn), withPending)
+    return withPendingChange(await replyToError(thrown, reading.request, changes, turn), contextIfConfirmed)
   }
 }
 
@@ -77,20 +77,28 @@ export async function checkAccess({ call, message, ask }: CallRequest, { context
 }
 
 /** Throws the question that has to be answered before the call is made, if there is one. */
-async function askFirst(request: CallRequest, pinned: Call, changes: Thread, { input, context }: Turn): Promise<void> {
+async function throwQuestionBack(
+  request: CallRequest,
+  pinned: Call,
+  changes: Thread,
+  { input, context }: Turn,
+): Promise<void> {
   const { act, call, message, ask, wasHeld } = request
   if (ask) {
+    // A plain Yes carries the pinned call, so that "yesterday" still means the same day when it's pressed.
     const isPlainYes = ask.code === 'confirm' && !ask.choices[1]
     const choices = ask.choices.map((each) => ({ ...each, call: pinned }))
     throw isPlainYes ? ask.offering(choices, ask.understood) : ask
   }
+  // A write that was read from a sentence may be drastic enough to need a yes.
   if (message || wasHeld) await guardWrite({ ...request, call: pinned }, context)
   const question = act === 'answer' && 'press' in input ? changes.question : request.next?.question
   if (question) askAwaited(question, call, context.asker.conversation !== undefined)
 }
 
 /**
- * Makes a request's call, and records the result in the turn's progress.
+ * Runs a request's call once it has passed its checks, and records the reply for the turn's later calls.
+ * @param pinned the call, with values such as "yesterday" resolved
  * @param changes what the request changes in the thread before its call is made
  */
 async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn): Promise<TurnResult> {

@@ -117,7 +117,8 @@ function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['w
 }
 
 /**
- * Writes only the parts that changed, over what is stored by now, since somebody else may have been answered meanwhile.
+ * Saves the parts of a thread that a turn changed. They're merged into the latest row, since somebody else may have
+ * been answered meanwhile.
  * @param isLate the turn may have taken minutes, so a part that was changed meanwhile stays as it is
  */
 export async function saveThread(
@@ -131,7 +132,8 @@ export async function saveThread(
   if (!conversation) return
   const changed = Object.entries(changes).filter(([part, value]) => !isSame(value, before[part as keyof Thread]))
   const { answered, ...known } = omitUndefined({ ...before, ...changes })
-  if (Object.keys(before).length + Object.keys(known).length === 0) return
+  const hasNothingToRemember = Object.keys(before).length + Object.keys(known).length === 0
+  if (hasNothingToRemember) return
   // Each link of a reply chain passes the thread on, even one that changes nothing.
   if (changed.length === 0 && !conversation.before) return
   const key = threadKey(asker, conversation.id)

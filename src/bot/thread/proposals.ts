@@ -103,7 +103,10 @@ function keepingProposed(request: Request, { thread: { subject }, asker, command
     : request
 }
 
-/** Runs a call with the pending changes and the thread's talk counted in, and adds what its figures therefore assume. */
+/**
+ * Runs a call on the thread as it would be with its unconfirmed changes, and with what people said to each other there.
+ * The reply then says what its figures assume.
+ */
 export async function runWithPendingChanges(
   request: CallRequest,
   turn: Turn,
@@ -114,10 +117,11 @@ export async function runWithPendingChanges(
   const isInWords = !isTyped(request, turn) && request.act !== 'share'
   const asksDeploy = context.model && request.message && releaseAsked(request.message) !== undefined
   const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, asksDeploy, isInWords }
-  async function answer(within: Context, bare: boolean): Promise<Reply> {
+  /** Runs the call, and keeps unconfirmed outages out of what the thread will store. */
+  async function answer(within: Context, omitsAssumptions: boolean): Promise<Reply> {
     const made = await run(within)
     if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
-    const reply = (!bare && (await proposalsOf(context)?.withConditions(made, request, within))) || made
+    const reply = (!omitsAssumptions && (await proposalsOf(context)?.withConditions(made, request, within))) || made
     return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
   }
   return hearing ? { ...(await hearing.answer(request.call, known, answer)), mayQuoteTalk: true } : answer(known, false)

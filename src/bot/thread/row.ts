@@ -15,7 +15,10 @@ import { writeKeys } from './offered-writes.ts'
 
 const VERSION = 3
 
-/** A what-if or a question may hold outages of the thread's copy, whose marks only mean something there. */
+/**
+ * Serializes a thread. It drops the `proposed` marks that a what-if's or a question's outages may have, since those
+ * only apply to a turn's copy of the thread.
+ */
 export const printThread = (thread: Thread): string =>
   JSON.stringify({ version: VERSION, ...thread }, (name, value) => (name === 'proposed' ? undefined : value))
 
@@ -31,6 +34,7 @@ interface FirstRow extends Question {
   readonly calculation?: Calculation
 }
 
+/** Parses a stored thread of any release, and brings its running outages up to now. */
 export function parseThread(row: string, asker: Pick<Asker, 'now'>): Thread {
   const now = asker.now.epochMilliseconds
   // An outage that is still running has gone on since the row was written. A reviver is slow, and most rows have none.

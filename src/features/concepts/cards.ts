@@ -36,20 +36,23 @@ export const answerButtons = (entry: Concept, context: Context): Block[] =>
       : pageButtons(entry, ['card', 'more', 'sources'], context),
   )
 
-/** Three buttons at most. All others are on the More page. */
+/**
+ * A concept's first page: its definition, why it matters, a number and a trap. It has three buttons at most, and More
+ * has the rest.
+ */
 export function card(entry: Concept, context: Context): Block[] {
   return [
     lead(entry),
     ...sentence(entry.why),
     ...figure(entry),
-    ...core(entry),
-    ...acronyms(entry, context),
+    ...numberAndTrap(entry),
+    ...acronymNotes(entry, context),
     ...buttons([...pageButtons(entry, ['more', 'sources'], context), nextButton(entry, context)]),
   ]
 }
 
-/** Spells out other entries' acronyms that the card uses without doing so itself. */
-function acronyms(entry: Concept, { library }: Context): Block[] {
+/** Adds a line such as "SLO stands for …" for each acronym that the card uses without spelling it out, if that has an entry. */
+function acronymNotes(entry: Concept, { library }: Context): Block[] {
   const said = [nameOf(entry), entry.definition, entry.why, entry.number, entry.trap].map(unmarkedText).join(' ')
   const lines = [...new Set(said.match(/\b[A-Z]{3,}\b/g))].flatMap((acronym) => {
     const other = library.concept(acronym.toLowerCase())
@@ -64,7 +67,7 @@ export const sentence = (of: Text): Block[] => (of.length > 0 ? [text(...of)] : 
 
 const figure = (entry: Concept): Block[] => (entry.figure ? [{ kind: 'figure', ...entry.figure }] : [])
 
-function core({ number, trap }: Concept): Block[] {
+function numberAndTrap({ number, trap }: Concept): Block[] {
   const facts = [
     { label: 'Number', value: number },
     { label: 'Trap', value: trap },
@@ -130,7 +133,7 @@ export const pairSources = (pair: readonly Entry[]): Block[] =>
 
 export function copy(entry: Concept, context: Context): Block[] {
   const cited = entry.sources.length > 0 ? [text(bold('Sources')), sourceList(entry)] : []
-  const whole = [lead(entry), ...sentence(entry.why), ...core(entry), ...detail(entry), ...cited]
+  const whole = [lead(entry), ...sentence(entry.why), ...numberAndTrap(entry), ...detail(entry), ...cited]
   return [...asMarkdown(entry.title, whole), ...actions(entry, 'copy', context)]
 }
 

@@ -70,6 +70,7 @@ export const concept = command({
         page: otherwise(count('page', 1, 999, '/concept page=1'), '1', 'Page of the list of topics'),
       },
       run({ term: found, part, page }, context, raw) {
+        // The `term` option has looked the text up while it was parsed, so `found` is the library's result.
         if (found) return show(raw.term ?? '', found, part, context)
         const { blocks, ids } = topicsPage(page, context)
         return { blocks, answer: { type: 'topics', ids } } satisfies ConceptReply
@@ -198,6 +199,10 @@ export const concept = command({
 const ask = (query: string, context: Context): Promise<ConceptReply> =>
   show(query, context.library.look(query), 'answer', context)
 
+/**
+ * Builds the reply to a lookup: a page for a name, the passages that answer a question, or the team's own definition.
+ * @param wanted the page to show, or 'answer' if the text is known to be a question
+ */
 async function show(
   typed: string,
   found: LookupResult,
@@ -206,7 +211,10 @@ async function show(
 ): Promise<ConceptReply> {
   const { library } = context
   const part = wanted === 'answer' ? 'card' : wanted
-  const shown = { ...SHOW[found.type](found as never, part, context), thread: { term: termAfter(found, context) } }
+  const shown = {
+    ...PAGE_FOR[found.type](found as never, part, context),
+    thread: { term: termToRemember(found, context) },
+  }
   if (part !== 'card') return shown
   const teamTerm = found.type === 'entry' && (library.teamTerm(typed) ?? library.teamTerm(found.entry.id))
   if (!teamTerm) {
@@ -220,7 +228,7 @@ async function show(
     // If no passage speaks of a neighbouring term, the related card says more than a refusal.
     return wording && (isAsked || wording.passages.length > 0)
       ? answerReply(wording, context, { asked: typed, found, told })
-      : withWarning(shown, typed, found, context)
+      : withNoEntryWarning(shown, typed, found, context)
   }
   const entry = teamEntry(teamTerm)
   if (entry.id === found.entry.id) return { ...shown, blocks: await termCard(teamTerm, context) }
@@ -232,8 +240,8 @@ async function show(
   }
 }
 
-/** What a follow-up to a page is about. */
-function termAfter(found: LookupResult, { library }: Context): Thread['term'] {
+/** What the thread remembers of a page: its entries, for a follow-up to refer to, and the sentences that needn't be repeated. */
+function termToRemember(found: LookupResult, { library }: Context): Thread['term'] {
   if (found.type === 'pair') {
     const [a, b] = found.pair
     return { ids: [a.id, b.id], shown: sentenceKeys(differenceOf(found.pair, library)) }
@@ -243,8 +251,13 @@ function termAfter(found: LookupResult, { library }: Context): Thread['term'] {
   return entry && { ids: [entry.id], shown: said.flatMap(sentenceKeys) }
 }
 
-/** A page must not pass for the definition of another term. */
-function withWarning(page: ConceptReply, typed: string, found: LookupResult, { library }: Context): ConceptReply {
+/** Puts "I have no entry for …" above a page that is only related to the typed term, so that it can't pass for its definition. */
+function withNoEntryWarning(
+  page: ConceptReply,
+  typed: string,
+  found: LookupResult,
+  { library }: Context,
+): ConceptReply {
   const other = found.type === 'entry' || found.type === 'choice' ? otherTerm(typed, found, library) : undefined
   if (other === undefined) return page
   const related = found.type === 'entry' ? "Here's a related term, not the same thing.\n" : ''
@@ -263,7 +276,8 @@ function withWarning(page: ConceptReply, typed: string, found: LookupResult, { l
 const prefixFirstBlock = (blocks: readonly Block[], ...lead: readonly (string | Span)[]): Block[] =>
   blocks.map((block, at) => (at === 0 && block.kind === 'text' ? text(...lead, ...block.text) : block))
 
-const SHOW: {
+/** The page for each kind of lookup result. `half` is a comparison of which the library only knows one side. */
+const PAGE_FOR: {
   readonly [T in LookupResult['type']]: (
     found: Extract<LookupResult, { type: T }>,
     part: EntryPart,

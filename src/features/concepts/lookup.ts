@@ -26,7 +26,7 @@ const compares = (text: string): boolean => COMPARES.test(text) || (text.endsWit
 const FRAME =
   /^(?:(?:so|ok|and|please|pls|hey|hi)[\s,]+)*(?:what(?:'s| is| are| does| do)|whats|who is|define|describe|explain|tell me (?:more )?about|meaning of|definition of|how does|how do|show me|look ?up|more about|is there an entry (?:on|for))\s+(?:an?\s+|the\s+)?|\s+(?:mean|means|work|(?:stand |used )?for|definition|meaning)\s*[?.!]*$|[?.!]+$/gi
 
-/** "What is a quorum?" as "quorum". */
+/** Reduces a question to its term: "What is a quorum?" becomes "quorum". */
 export const stripQuestionWords = (text: string): string =>
   text
     .replace(FRAME, '')
@@ -40,7 +40,7 @@ function withoutAsking(text: string, names: Names): string {
   return names.exact(bare) ? bare : (askedName(text, names) ?? bare)
 }
 
-/** Whether a text is just the name of an entry or a neighbouring term, "what is" apart, or two names with "vs" or "or" between. */
+/** Whether a text only names terms that the library knows, as "quorum", "what is a quorum?" and "cap vs pacelc" do. */
 export function isName(text: string, names: Names): boolean {
   const bare = withoutAsking(oneLine(text), names)
   if (names.exact(text) ?? names.exact(bare) ?? names.neighbour(bare)) return true
@@ -57,6 +57,7 @@ export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>)
 /** The keys of an entry's search words, such as products and error messages. */
 const searchWordsOf = cachePerObject((entry: Entry) => new Set(entry.words.map(nameKey)))
 
+/** Finds what a text means in the library. It tries an entry's name, a neighbouring term, a comparison, and last typos and search. */
 export function look(asked: string, tools: Tools): LookupResult {
   const { names } = tools
   const text = oneLine(asked)
@@ -66,6 +67,7 @@ export function look(asked: string, tools: Tools): LookupResult {
   return byNeighbour(bare, tools) ?? lookUpComparison(text, bare, tools) ?? searchEntries(text, bare, tools)
 }
 
+/** Looks up a neighbouring term: one that has no entry of its own, but that an entry lists as close to it. */
 function byNeighbour(bare: string, tools: Tools, mistyped = false): LookupResult | undefined {
   const found = tools.names.neighbour(bare, mistyped)
   if (!found) return undefined

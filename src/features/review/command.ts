@@ -26,7 +26,7 @@ import { editLine, moveLines } from './editing/edit-line.ts'
 import { end } from './editing/end.ts'
 import { editIncident, joinIncidents, removeOutage } from './editing/incident-subcommands.ts'
 import { showLines } from './editing/kept-lines.ts'
-import { askForShare, logFirst, logOnce, logOutage, logReview } from './editing/log-review.ts'
+import { askForShare, logFirst, logOnce, logReview, logSubcommand } from './editing/log-review.ts'
 import { moveOn } from './editing/move-on.ts'
 import { drawReceipts } from './editing/receipt.ts'
 import { recordFormSubcommand } from './editing/record-form.ts'
@@ -40,7 +40,7 @@ import { undoLines } from './editing/undo.ts'
 import { changeHeard, keepHeard } from './heard/keep.ts'
 import { settleTalk } from './heard/later-talk.ts'
 import { withOwnLogButton } from './heard/log-buttons.ts'
-import { changeOutage, keepOutage, logCounted } from './heard/log-outage.ts'
+import { changeOutage, keepOutage, logOutage } from './heard/log-outage.ts'
 import { outageLookup } from './heard/outage.ts'
 import { overhearing } from './heard/overhear.ts'
 import { openSlo, teamSlo } from './heard/team-slo.ts'
@@ -97,7 +97,7 @@ export const sloWithReviews = command({
   subcommands: withChannelReviews({
     // Menus list the subcommands in this order.
     ...{ show: slo.subcommands.show, set: slo.subcommands.set },
-    log: logOutage,
+    log: logSubcommand,
     end,
     ...slo.subcommands,
     incidents,
@@ -147,7 +147,7 @@ export const sloWithReviews = command({
     'keep-heard': keepHeard,
     'change-heard': changeHeard,
     outage: outageLookup,
-    'log-outage': logCounted,
+    'log-outage': logOutage,
     'add-lines': addLines,
     'team-slo': teamSlo,
     'open-slo': openSlo,

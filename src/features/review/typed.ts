@@ -98,7 +98,10 @@ function labelledNote(word: string, rest: string): readonly [string, string] | u
   return ['note', `${which}${label}: ${text}`]
 }
 
-/** The subcommand that a line names, and the rest of the line. An SLO wins over a subcommand of its name, unless options follow. */
+/**
+ * Splits a line into its subcommand, `show` by default, and the rest. If an SLO is named like a subcommand, such as
+ * "report", the line means that SLO unless the subcommand's options follow.
+ */
 function pickSubcommand(
   line: string,
   subcommands: Command['subcommands'],
@@ -163,14 +166,18 @@ function isUnknownVerb(line: string, command: Command, slos: readonly SloName[])
   return rest !== '' && !isPeriodLike(rest) && (saved === undefined || isWholeSentence(line))
 }
 
-/** Throws a Refusal if the line can't be read, or can be read in two ways. */
+/**
+ * Parses what follows /slo into a call. Throws a Refusal if the line can't be read, or can be read in two ways.
+ * @param names those of the saved SLOs
+ */
 export function readSloLine(typed: string, command: Command, names: readonly string[], clock: Clock): Call {
   const { subcommands } = command
   const line = clean(typed).trim()
   const slos = names.map((name) => ({ name, key: nameKey(name) }))
   if (line.toLowerCase() === 'list') return sloCall('list')
   const [name, values] = pickSubcommand(line, subcommands, slos)
-  if (values === line && isUnknownVerb(line, command, slos)) throw unknownSubcommand(command, line)
+  const lacksSubcommand = values === line
+  if (lacksSubcommand && isUnknownVerb(line, command, slos)) throw unknownSubcommand(command, line)
   const subcommand = subcommands[name] as Subcommand
   const reader = READERS[name as SubcommandName<'slo'>]
   try {
@@ -186,6 +193,7 @@ export function readSloLine(typed: string, command: Command, names: readonly str
     })
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
+    // The choices become buttons, and two people may press the same one.
     const choices = error.choices.map(({ label, call }) => ({ label, call: loggingOnce(call) }))
     throw error.offering(choices, error.understood)
   }

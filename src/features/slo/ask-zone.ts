@@ -15,7 +15,7 @@ import { clockOf, zone } from '../../values/asker-zone.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isAbsolute } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
-import { incidentNumber, note } from './options.ts'
+import { incidentNumber, note, WHOLE_LEDGER } from './options.ts'
 
 /** A short checksum that shows who was asked. It's too short to identify a person, because a button outlives the deletion of their data. */
 const askerTag = ({ asker }: Context, message: string): string => String(crc32(asker.person + message) % 1000)
@@ -73,7 +73,9 @@ export const zoned = subcommand({
       throw new Refusal('not-yours', 'Only the person who gave those times can say which zone they are in.', '/slo')
     // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
     const call =
-      name === 'log' ? sloCall('once', { after: '0', ...raw }) : { command: 'slo', form: name, raw: defined(raw) }
+      name === 'log'
+        ? sloCall('once', { after: WHOLE_LEDGER, ...raw })
+        : { command: 'slo', form: name, raw: defined(raw) }
     const next =
       /^(?:once|end|edit|would|tell|what-if|note)$/.test(call.form) &&
       /^\d{1,14}$/.test(said) &&

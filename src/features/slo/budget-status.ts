@@ -29,7 +29,7 @@ import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
 const MOST_DAYS_READ = 410
 
 /** Reads an SLO's status from Prometheus. Rejects with NoData if there are no usable numbers. */
-async function measure(
+async function loadMeasuredStatus(
   of: SloPeriod,
   indicator: Indicator,
   context: Pick<Context, 'prometheus'>,
@@ -43,6 +43,7 @@ async function measure(
   if (span.to - span.from > MOST_DAYS_READ * DAY_MS)
     throw new NoData("That's too long to read from Prometheus. Ask for a year or less.")
   const { origin } = indicator
+  // If the SLO came from recording rules with this very target and window, their own figure is fetched to compare with ours.
   const isComparable = origin?.target === target && period.to === now && now - period.from === origin.days * DAY_MS
   const [recordedFigure, steps] = await Promise.all([
     isComparable ? prometheus.recordedFigure(origin, now) : undefined,
@@ -70,7 +71,11 @@ export async function loadIncidents(
   return all.filter(({ clocked, startsAt }) => clocked || startsAt >= period.from)
 }
 
-/** Where an SLO stands, or why Prometheus can't tell. `waitMs` limits the wait, for replies that are still useful without the budget. */
+/**
+ * Works out what an SLO has spent and left, from Prometheus if it's connected and from its logged incidents otherwise.
+ * If Prometheus has no numbers, the result has a `problem` instead.
+ * @param waitMs limits the wait for Prometheus, for replies that are still useful without the budget
+ */
 export async function loadBudgetStatusForPeriod(
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,
@@ -84,7 +89,7 @@ export async function loadBudgetStatusForPeriod(
   const of = { slo, target, period, traffic: periodTraffic(slo, period, now), incidents, clock }
   const indicator = parseIndicator(slo)
   if (!indicator) return { ...of, ...computeSpending(of) }
-  return measure(of, indicator, context, waitMs).catch((error: unknown) => {
+  return loadMeasuredStatus(of, indicator, context, waitMs).catch((error: unknown) => {
     if (error instanceof NoData) return { ...of, problem: error.message }
     throw error
   })

@@ -11,6 +11,7 @@ import { badWhen, doubtText } from '../../values/outage/report.ts'
 import { aroundWindow } from '../../values/outage/within.ts'
 import { incidentText } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
+import { WHOLE_LEDGER } from './options.ts'
 
 export const outagesInWords = (outages: readonly Outage[], clock: Clock): string =>
   incidentsOfOutages(outages, clock)
@@ -21,7 +22,7 @@ const yesOrNo = (value: boolean | undefined): string | undefined =>
   value === undefined ? undefined : value ? 'yes' : 'no'
 
 /** Turns a log call into one that skips a repeat, because two people may press the same button or submit the same form. */
-export const onlyOnce = ({ raw }: Call): Call => sloCall('once', { ...raw, after: '0' })
+export const onlyOnce = ({ raw }: Call): Call => sloCall('once', { ...raw, after: WHOLE_LEDGER })
 
 /** The call that logs a report. Throws a Refusal that asks first if a value went unused, or if the times can't be read. */
 export function logCall(name: string | undefined, report: Omit<OutageReport, 'roles' | 'aside'>, clock: Clock): Call {

@@ -213,3 +213,10 @@ export const savedAt = (slo: SloRow): Ms => objectiveAt(slo, 0).since
 /** Whether the SLO was only saved after the period and has no incident in it. An empty ledger then doesn't mean that all went well. */
 export const isUntracked = ({ slo, period, incidents, clock }: SloPeriod): boolean =>
   !slo.indicator && incidents.length === 0 && savedAt(slo) >= period.to && period.to < clock.now.epochMilliseconds
+
+/** The ledger numbers its incidents from 1. One that is only reported or imagined has the number 0. */
+export const isLogged = ({ number }: Pick<Incident, 'number'>): boolean => number > 0
+export const isUnlogged = ({ number }: Pick<Incident, 'number'>): boolean => number === 0
+
+/** A target that a thread has only stated, such as "our SLO is 99.9", gets a stand-in SLO with an empty key. */
+export const isSavedSlo = ({ key }: Pick<SloRow, 'key'>): boolean => key !== ''

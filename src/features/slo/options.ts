@@ -126,3 +126,6 @@ export const sharing: ValueKind<SloRow['shared']> = {
   choices: [...(yesOrNo.choices ?? []), { label: 'Open for logging', value: 'open' }],
   read: (text, context) => (/^open$/i.test(text) ? OPEN : yesOrNo.read(text, context) === 'yes' ? 1 : 0),
 }
+
+/** `slo once` skips an outage that is already logged with a number above its `after`. This value checks every incident. */
+export const WHOLE_LEDGER = '0'

@@ -4,7 +4,7 @@ import { compare, type Ratio, sign, sub } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import { amountText } from './amounts.ts'
 import { onDayText } from './incident-time.ts'
-import { leavesAt, type SloStatus } from './ledger.ts'
+import { isLogged, leavesAt, type SloStatus } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { troubleText } from './measured-text.ts'
 import { backBy } from './status.ts'
@@ -27,7 +27,7 @@ export function recoveryText(status: SloStatus, isForDeploy: boolean): string {
   // A review's outages are in the status even if they've already left the window.
   const counted = incidents.filter((each) => !each.planned && (leavesAt(each, period) ?? period.to) >= period.to)
   const running = counted.find(({ endsAt }) => endsAt === null)
-  if (running) return `I can't tell while ${running.number > 0 ? `#${running.number}` : 'the outage'} is running.`
+  if (running) return `I can't tell while ${isLogged(running) ? `#${running.number}` : 'the outage'} is running.`
   const trouble = isMeasured(status) && troubleText(status)
   if (trouble) return `I can't tell, because ${status.slo.name} ${trouble}.`
   if (met && isForDeploy) return "Now. There's budget for it."

@@ -21,11 +21,11 @@ import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-cont
 import { statusWithIncidents } from './cost.ts'
 import { threadAboutSlo } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
-import { type BudgetStatus, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
+import { type BudgetStatus, isCalendar, isLogged, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, gapsText, impactText, periodText, unloggedGaps } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
-import { withPending } from './pending/load.ts'
+import { assessWithPending } from './pending/load.ts'
 import { atRiskText, pendingText, reasonText, withFigures } from './pending/text.ts'
 import { assessmentOf, currentTrouble, decideDeploy, hasEnough, holdsEitherWay } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
@@ -54,19 +54,21 @@ async function loadBudgetStatus(slo: SloRow, over: string | undefined, context: 
   const clock = await clockOf(context)
   const period =
     over === undefined ? undefined : await readPeriod(over, context, isCalendar(slo.window) ? slo.zone : clock.zone)
-  if (period?.from === 0)
+  const isAllTime = period?.from === 0
+  if (isAllTime)
     throw new Refusal('bad-window', 'A budget needs a window. Which one?', '/slo', ['30d', 'this year'], 'period')
   return loadBudgetStatusForPeriod(slo, context, clock, period)
 }
 
-/** The same with the outages that wait for a yes in this thread, and the channel's unlogged reviews. */
-async function loadWithProposals(slo: SloRow, over: string | undefined, context: Context): Promise<BudgetStatus> {
+/** Loads where an SLO stands, adds the new outages that wait for a yes in this thread, and weighs all else that is unconfirmed. */
+async function loadAssessedStatus(slo: SloRow, over: string | undefined, context: Context): Promise<BudgetStatus> {
   const status = await loadBudgetStatus(slo, over, context)
   const proposed = incidentsOfOutages(toldOn(slo, context.thread.subject), status.clock).filter(
+    // A proposal that replaces nothing is a new outage.
     ({ proposed }) => proposed?.instead.length === 0,
   )
   const whole = 'problem' in status || !proposed[0] ? status : statusWithIncidents(status, proposed)
-  return withPending(whole, context, { isOfLedger: true })
+  return assessWithPending(whole, context, { isOfLedger: true })
 }
 
 export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
@@ -82,6 +84,7 @@ export function worstFirst<T extends BudgetStatus>(all: readonly T[]): readonly 
 const isMissed = (each: BudgetStatus): boolean => 'met' in each && !each.met
 const sloNamesText = (all: readonly BudgetStatus[]): string => listText(all.map(({ slo }) => slo.name))
 
+/** One SLO's line in the list of all: what's left, its target and window, and any current trouble. */
 export function overviewLine(status: BudgetStatus): Text {
   if ('problem' in status) return spans(bold(status.slo.name), `: unknown. ${status.problem}`)
   const { slo, target, met } = status
@@ -95,6 +98,7 @@ export function overviewLine(status: BudgetStatus): Text {
   )
 }
 
+/** The headline above several SLOs: which are over budget or at risk, else which lack numbers, else that all are met. */
 export function overviewLead(all: readonly BudgetStatus[]): string {
   const [first, ...others] = all.filter((each) => isMissed(each) && !atRiskText(each))
   const unknown = all.filter((each) => 'problem' in each || isUntracked(each))
@@ -104,6 +108,7 @@ export function overviewLead(all: readonly BudgetStatus[]): string {
   return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
 }
 
+/** Builds the reply for several SLOs: `lead`, then a line for each. */
 function overviewReply(
   lead: readonly (Span | string)[],
   all: readonly BudgetStatus[],
@@ -155,7 +160,7 @@ export const show = subcommand({
     // The overview also includes the SLOs that other channels share.
     const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
-    const all = worstFirst(await Promise.all(slos.map((slo) => loadWithProposals(slo, period, context))))
+    const all = worstFirst(await Promise.all(slos.map((slo) => loadAssessedStatus(slo, period, context))))
     const one = name === undefined ? undefined : all.map(requireData)[0]
     const reply = one
       ? statusReply(one, context, [
@@ -172,7 +177,7 @@ export const show = subcommand({
   },
 })
 
-/** Such as "12% of the budget is left", for the SLO that has the least. */
+/** Says how much is left, as in "12% of the budget is left", for the SLO that has the least. */
 function shareLeftText(all: readonly BudgetStatus[]): string {
   const worst = requireData(worstFirst(all)[0] as BudgetStatus)
   const share = aboutShare(sign(worst.budget) === 0 ? ratio(0) : div(worst.left, worst.budget))
@@ -181,9 +186,11 @@ function shareLeftText(all: readonly BudgetStatus[]): string {
 }
 
 /**
- * Says in a sentence whether to deploy.
+ * Says in a sentence whether to deploy. It names the first reason that applies to any SLO: a spent budget, something
+ * unconfirmed, missing numbers, then current trouble.
  * @param isFreeze swaps yes and no, for "do we have to freeze?" in place of "can we deploy?"
- * @param policy the team's own. It may stop releases while there's still budget, so the verdict is then no yes.
+ * @param policy the team's own. It may stop releases while there's still budget, so the verdict then only says what's
+ * left.
  */
 export function deployVerdict(
   all: readonly BudgetStatus[],
@@ -196,12 +203,14 @@ export function deployVerdict(
     .map(assessmentOf)
     .filter((each) => decideDeploy(each) !== 'enough')
   // A spent budget says more than that an incident is still running.
-  if (held.some((each) => holdsEitherWay(each, hasEnough) === false))
-    return omitsYesOrNo ? 'Hold releases.' : `${isFreeze ? 'Yes' : 'No'}, hold releases.`
-  const open = held.find(
-    (each) => !holdsEitherWay(each, hasEnough) && !(hasEnough(each.likely) && currentTrouble(each.logged)),
-  )
-  if (open) return `That depends on ${reasonText(open)}.`
+  const isSurelySpent = held.some((each) => holdsEitherWay(each, hasEnough) === false)
+  if (isSurelySpent) return omitsYesOrNo ? 'Hold releases.' : `${isFreeze ? 'Yes' : 'No'}, hold releases.`
+  const undecided = held.find((each) => {
+    if (holdsEitherWay(each, hasEnough)) return false
+    const isTroubleWithBudgetLeft = hasEnough(each.likely) && currentTrouble(each.logged)
+    return !isTroubleWithBudgetLeft
+  })
+  if (undecided) return `That depends on ${reasonText(undecided)}.`
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const trouble = held[0] && currentTrouble(held[0].logged)
   if (trouble) return `There's budget, but ${held[0]?.logged.slo.name} ${trouble.verb} ${trouble.what}.`
@@ -224,12 +233,12 @@ export async function withVerdict(
     own ?? (withFigures(all).some((each) => holdsEitherWay(assessmentOf(each)) === false) ? EXAMPLE_POLICY : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
-  // Skip an SLO with anything unconfirmed, because another line says what it counted.
+  // The reply says which verdicts rest on logged incidents alone. If anything is unconfirmed, another line says what was counted.
   const logged = all.filter(
     (each) =>
       !each.slo.indicator &&
       !context.thread.subject?.corrected &&
-      each.incidents.every(({ number }) => number > 0) &&
+      each.incidents.every(isLogged) &&
       !pendingText([each]),
   )
   const source =
@@ -247,6 +256,7 @@ export async function withVerdict(
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
 
+/** Declares /slo deploy or /slo freeze, which ask the same question with yes and no swapped. */
 const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS> =>
   subcommand({
     about: `Whether the budgets ${isFreeze ? 'call for a freeze' : 'allow a deploy'}, by your policy`,
@@ -257,7 +267,7 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {
       const all = worstFirst(
-        await Promise.all((await slosMeant(name, context)).map((slo) => loadWithProposals(slo, undefined, context))),
+        await Promise.all((await slosMeant(name, context)).map((slo) => loadAssessedStatus(slo, undefined, context))),
       )
       const one = all.length === 1 ? all.map(requireData)[0] : undefined
       const lead = await withVerdict(

@@ -6,8 +6,8 @@ import type { Phase } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
 import { incidentLength, timeToRecover } from './ledger.ts'
-import { isAlike } from './log-incident.ts'
 import { phasesBetween, shareAsRatio, splitIntoPhases, withPhases } from './phases.ts'
+import { isAlike } from './read-incidents.ts'
 
 /** It's only `assumed` if a second outage would have been told in the same way. */
 export type Sameness = 'same' | 'assumed'
@@ -68,7 +68,10 @@ export function haveSameClockTimes(a: Incident, b: Incident, { zone }: Clock): b
 /** An incident counts as the same outage as others if they cover at least this share of its time. */
 export const SAME_OUTAGE = 0.8
 
-/** The part of an incident that the others don't have. Undefined if it's the same outage. */
+/** In place of `SAME_OUTAGE`, if even one uncovered second has to count. */
+export const FULLY_COVERED = 1
+
+/** The part of an incident that the others don't cover. Undefined if they cover at least the share `same` of its time. */
 export function uncoveredPart(
   incident: Incident,
   others: readonly Incident[],

@@ -30,6 +30,8 @@ import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from 
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
   type BudgetStatus,
+  isLogged,
+  isUnlogged,
   isUntracked,
   leavesAt,
   objectiveAt,
@@ -52,6 +54,7 @@ import {
   troubleText,
   unloggedGaps,
 } from './measured-text.ts'
+import { WHOLE_LEDGER } from './options.ts'
 import { unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
@@ -224,7 +227,7 @@ export function outlook(status: SloStatus): string {
   }
   const currentWindow = periodAt(slo, clock.now)
   if (currentWindow.from !== period.from || currentWindow.to !== period.to) return ''
-  if (incidents.some(({ number }) => number === 0)) return runsOutText(status)
+  if (incidents.some(isUnlogged)) return runsOutText(status)
   const counted = incidents.filter(({ planned }) => !planned)
   const running = counted.find(({ endsAt }) => endsAt === null)
   if (running)
@@ -259,6 +262,7 @@ function loggedWorking(status: SloStatus): Block[] {
   })
 }
 
+/** What follows a status's first lines: the latest incidents, the chart and the working. */
 function details(status: SloStatus): Block[] {
   const { period, incidents, clock } = status
   if (isUntracked(status)) return []
@@ -286,12 +290,13 @@ export function logButton(
   if (slo.place !== placeOf(context.asker)) return undefined
   const when = pinnedTime({ startsAt: time.from, endsAt: time.to, clocked: 1 }, clock.zone)
   const impact = `${Number((share * 100).toPrecision(2))}% of requests`
-  return context.button(label, sloCall('once', { name: slo.name, after: '0', when, share: impact }))
+  return context.button(label, sloCall('once', { name: slo.name, after: WHOLE_LEDGER, when, share: impact }))
 }
 
 /**
  * Builds the full reply on an SLO's status, with its incidents, chart, working and buttons.
  * @param lead the lines that answer the question
+ * @param first a button to lead with, in place of the one that logs a gap in Prometheus' data
  */
 export function statusReply(
   status: SloStatus,
@@ -303,7 +308,7 @@ export function statusReply(
   const share = (part: Ratio): number | null => (sign(budget) === 0 ? null : toNumber(div(part, budget)))
   // The answer only gives a start and an end if the period isn't a rolling window that ends now.
   const isFixed = period.kind === 'calendar' || period.to !== clock.now.epochMilliseconds
-  const logged = incidents.filter(({ number }) => number > 0)
+  const logged = incidents.filter(isLogged)
   const answer: z.infer<typeof remainingAnswer> = {
     type: 'error-budget',
     name: slo.name,

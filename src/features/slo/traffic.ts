@@ -13,7 +13,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { eventsPerSecond, failedCount, TRAFFIC_EXAMPLE, trafficText, usualTraffic } from '../../values/traffic.ts'
 import { requireChannelSlo, sloMeant } from './command-context.ts'
 import { windowDays } from './ledger.ts'
-import { note, sloName } from './options.ts'
+import { note, sloName, WHOLE_LEDGER } from './options.ts'
 import { saveSlo } from './set.ts'
 
 /** The question for a count of failed events that is more than all events of the SLO's window. */
@@ -69,7 +69,7 @@ export const trafficSubcommand = subcommand({
     const raw = Object.fromEntries(new URLSearchParams(values))
     const given: Call = asCall({ command: 'slo', form: asked, raw })
     // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
-    const call = asked === 'log' ? sloCall('once', { after: '0', ...raw }) : given
+    const call = asked === 'log' ? sloCall('once', { after: WHOLE_LEDGER, ...raw }) : given
     const next = GOES_ON.includes(asked) && findSubcommand(context.commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)

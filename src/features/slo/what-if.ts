@@ -27,11 +27,11 @@ import { guessReply } from './condition.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
 import { applyIncidentChange, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { incidentLength, type SloStatus } from './ledger.ts'
-import { isAlike } from './log-incident.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
-import { withPending } from './pending/load.ts'
+import { assessWithPending } from './pending/load.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
 import { ownPolicyText } from './policy.ts'
+import { isAlike } from './read-incidents.ts'
 import { recoveryText } from './recovery.ts'
 import { loadStatusOver, withVerdict } from './remaining.ts'
 import { targetToPercent } from './set.ts'
@@ -251,7 +251,7 @@ export const would = subcommand({
     const change = readChange(args.as ?? '', clock)
     const supposition = suppose(whatIf, change, context.thread)
     const { target, changed: imagined } = supposition
-    const status = await withPending(supposedStatus(supposition), context, {
+    const status = await assessWithPending(supposedStatus(supposition), context, {
       real: [...real.incidents, ...supposition.happened],
     })
 

@@ -14,7 +14,7 @@ import { valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
 import { exclusiveEnd, type SloStatus, targetAsRatio } from './ledger.ts'
 import { withIncidents } from './measured.ts'
-import { withPending } from './pending/load.ts'
+import { assessWithPending } from './pending/load.ts'
 import { statusLine, statusReply } from './status.ts'
 
 const EXAMPLE = '/slo incidents'
@@ -81,8 +81,8 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
     real.target,
     true,
   )
-  const status = await withPending(supposed, context, { real: real.incidents, isOfLedger: true })
-  const before = await withPending(real, context, { isOfLedger: true })
+  const status = await assessWithPending(supposed, context, { real: real.incidents, isOfLedger: true })
+  const before = await assessWithPending(real, context, { isOfLedger: true })
   const names = [...gone].map(
     (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
   )

@@ -3,7 +3,7 @@
 import { type Call, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { affectedService, type Review } from '../../features/review/reading.ts'
-import { readIncidents } from '../../features/slo/log-incident.ts'
+import { readIncidents } from '../../features/slo/read-incidents.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { resolveOffsets, resolveRests } from './offsets.ts'
 import { callName, tellsOutage } from './proposals.ts'

@@ -10,7 +10,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { timeText } from '../../slo/incident-time.ts'
-import type { BudgetStatus, SloStatus } from '../../slo/ledger.ts'
+import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../../slo/ledger.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, isListed, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { assessed } from '../../slo/pending/load.ts'
@@ -21,7 +21,7 @@ import { settlingButtons } from '../record/channel.ts'
 import { hasOwnReview } from '../record/find.ts'
 import { isMember } from './rows.ts'
 
-/** These go by the ledger, so they lack the thread's own review too. */
+/** The subcommands that start from logged incidents, so that the thread's own outage is pending for them too. */
 const OF_LEDGER = ['show', 'deploy', 'freeze', 'list', 'report']
 
 export const isVerdict = ({ form, raw }: Call): boolean =>
@@ -32,8 +32,12 @@ const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
   ...new Map(all.map((each) => [`${each.slo.place} ${each.slo.key}`, each])).values(),
 ]
 
-/** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
-function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
+/**
+ * Picks the buttons that settle a reply's unconfirmed outages. A possible duplicate comes first, and a single outage
+ * can be logged or dismissed. "Log it" would be ambiguous for several, or beside the thread's own, so those get a
+ * button to their list.
+ */
+function pendingButtons(all: readonly Assessment[], call: Call, context: Context) {
   const isHere = ({ isElsewhere, slo }: UnloggedOutage): boolean =>
     !isElsewhere || slo?.place === placeOf(context.asker)
   const { key: review } = all.flatMap(doubtedDuplicates).find(({ isElsewhere }) => !isElsewhere) ?? {}
@@ -47,16 +51,15 @@ function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
   const [first] = listed
   if (!first || !all[0]) return undefined
   const isSeveral = listed.some(({ key }) => key !== first.key)
-  const hasOwn =
-    ![...OF_LEDGER, 'would'].includes(call.form) ||
-    all.some(({ logged }) => logged.incidents.some(({ number }) => number === 0))
+  const hasOwnOutage =
+    ![...OF_LEDGER, 'would'].includes(call.form) || all.some(({ logged }) => logged.incidents.some(isUnlogged))
   const list = ranked(
-    hasOwn ? 'spare' : 'first',
+    hasOwnOutage ? 'spare' : 'first',
     context.button('Unconfirmed outages', sloCall('incidents', { period: 'all' })),
   )
   // That list only leads to this channel's reviews, so a verdict or a report offers to settle anything else by name.
   const other = listed.find((each) => !hasReview(each) || each.isElsewhere)
-  if (other && (isVerdict(call) || call.form === 'report') && (isSeveral || hasOwn || hasOwnReview(context))) {
+  if (other && (isVerdict(call) || call.form === 'report') && (isSeveral || hasOwnOutage || hasOwnReview(context))) {
     const label = `Don't count the ${other.open ?? (other.kind === 'talk' ? 'later messages' : 'outage')} (${outageText(other, all[0].logged.clock)})`
     return ranked(
       'extra',
@@ -65,16 +68,19 @@ function buttonsFor(all: readonly Assessment[], call: Call, context: Context) {
   }
   const [log, dismiss] = settlingButtons(first, context)
   // People press the first button, so that's never the one that drops an outage.
-  return isSeveral || hasOwn ? list : ranked(log ? 'first' : 'last', log, dismiss)
+  return isSeveral || hasOwnOutage ? list : ranked(log ? 'first' : 'last', log, dismiss)
 }
 
 const OF_A_GUEST = "The deploy gate and other threads won't know of this until a member logs it."
 
-/** An incident that somebody forgot to end spends the whole budget, so a verdict says that it's running. Any other doubt gets a way out too. */
+/**
+ * Adds what may be holding up a verdict, with buttons to settle it: an open doubt, or a running incident, which spends
+ * the whole budget if somebody forgot to end it.
+ */
 async function verdictParts(all: readonly Assessment[], context: Context): Promise<Maybe<Part>[]> {
   const running = all.flatMap(({ logged: { slo, incidents, clock } }) =>
     incidents
-      .filter(({ number, endsAt }) => number > 0 && endsAt === null)
+      .filter((each) => isLogged(each) && each.endsAt === null)
       .flatMap(({ number, startsAt }) => [
         caveat(`#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}.`),
         ranked('first', context.button("It's over", sloCall('ended', { name: slo.name, incident: `${number}` }))),
@@ -89,19 +95,19 @@ async function verdictParts(all: readonly Assessment[], context: Context): Promi
   ]
 }
 
-/** A guest's report only holds up the answers in its own thread. */
+/** Warns if the verdict rests on a guest's report, which only counts in its own thread until a member logs it. */
 export async function guestCaveat(all: readonly Assessment[], context: Context): Promise<Part | undefined> {
   const { asker, thread } = context
-  const hasOwn = ({ logged, uncounted }: Assessment): boolean =>
-    logged.slo.key !== '' && (logged.incidents.some(({ number }) => number === 0) || !uncounted.every(isListed))
-  if (asker.direct || !all.some((each) => decideDeploy(each) !== 'enough' && hasOwn(each))) return undefined
+  const hasOwnOutage = ({ logged, uncounted }: Assessment): boolean =>
+    isSavedSlo(logged.slo) && (logged.incidents.some(isUnlogged) || !uncounted.every(isListed))
+  if (asker.direct || !all.some((each) => decideDeploy(each) !== 'enough' && hasOwnOutage(each))) return undefined
   const key = { ...placeKey(asker), review: thread.subject?.review ?? '' }
   const row = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
   return caveat((row ? row.toldBy === 'guests' : !(await isMember(asker))) && OF_A_GUEST)
 }
 
-/** The budgets that a reply shows, each with its assessment. */
-async function statedBy({ budgets, restsOn, receipts, thread }: Reply, context: Context): Promise<SloStatus[]> {
+/** Lists the budgets that a reply shows. Any that hasn't been weighed against the channel's unconfirmed outages is weighed now. */
+async function budgetsShownBy({ budgets, restsOn, receipts, thread }: Reply, context: Context): Promise<SloStatus[]> {
   const hasBalance = receipts?.some(({ balances, slots }) => balances.size > 0 && !slots) ?? true
   const stated = withFigures(lastOfEachSlo(hasBalance ? (budgets ?? compact([restsOn?.status])) : []))
   if (stated.every(({ assessment }) => assessment)) return stated
@@ -114,12 +120,15 @@ async function statedBy({ budgets, restsOn, receipts, thread }: Reply, context: 
   return stated.map((status) => (status.assessment ? status : assessed(status, others)))
 }
 
-/** The parts that this has added. If one subcommand calls another, the outer one's take their place. */
+/** The parts that `withPendingShown` has added. If one subcommand calls another, the outer one's take their place. */
 const added = new WeakSet<Part>()
 
-/** @param isChange the reply is a receipt, which only gets the sentence */
+/**
+ * Adds a sentence on the unconfirmed outages to any reply that shows a budget, with a link and buttons to settle them.
+ * @param isChange the reply confirms a write, and only gets the sentence
+ */
 export async function withPendingShown(reply: Reply, call: Call, context: Context, isChange: boolean): Promise<Reply> {
-  const stated = await statedBy(reply, context)
+  const stated = await budgetsShownBy(reply, context)
   if (!stated[0]) return reply
   const all = stated.map(assessmentOf)
   const sentence = pendingText(stated, context.asker.conversation?.id, reply.blocks[0] && plainBlock(reply.blocks[0]))
@@ -130,9 +139,12 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
   const parts = compact([
     ...(isVerdict(call) ? await verdictParts(all, context) : []),
     caveat(sentence),
-    ...(sentence && !isChange ? [note(address && link('That thread', address)), buttonsFor(all, call, context)] : []),
+    ...(sentence && !isChange
+      ? [note(address && link('That thread', address)), pendingButtons(all, call, context)]
+      : []),
   ])
   for (const part of parts) added.add(part)
+  // If the figures count unconfirmed outages, the JSON answer also gives them without those.
   const status = reply.restsOn?.status
   const ledger = status && countsPending(status) && withoutProposals(status)
   const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}

@@ -13,7 +13,7 @@ import { type Count, hasReview, isAccountedFor, isOnSlo, type UnloggedOutage } f
 import { withoutRecounted } from '../../slo/pending/load.ts'
 import { remainderOf } from '../../slo/pending/verdict.ts'
 import { sortedPhases, splitIntoPhases, withPhases } from '../../slo/phases.ts'
-import { overlap, RELAPSE_MS, sameness, uncoveredPart } from '../../slo/same-outage.ts'
+import { FULLY_COVERED, overlap, RELAPSE_MS, sameness, uncoveredPart } from '../../slo/same-outage.ts'
 import { byService, type Snapshot } from '../record/review.ts'
 import { findRow, nextWeekdayMorning, originOf, putRow, removeRow } from './rows.ts'
 
@@ -112,7 +112,7 @@ export async function storeCount(
   })
   const written: string[] = []
   for (const incident of incidents) {
-    const part = incident.planned ? undefined : uncoveredPart(incident, [...known, ...settled], clock, 1)
+    const part = incident.planned ? undefined : uncoveredPart(incident, [...known, ...settled], clock, FULLY_COVERED)
     const isSame = (row: UnloggedOutage) =>
       row.thread === context.asker.conversation?.id
         ? row.incident && overlap(row.incident, incident, count.isApart || incidents[1] ? 0 : RELAPSE_MS)

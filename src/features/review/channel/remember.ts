@@ -14,7 +14,7 @@ import { hasReview, type Listing, type UnloggedOutage } from '../../slo/pending/
 import { barePhase, sortedPhases } from '../../slo/phases.ts'
 import { overlap } from '../../slo/same-outage.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
-import { toldOutageOf } from '../facts/plan.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
 import { loadListed, withoutLogged } from '../record/channel.ts'
 import type { Edit } from '../record/edits.ts'
 import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'

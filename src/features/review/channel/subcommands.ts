@@ -52,8 +52,11 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
   return withParts(edited, note(which), ranked('first', undo && context.button('Undo', undo)))
 }
 
-/** A change in a thread whose outage has only been counted is a change to that outage. */
-async function findOwnCount({ form, raw }: Call, context: Context): Promise<UnloggedOutage | undefined> {
+/**
+ * Finds the outage that an edit means in a thread that has saved none: the one that a language model has counted from
+ * its messages, which is only on the channel's list.
+ */
+async function findCountedOutage({ form, raw }: Call, context: Context): Promise<UnloggedOutage | undefined> {
   const isOwn = [...EDITS, 'start-over', 'delete-review'].includes(form) && (raw.incident ?? NEW) === NEW
   if (!isOwn || !context.thread.countedAt || hasOutage(context.thread.subject)) return undefined
   const { key } = await threadReview(context)
@@ -61,7 +64,10 @@ async function findOwnCount({ form, raw }: Call, context: Context): Promise<Unlo
   return counted.find(({ review, incident, isDismissed }) => review === key.review && incident && !isDismissed)
 }
 
-/** A change finds a logged incident by itself, for which "last" is the one that was logged last. */
+/**
+ * Resolves which incident a call means, and writes that into its `incident` argument. An edit is only rewritten for an
+ * unconfirmed outage, since it finds a logged incident by itself, taking "last" for the one that was logged last.
+ */
 async function withMeantReview(call: Call, context: Context): Promise<Call> {
   const { form, raw } = call
   if (asksAboutReview(call)) return withMeantIncident(call, context)
@@ -72,7 +78,9 @@ async function withMeantReview(call: Call, context: Context): Promise<Call> {
 
 type Run = (call: Call, context: Context) => Promise<Reply>
 
+/** Runs a subcommand of /slo on the review that its call means, which may be the thread's own or another in the channel. */
 async function runInChannel(subcommand: Subcommand, given: Call, asked: Context): Promise<Reply> {
+  /** Runs the subcommand itself, and adds what is still unconfirmed to its reply. */
   const run: Run = async (call, each) => {
     const reply = await subcommand.call(call.raw, each).catch(offeringTeamSlo(each))
     // Once a logged incident changes, an earlier count of it mustn't come back. The change is stored, whatever happens here.
@@ -81,7 +89,7 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
     return withPendingShown(reply, call, each, subcommand.changes === true)
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
-  const counted = await findOwnCount(given, asked)
+  const counted = await findCountedOutage(given, asked)
   const context = counted ? { ...asked, thread: { ...asked.thread, subject: await openListed(counted, asked) } } : asked
   const call = await withMeantReview(given, context)
   const key = referredKey(call.raw.incident)
@@ -99,7 +107,7 @@ async function preview<T extends object>(
   context: Context,
   describe: (raw: Raw, context: Context) => Promise<T | undefined> | undefined,
 ): Promise<T | undefined> {
-  const counted = await findOwnCount(given, context)
+  const counted = await findCountedOutage(given, context)
   const { incident } = (counted ? given : await withMeantReview(given, context)).raw
   const key = referredKey(incident)
   const listed = counted ?? (key && key !== context.thread.subject?.review && (await findListed(key, context)))
@@ -110,6 +118,7 @@ async function preview<T extends object>(
     : found
 }
 
+/** Wraps each subcommand, so that its calls and their previews can reach any of the channel's reviews. */
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
   const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
     const callOf = (raw: Raw) => ({ command: 'slo', form, raw }) as Call

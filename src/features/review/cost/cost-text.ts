@@ -20,7 +20,7 @@ import {
 import { atShare, isShareOpen, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { isFullOutage } from '../../slo/incident.ts'
-import { periodAt, type SloPeriod } from '../../slo/ledger.ts'
+import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
 import { countedImpactText } from '../../slo/measured-text.ts'
 import { sortedPhases } from '../../slo/phases.ts'
@@ -97,8 +97,9 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
 /** Says what the target and the window were at the time, if the SLO has changed since. */
 function formerObjectiveText(cost: Cost): string {
   const { slo, target, period } = cost
-  const withCurrentObjective =
-    slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
+  const withCurrentObjective = !isSavedSlo(slo)
+    ? period
+    : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
   const isSame =
     target === slo.target &&
     withCurrentObjective.kind === period.kind &&

@@ -27,7 +27,7 @@ import {
   type UnmeasuredStatus,
   windowAsTyped,
 } from '../../slo/ledger.ts'
-import { withPending } from '../../slo/pending/load.ts'
+import { assessWithPending } from '../../slo/pending/load.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { upperBound } from '../../slo/status.ts'
 import {
@@ -156,7 +156,7 @@ export async function budgetToday(
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
   const status = 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
-  return withPending(status, context)
+  return assessWithPending(status, context)
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */

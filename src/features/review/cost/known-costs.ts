@@ -3,7 +3,7 @@
 import type { Context } from '../../../declarations/context.ts'
 import { requireData } from '../../slo/budget-status.ts'
 import { type Cost, inOrder } from '../../slo/cost.ts'
-import type { SloStatus } from '../../slo/ledger.ts'
+import { isUnlogged, type SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
 import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
 import type { Review } from '../record/review.ts'
@@ -19,7 +19,7 @@ function balanceBefore({ start, window, incidents: [first] }: Cost): SloStatus {
 
 /** If a question picks one of a review's outages, the unlogged ones before it have been spent too. */
 function withEarlierOutages(cost: Cost, { incidents: [picked] }: Review, { incidents }: Review): Cost {
-  const earlier = incidents.slice(0, picked ? incidents.indexOf(picked) : 0).filter(({ number }) => number === 0)
+  const earlier = incidents.slice(0, picked ? incidents.indexOf(picked) : 0).filter(isUnlogged)
   if (!earlier[0] || cost.end.measured) return cost
   const counted = (status: SloStatus): SloStatus => withIncidents(status, inOrder([...earlier, ...status.incidents]))
   return { ...cost, start: counted(cost.start), end: counted(cost.end), window: counted(cost.window) }

@@ -10,7 +10,7 @@ import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { amountText } from '../../slo/amounts.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { incidentLength, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
+import { incidentLength, isLogged, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
@@ -56,7 +56,7 @@ export function standingLines(status: SloStatus): string[] {
   const listed = counted.slice(-MOST_LISTED).map((incident) => {
     const took = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
-    return `- ${incident.number > 0 ? `#${incident.number}: ` : ''}${incidentText(incident, clock)}. It took ${took}${leaves ? `, back on ${dateText(leaves, clock.zone)}` : ''}`
+    return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${incidentText(incident, clock)}. It took ${took}${leaves ? `, back on ${dateText(leaves, clock.zone)}` : ''}`
   })
   const rest = sign(left) < 0 ? `${amount(neg(left))} over` : `${amount(left)} left${share(left)}`
   return compact([

@@ -19,7 +19,7 @@ import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
-import { withPending } from '../../slo/pending/load.ts'
+import { assessWithPending } from '../../slo/pending/load.ts'
 import { ownPolicyText } from '../../slo/policy.ts'
 import { recoveryText } from '../../slo/recovery.ts'
 import { deployVerdict } from '../../slo/remaining.ts'
@@ -74,7 +74,7 @@ export async function unsavedBudget(
 ): Promise<{ readonly reply: Reply; readonly status: SloStatus }> {
   const outcomes = await loadOutcomes(slo, whatIf, review, context)
   const [{ supposition }] = outcomes
-  const status = await withPending(outcomes[0].status, context)
+  const status = await assessWithPending(outcomes[0].status, context)
   const { spent, budget, met, incidents } = status
   const balance = aboutBalance(spent, budget)
   const objective = unsavedObjectiveText(status, (whatIf.period ?? review.subject.window) !== undefined)

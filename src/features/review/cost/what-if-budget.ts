@@ -14,7 +14,7 @@ import { statusWithIncidents } from '../../slo/cost.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
-import { withPending } from '../../slo/pending/load.ts'
+import { assessWithPending } from '../../slo/pending/load.ts'
 import { loadStatusOver, withVerdict, worstFirst } from '../../slo/remaining.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
@@ -78,7 +78,7 @@ export const closingText = ([{ status, saved }, ...others]: Outcomes, { asksSavi
 export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review, context: Context): Promise<Reply> {
   const outcomes = await loadOutcomes(slo, whatIf, review, context)
   const [{ supposition, status: supposed }] = outcomes
-  const status = await withPending(supposed, context, {
+  const status = await assessWithPending(supposed, context, {
     real: [...supposition.real.incidents, ...supposition.happened],
   })
   const assumed = supposedText(supposition, review.clock, review.subject.isHeard)

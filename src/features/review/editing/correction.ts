@@ -20,6 +20,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { applyIncidentChange, clockText, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
+import { isUnlogged } from '../../slo/ledger.ts'
 import { impact, when } from '../../slo/options.ts'
 import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
 import { phaseText } from '../record/changes.ts'
@@ -65,7 +66,7 @@ export function incidentChange(values: NewValues, incident: Incident, clock: Clo
   const parsed = { ...readCorrection(values.when ?? '', clock), ...readNewLength(values.length ?? '', clock) }
   const start = read('start', startsAt)
   // An unlogged incident that seems to have run for days was reported late, so its end is read on the day it began.
-  const isForgotten = incident.number === 0 && now - startsAt > 2 * DAY_MS
+  const isForgotten = isUnlogged(incident) && now - startsAt > 2 * DAY_MS
   const keepsEnd = start && clocked && endsAt !== null && Object.keys(parsed).length === 0
   const end =
     read('end', endsAt ?? (isForgotten ? startsAt + DAY_MS / 2 : now)) ?? (keepsEnd ? utcText(endsAt) : undefined)

@@ -2,6 +2,7 @@ import { compact, type Receipt, type Span } from '../../../declarations/reply.ts
 import { capitalized, listText } from '../../../format/text.ts'
 import { incidentWords, isFullOutage, tookText } from '../../slo/incident.ts'
 import { timeText } from '../../slo/incident-time.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import { detectionText, differenceText, type IncidentPair, pairedIncidents, phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
@@ -79,7 +80,7 @@ function correctedText(old: ReviewedIncident, next: ReviewedIncident, { after, i
   const difference = differenceText(old, next, after.clock)
   if (!difference) return ''
   const isOneOfSeveral = after.incidents.length > 1
-  const needsNaming = next.number > 0 ? isDetour : isOneOfSeveral && !hasSeveralServices(after)
+  const needsNaming = isLogged(next) ? isDetour : isOneOfSeveral && !hasSeveralServices(after)
   const hasEnded = old.endsAt === null && next.endsAt !== null
   if (needsNaming) return sentences(labelledText(verbFor(old, next), [next], after), !hasEnded && difference)
   const tag = tagText([next], after)

@@ -23,6 +23,7 @@ import {
   note,
   phaseList,
   sloName,
+  WHOLE_LEDGER,
   when,
   wholeWhen,
   window,
@@ -41,7 +42,7 @@ import {
   unloggedIncidents,
 } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
-import { leftOutText, loggableParts, logIncident } from './log-subcommand.ts'
+import { leftOutText, loggableParts, logIncidents } from './log-incidents.ts'
 
 export const PHASES = optional(when, 'In place of when, one incident in phases: "19:02-23:20; 23:20-00:16 50%"')
 
@@ -55,6 +56,7 @@ const VALUES = {
 
 const OPTIONS = { ...VALUES, phases: optional(phaseList, PHASES.about), ...fieldOptions(INCIDENT_FIELDS) }
 
+/** Logs the times that it's given on a saved SLO. `logSubcommand` adds what the thread knows. */
 const log = subcommand({
   about: 'Log an incident',
   changes: true,
@@ -64,7 +66,7 @@ const log = subcommand({
   example: '/slo log checkout 14:02-14:49 30% database failover',
   async run(values, context): Promise<Reply> {
     try {
-      return await logIncident(defined(values), context)
+      return await logIncidents(defined(values), context)
     } catch (error) {
       if (!(error instanceof Refusal) || error.code !== 'which-slo') throw error
       // The whole thread sees these buttons, and two people may press the same one.
@@ -92,7 +94,7 @@ const once = subcommand({
     joins: optional(yesOrNo, "Whether it belongs to the thread's review"),
     ...OPTIONS,
   },
-  run: (values, context) => logIncident(defined(values), context),
+  run: (values, context) => logIncidents(defined(values), context),
 })
 
 /** Checks that there's an SLO to log on. If the review names a service, it must be that service's SLO. */
@@ -123,7 +125,7 @@ export const logFirst = subcommand({
     const saved = (await hasSlo(context))
       ? undefined
       : await set.call(defined({ name, target, window, traffic }), context)
-    const logged = await once.call({ ...values, name, when, after: '0' }, context)
+    const logged = await once.call({ ...values, name, when, after: WHOLE_LEDGER }, context)
     if (!saved) return logged
     // Undo removes the SLO and with it the thread's target, so it also gives that target back to the thread.
     const retell = sloCall('tell', { when: values.when, share: values.share, target, window })
@@ -166,10 +168,10 @@ async function logOnStatedSlos(review: Review, values: Raw, context: Context): P
     }
   }
   if (saved.length === 0) return undefined
-  return withSavedSlos(await once.call({ ...values, after: '0' }, context), saved, context)
+  return withSavedSlos(await once.call({ ...values, after: WHOLE_LEDGER }, context), saved, context)
 }
 
-/** Handles the "Log it" button under a question from the bot. It saves an SLO first if there's none. */
+/** Implements `slo once`, which the buttons that log call. It saves an SLO first if there's none. */
 export const logOnce: typeof once = {
   ...once,
   async call(raw, context) {
@@ -192,8 +194,8 @@ function firstSloCall(values: Raw, { thread }: Context): { readonly call: Call; 
 }
 
 /**
- * If the thread has an outage and no SLO to log it on, saves the SLO that the thread has stated and logs the outage. Throws a Refusal
- * that asks for what the thread hasn't stated.
+ * Handles logging before an SLO is saved: saves the one that the thread has stated, and logs the thread's outage on it.
+ * Throws a Refusal that asks for a missing name or target. Undefined if there's an SLO already, or no outage.
  */
 async function logOnFirstSlo(given: Raw, context: Context): Promise<Reply | undefined> {
   const { subject, service } = context.thread
@@ -215,7 +217,7 @@ const noSlo = (review: Review, context: Context): Refusal =>
   new Refusal('no-slo', leftOutText(review, context), SET_EXAMPLE)
 
 /** Implements /slo log. Without a time, it logs the thread's unlogged outages. */
-export const logOutage: typeof log = {
+export const logSubcommand: typeof log = {
   ...log,
   about: "Log an incident. Without a time, the outage of this thread's review",
   traits: {
@@ -272,8 +274,8 @@ export const logReview = subcommand({
     const reply =
       onStated ??
       (await (isSeveral
-        ? once.call({ after: '0' }, reviewContext)
-        : logOnce.call({ ...raw, after: '0' }, reviewContext)))
+        ? once.call({ after: WHOLE_LEDGER }, reviewContext)
+        : logOnce.call({ ...raw, after: WHOLE_LEDGER }, reviewContext)))
     const { changed } = reply
     // The card counted this outage before it was logged, so logging it isn't a major change.
     return changed ? { ...reply, changed: { ...changed, what: `logged as ${changed.what}`, isMajor: false } } : reply

@@ -16,7 +16,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { type LoggedIncident, ledgerChange, undoCallFor } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { incidentLength } from '../../slo/ledger.ts'
+import { incidentLength, isLogged } from '../../slo/ledger.ts'
 import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
 import { changesBetween, differenceText, lineTitle, pairedIncidents, questionAbout } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
@@ -59,6 +59,7 @@ interface Extras extends Pick<Receipt, 'lead'> {
   readonly oldObjective?: Pick<Review, 'service' | 'target'>
 }
 
+/** Saves edits to a review, and replies with what changed, the budget if that changed too, and Undo. */
 export async function editReply(
   review: Review,
   edits: readonly Edit[],
@@ -66,14 +67,14 @@ export async function editReply(
   extras: Extras = {},
 ): Promise<Reply> {
   const saved = await saveEdits(review, edits, context, extras.check)
-  const figures = await figuresAfter(saved, edits, extras, context)
+  const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
   const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
   const next = extras.instead ?? moveLinesChoice(saved)
   return next ? withParts(reply, ranked('first', context.button(next.label, next.call))) : reply
 }
 
-/** Attaches a receipt to the reply. The text is rendered from the receipts once all calls of the message have run. */
+/** Attaches a receipt: the review before and after a write. It's put into words once all calls of the message have run. */
 export function withReceipt(
   { reply, balances }: ReplyWithBalances,
   { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
@@ -85,13 +86,17 @@ export function withReceipt(
   return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: compact([remark]) }] }
 }
 
+/** After an incident's times were corrected, offers to move the timeline's lines too, unless the edits have touched those. */
 function moveLinesChoice({ before, review: { incidents }, lines }: SavedReview): Choice | undefined {
   if (incidents.length !== before.incidents.length || lines.some(({ kind }) => kind === 'timeline')) return undefined
   const [move] = before.incidents.flatMap((old, nth) => linesLeftBehind(old, incidents[nth] ?? old, before) ?? [])
   return move && { ...move, label: `${move.label} too` }
 }
 
-/** Lists the incidents that the edits named but didn't change. After a join, that's an incident that already covered the others. */
+/**
+ * Lists the incidents that the edits named but didn't change, so that the reply can still show them. After a join,
+ * that's an incident that already covered the others.
+ */
 function unchangedIncidents(
   edits: readonly Edit[],
   { review, changes, incidents }: SavedReview,
@@ -106,14 +111,14 @@ function unchangedIncidents(
 const changesBudget = ({ before, review, changes }: SavedReview): boolean =>
   changes.some(({ spends }) => spends) || before.slo?.key !== review.slo?.key || before.target !== review.target
 
-/** Shows the budget only if the edits changed it. The JSON answer has the budget either way. */
-async function figuresAfter(
+/** Builds the reply to saved edits, and hides its budget if they didn't affect that. The JSON answer has the budget either way. */
+async function replyToSavedEdits(
   saved: SavedReview,
   edits: readonly Edit[],
   extras: Extras,
   context: Context,
 ): Promise<ReplyWithBalances> {
-  const figures = await allFigures(saved, edits, extras, context)
+  const figures = await replyWithBudgets(saved, edits, extras, context)
   if (extras.lead || extras.oldObjective || changesBudget(saved)) return figures
   const undo = figures.reply.thread?.undo
   return withoutBudget({ ...figures.reply, blocks: buttons([undo && context.button('Undo', undo)]) })
@@ -130,7 +135,8 @@ function affectedServices({ before, review }: SavedReview): string[] {
   })
 }
 
-async function allFigures(
+/** Builds the reply with the budgets that fit what was edited: several services, logged incidents, unlogged ones, or only lines. */
+async function replyWithBudgets(
   saved: SavedReview,
   edits: readonly Edit[],
   extras: Extras,
@@ -179,7 +185,7 @@ async function loggedFigures(
   }
 }
 
-/** Tells the SLO's channel of the logged incidents that have changed. */
+/** Words a notice of the changed logged incidents for each channel that owns their SLO. */
 function channelNotices({ before, incidents }: SavedReview): NonNullable<Reply['notices']> {
   return byService(before).flatMap(({ slo }) => {
     const all = incidents
@@ -255,17 +261,26 @@ export const linesGoingWith = ({ number }: Incident, review: Review): readonly R
 /** The bot asks before it reopens an incident that ended longer ago than this. */
 const LIVE_MS = 4 * 3_600_000
 
-/** Describes what the edits would remove or change. Returns undefined if they do nothing. */
+/** Stands for the length both before and after, so that it counts as neither doubled nor halved. */
+const SAME_LENGTH = 1
+
+/**
+ * Previews edits as a question, such as "Should I remove #3?". It also says whether they remove anything, and gives an
+ * incident's length and day before and after, by which the bot decides whether to ask. Undefined if they change
+ * nothing.
+ */
 export function describeEffect(before: Review, edits: readonly Edit[], call: Call): Effect | undefined {
   const after = applyEdits(before, edits)
   const { clock } = before
   const now = clock.now.epochMilliseconds
-  const name = ({ number }: Incident): string => (number > 0 ? `#${number}` : 'the outage')
+  const name = (incident: Incident): string => (isLogged(incident) ? `#${incident.number}` : 'the outage')
   const dropped = before.lines.filter(({ id }) => !after.lines.some((line) => line.id === id))
-  if (dropped.length > 0 && !edits.some(({ op }) => op === 'add-line')) {
+  const losesLines = dropped.length > 0 && !edits.some(({ op }) => op === 'add-line')
+  if (losesLines) {
     const named = listText(dropped.map((line) => `${lineTitle(line, clock)}, ${quoted(line.text)}`))
     return { question: `Should I drop ${named}?`, call, removes: true }
   }
+  // An untouched incident stays the same object, so this is the first that was changed or removed.
   const old = before.incidents.find((incident) => !after.incidents.includes(incident))
   const changes = changesBetween(before, after)
   if (!old) return changes.length > 0 ? { question: questionAbout(changes, 'the review'), call } : undefined
@@ -284,7 +299,7 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   // The length of a running incident isn't final, so it can't show how drastic the change is.
   const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
   const extent = (each: Incident) => ({
-    length: isLive ? 1 : incidentLength(each, now),
+    length: isLive ? SAME_LENGTH : incidentLength(each, now),
     day: dateText(each.startsAt, clock.zone),
   })
   return { question, call, before: extent(old), after: extent(next) }

@@ -13,7 +13,8 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { zone as zoneKind } from '../../../values/asker-zone.ts'
 import { BULLET } from '../../../values/review/labels.ts'
 import { meansRunning } from '../../../values/review/words.ts'
-import { readIncidents } from '../../slo/log-incident.ts'
+import { isUnlogged } from '../../slo/ledger.ts'
+import { readIncidents } from '../../slo/read-incidents.ts'
 import { addLine, applyEdits, changedSince, type Edit } from '../record/edits.ts'
 import {
   ACTION_FIELDS,
@@ -90,7 +91,7 @@ function incidentChanges(changed: ChangedFields, given: Review, context: Context
     const suffix = fieldSuffix(nth)
     const [emptied, ...others] = ['start', 'end'].filter((name) => changed.get(name + suffix) === '')
     const isEmptied = others.length > 0 || (incident.phases && changed.get(`phases${suffix}`) === '')
-    if (isEmptied && review.incidents.length > 1 && incident.number === 0)
+    if (isEmptied && review.incidents.length > 1 && isUnlogged(incident))
       return [{ op: 'drop-incident', id: incident.id }]
     if (emptied || isEmptied) {
       const message = `It needs its ${emptied ?? 'phases'}. To take the whole outage out, use /slo remove.`

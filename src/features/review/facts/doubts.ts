@@ -37,9 +37,9 @@ import {
   knownFactsText,
   slotQuestion,
 } from './facts-text.ts'
-import type { ToldOutage } from './plan.ts'
-import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
 import { UNKNOWN_TIME, withSlots } from './slots.ts'
+import type { ToldOutage } from './told-outage.ts'
+import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './told-outage.ts'
 
 const doubtFields = z.strictObject({
   slot: z.string(),

@@ -18,7 +18,7 @@ import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
 import { atRiskText } from '../../slo/pending/text.ts'
 import { assessmentOf, currentTrouble, decideDeploy } from '../../slo/pending/verdict.ts'
 import { worstFirst } from '../../slo/remaining.ts'
-import { uncoveredPart } from '../../slo/same-outage.ts'
+import { FULLY_COVERED, uncoveredPart } from '../../slo/same-outage.ts'
 import { guestCaveat, isVerdict } from '../channel/budgets.ts'
 import { figuresOf, loadCounted } from '../channel/counted.ts'
 import { isNamedAsIncident, missingSloParts, teamSloChoice } from '../channel/other-channels.ts'
@@ -32,10 +32,10 @@ import { threadReview } from '../record/load.ts'
 import { affectedService, byService, isRunning } from '../record/review.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
 import { type Copy, contextOf } from './copy.ts'
+import { type OutageArguments, planOutage } from './decode-outage.ts'
 import { updateLaterTalk } from './later-talk.ts'
 import { listCounted, listGuess, listUnread } from './list-heard.ts'
 import { findLoggable, type Loggable, logButtons, startToLoggable, withLogButtons } from './log-buttons.ts'
-import { type OutageArguments, planOutage } from './outage-edits.ts'
 import { isUntimedRetro } from './retro.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
@@ -59,7 +59,7 @@ async function withEarlierCounts(
     const known = review.incidents.filter(
       (each) => !slo || !review.slo || affectedService(review, each).slo?.key === slo.key,
     )
-    const part = incident && uncoveredPart(incident, known, clock, 1)
+    const part = incident && uncoveredPart(incident, known, clock, FULLY_COVERED)
     if (!incident) open.push(startToLoggable(startsAt, slo?.name, clock, percent))
     if (!part) continue
     const outages = figuresOf(part, clock).map((each) => (isShareOpen(part) ? each : { percent: 100, ...each }))

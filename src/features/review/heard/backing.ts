@@ -16,7 +16,7 @@ import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
-import { toldOutageOf } from '../facts/plan.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
 import { dateOf, placeSpells } from '../record/facts.ts'
 import type { Review } from '../record/review.ts'
 

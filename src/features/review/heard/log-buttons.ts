@@ -19,9 +19,10 @@ import { dateTimeText, lengthText } from '../../../values/time.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { channelToShareWith, loadSlos } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { haveSameCost } from '../../slo/phases.ts'
 import { isDismissedHere, isMember } from '../channel/rows.ts'
-import { toldOutageOf } from '../facts/plan.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
 import { loadReview } from '../record/load.ts'
@@ -32,7 +33,7 @@ import {
   type Review,
   type ReviewedIncident,
 } from '../record/review.ts'
-import { UNKNOWN_END } from './outage-edits.ts'
+import { UNKNOWN_END } from './decode-outage.ts'
 
 /** The smallest platform's limit for a button. */
 const LONGEST_LABEL = 75
@@ -78,10 +79,10 @@ export function findLoggable(review: Review, record = review): Loggable[] {
     return from === undefined ? [] : [startToLoggable(from, review.slo?.name, review.clock, facts.share?.percent)]
   return review.incidents.flatMap((incident) => {
     const old = record.incidents.find(({ id }) => id === incident.id)
-    if (old && incident.number > 0 && haveSameCost(old, incident)) return []
+    if (old && isLogged(incident) && haveSameCost(old, incident)) return []
     const found = toLoggable(incident, affectedService(review, incident).slo?.name, review.clock)
     const another = old ? 'no' : review.incidents[1] && 'yes'
-    return { ...found, raw: { ...found.raw, another }, isUpdate: incident.number > 0 }
+    return { ...found, raw: { ...found.raw, another }, isUpdate: isLogged(incident) }
   })
 }
 

@@ -14,10 +14,10 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
-import { isAlike } from '../../slo/log-incident.ts'
-import { yesOrNo } from '../../slo/options.ts'
+import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { overlap } from '../../slo/same-outage.ts'
 import { dropRecounted } from '../channel/counted.ts'
 import { listReview } from '../channel/remember.ts'
@@ -29,7 +29,6 @@ import { reviewHere } from '../imports/preview.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { affectedService, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
-import { logLabel, toLoggable } from './log-buttons.ts'
 import {
   asRunning,
   type Given,
@@ -38,7 +37,8 @@ import {
   parseGiven,
   planOutage,
   withFailed,
-} from './outage-edits.ts'
+} from './decode-outage.ts'
+import { logLabel, toLoggable } from './log-buttons.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
 export const SHARING = { sharing: optional(yesOrNo, "Whether the SLO's channel gets the review's lines") }
@@ -52,6 +52,7 @@ const OPTIONS = {
 }
 type Arguments = Args<typeof OPTIONS>
 
+/** Whether a button's values are over an hour old, and people have written in the thread since. */
 const isOutdated = async (until: number, context: Context): Promise<boolean> =>
   context.asker.now.epochMilliseconds - until > HOUR_MS && lastChange(await loadTalk(context)) > until
 
@@ -76,18 +77,22 @@ async function checkStillRunning({ incidents, isEndUnknown }: Given, until: numb
     throw new Refusal('changed-since', "That button says it's still down, but people have written since. Ask me again.")
 }
 
+/** Parses the outage that a button carries, and works out the edits that would save it. */
 async function plan(args: Arguments, context: Context): Promise<OutagePlan & { readonly given: Given }> {
   const given = withFailed(parseGiven(args.phases, await threadReview(context), true), args.failed)
   return { given, ...(await planOutage(given, args, context)) }
 }
 
 async function overwriteOf(args: Arguments, call: Call, context: Context): Promise<Overwrite | undefined> {
-  const { record, edits } = await plan(args, await withListedReview(args, context))
+  const { record, edits } = await plan(args, await withButtonsReview(args, context))
   return describeOverwrite(record, edits, call)
 }
 
-/** A reminder's button outlives its thread's memory, and that thread may have gone on to another incident. */
-async function withListedReview({ review }: Arguments, context: Context): Promise<Context> {
+/**
+ * Switches the context to the review that the button was made for. A reminder's button may be pressed after the thread
+ * has forgotten that review, or has gone on to another.
+ */
+async function withButtonsReview({ review }: Arguments, context: Context): Promise<Context> {
   if (!review || review === context.thread.subject?.review) return context
   const listed = (await loadChannelList(context)).find(
     (each) => each.review === review && hasReview(each) && !each.isElsewhere,
@@ -96,7 +101,11 @@ async function withListedReview({ review }: Arguments, context: Context): Promis
   return { ...context, thread: { ...context.thread, subject } }
 }
 
-/** @param isFresh somebody has just seen its values in the form */
+/**
+ * The first transaction of **Log**: saves the button's outage in the review, still unconfirmed. Returns the reply and
+ * the parsed outage.
+ * @param isFresh somebody has just seen its values in the form
+ */
 async function saveOutage(args: Arguments, isFresh: boolean, context: Context): Promise<[Reply, Given]> {
   await reviewHere(context)
   const { given, record, edits, oldObjective } = await plan(args, context)
@@ -115,7 +124,10 @@ interface Logging {
   readonly lines: Maybe<Call>
 }
 
-/** Logs an outage that has just been saved. The reply's Undo only takes back the logging, so the outage is then unconfirmed again. */
+/**
+ * The second transaction of **Log**: moves the saved outage to the ledger. Undo only takes back this step, which leaves
+ * the outage unconfirmed.
+ */
 export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Logging, asked: Context): Promise<Reply> {
   const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
   const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
@@ -127,11 +139,11 @@ export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Loggin
     return { ...withParts(saved, lack), nextCalls: compact([lines]) }
   }
   if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
-  // That call asks for the SLO, or says why this channel can't log on it.
+  // `log-review` asks for the SLO, or says why this channel can't log on it.
   if (!slo || !mayLog(slo, context.asker))
     return { ...saved, nextCalls: compact([lines, sloCall('log-review', { review: review.key.review })]) }
   const when = printOutages(incidents.flatMap(({ reported = [] }) => reported))
-  const logged = await logOnce.call({ name: slo.name, when, after: '0' }, context)
+  const logged = await logOnce.call({ name: slo.name, when, after: WHOLE_LEDGER }, context)
   const thread = { ...saved.thread, ...logged.thread }
   // Loading another thread's review of the same outage gives its lines to the logged incident.
   for (const { kind, incident, subject, isPartial, review: key } of await loadUnloggedOutages(context))
@@ -142,7 +154,8 @@ export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Loggin
   return { ...withParts(logged, caveat(notice)), thread, nextCalls: compact([lines]), saysWhoSees: Boolean(notice) }
 }
 
-export const logCounted = subcommand({
+/** Handles **Log**, and the form behind **Change**. */
+export const logOutage = subcommand({
   about: 'Log the outage that an answer has counted, with the lines of its thread',
   hidden: 'plumbing',
   changes: true,
@@ -155,10 +168,12 @@ export const logCounted = subcommand({
     overwriteOf(args, sloCall('log-outage', raw), context),
   async run({ was, more, ...args }, asked, { was: _was, more: _more, ...raw }): Promise<Reply> {
     await checkMember(asked)
-    const context = { ...(await withListedReview(args, asked)), mayReport: false }
-    if (was === undefined) await checkUpToDate(args, raw, context)
-    const [saved, given] = await saveOutage(args, was !== undefined, context)
+    const context = { ...(await withButtonsReview(args, asked)), mayReport: false }
+    const isFresh = was !== undefined
+    if (!isFresh) await checkUpToDate(args, raw, context)
+    const [saved, given] = await saveOutage(args, isFresh, context)
     const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, context)
+    // The form's values replace those that it opened with, so the old ones mustn't stay on the channel's list.
     if (was && !given.isEndUnknown) {
       const slo = findName(args.name ?? '', await loadSlos(context)) ?? review.slo
       await dropRecounted({ slo, incidents: parseGiven(was, review).incidents }, review.clock, context)

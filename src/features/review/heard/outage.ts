@@ -24,13 +24,20 @@ import { targetToPercent } from '../../slo/set.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { lengthLines, sentencesOf, standingLines } from '../cost/model-lines.ts'
 import { basisText } from '../facts/facts-text.ts'
-import { pendingFacts } from '../facts/plan.ts'
+import { pendingFacts } from '../facts/told-outage.ts'
 import { threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
 import { daysInThread, findUnbacked, findUnbackedCount, findUnbackedObjective } from './backing.ts'
 import { contextOf } from './copy.ts'
-import { type Given, OUTAGE_OPTIONS, type OutageArguments, parseGiven, planOutage, withFailed } from './outage-edits.ts'
+import {
+  type Given,
+  OUTAGE_OPTIONS,
+  type OutageArguments,
+  parseGiven,
+  planOutage,
+  withFailed,
+} from './decode-outage.ts'
 
 const AS_IF_RUNNING = "Its end isn't known, so that's the most that it can be, as if it were still down."
 

@@ -21,6 +21,7 @@ import { withFrontMatter } from '../../documents/front-matter.ts'
 import { loadDocument, VERSIONS } from '../../documents/stored.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { isLoggableTime } from '../../slo/incident-time.ts'
+import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { logFirst, logOnce } from '../editing/log-review.ts'
 import { hasOwnReview } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
@@ -112,7 +113,9 @@ export const logDocument = subcommand({
     // The thread may be about another incident.
     const apart = { ...context, thread: {}, subjectWrite: () => undefined }
     const values = defined({ ...given, severity: read.severity?.text, lead: read.lead?.text })
-    const reply = await (given.target ? logFirst.call(values, apart) : logOnce.call({ ...values, after: '0' }, apart))
+    const reply = await (given.target
+      ? logFirst.call(values, apart)
+      : logOnce.call({ ...values, after: WHOLE_LEDGER }, apart))
     const review = await loadReview(reply.thread?.subject ?? NO_SUBJECT, apart)
     const lines = read.lines.filter(({ kind }) => kind !== 'title')
     const postmortem = { ...read, kept: version, lines: [{ kind: 'title' as const, text: row.title }, ...lines] }

@@ -17,7 +17,8 @@ import type { Stretch } from '../../../values/timeline/roles.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { loadSlos, mayLog, sloMeant } from '../../slo/command-context.ts'
-import { onToldDay } from '../facts/plan.ts'
+import { isUnlogged } from '../../slo/ledger.ts'
+import { onToldDay } from '../facts/told-outage.ts'
 import { findReview, type Which } from '../record/find.ts'
 import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import { NOTE_EXAMPLE } from '../record/options.ts'
@@ -66,7 +67,7 @@ async function reviewFor(timeline: Timeline, current: Review, pasted: string, co
   if (
     current.incidents.some(
       (incident) =>
-        (incident.number === 0 && !incident.clocked) || lines.some(({ at }) => distanceTo(incident, at) < DAY_MS),
+        (isUnlogged(incident) && !incident.clocked) || lines.some(({ at }) => distanceTo(incident, at) < DAY_MS),
     )
   )
     return current

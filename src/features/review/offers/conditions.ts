@@ -31,7 +31,7 @@ import {
 import { conditionText } from '../../slo/condition.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
-import { isAlike } from '../../slo/log-incident.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { withBasis } from '../facts/doubts.ts'

@@ -20,7 +20,7 @@ import { outagesInWords } from '../../slo/calls.ts'
 import { sloMeant } from '../../slo/command-context.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
-import { incidentLength } from '../../slo/ledger.ts'
+import { incidentLength, isLogged } from '../../slo/ledger.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
@@ -151,7 +151,7 @@ const hasOtherOutages = ({ outages, review }: Supposed): boolean =>
 
 /** If the what-if changes a logged incident, returns that incident's number and the version that counts instead. */
 const changedLogged = ({ incident, next }: Supposed) =>
-  incident && incident.number > 0 && next !== incident ? { number: incident.number, instead: next } : undefined
+  incident && isLogged(incident) && next !== incident ? { number: incident.number, instead: next } : undefined
 
 async function budgetReply(supposed: Supposed, context: Context): Promise<Reply> {
   const { args, review, incident, imagined, next, added, outages } = supposed

@@ -17,7 +17,7 @@ import { localOf } from '../../../values/time.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { incidentLength, meanShare } from '../../slo/ledger.ts'
+import { incidentLength, isUnlogged, meanShare } from '../../slo/ledger.ts'
 import { barePhase, haveSamePhases, retimePhases, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
@@ -234,7 +234,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
   const [old, next] = [splitIntoPhases(before), splitIntoPhases(after)]
   const work = before.planned === after.planned ? '' : after.planned ? 'Unplanned → planned.' : 'Planned → unplanned.'
   if (haveSamePhases(before, after))
-    return work || (isShareOpen(before) && !after.openShare && after.number === 0 ? 'Share unknown → 100%.' : '')
+    return work || (isShareOpen(before) && !after.openShare && isUnlogged(after) ? 'Share unknown → 100%.' : '')
   const by = after.startsAt - before.startsAt
   const isOnlyMoved = isDeepStrictEqual(retimePhases(old, (at) => at + by).map(barePhase), next.map(barePhase))
   const hasOnlyEnded = haveSamePhases(before, {

@@ -17,6 +17,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
+import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview, isAccountedFor, isOnSlo, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { remainderOf } from '../../slo/pending/verdict.ts'
@@ -113,7 +114,7 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
   if (isDismissed && !incident) return []
   const when = incident && printOutages(incidentToOutages(incident, { now: context.asker.now, zone }))
   const call = isElsewhere
-    ? sloCall('once', { name, when, failed: incident?.failed ?? undefined, after: '0' })
+    ? sloCall('once', { name, when, failed: incident?.failed ?? undefined, after: WHOLE_LEDGER })
     : sloCall('log-listed', { review })
   // One that has long had no end would be logged as still running.
   const log =

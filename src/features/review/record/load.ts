@@ -29,8 +29,8 @@ import { DAY_MS } from '../../../values/time.ts'
 import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import { isAlike } from '../../slo/log-incident.ts'
 import { findSubjectSlo } from '../../slo/pending/channel-list.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import {
   distanceTo,
@@ -112,7 +112,7 @@ async function readLogged(
   return [...named, ...linked.filter((row) => isNew(row) && slos.some((each) => isOn(each, row)))]
 }
 
-/** Removed ones too. */
+/** Reads the rows of a review's unlogged incidents, including removed ones. */
 export const readUnlogged = async (
   { reviews }: Store,
   key: ReviewKey,
@@ -240,7 +240,10 @@ function moveToTwin(key: ReviewKey, twin: IncidentKey, { hasOthers, told }: Subj
   })
 }
 
-/** An incident's channel may be about any service of the workspace, so another channel's SLO has to be named there. */
+/**
+ * Finds the review's SLO. A channel that was opened for an incident may be about any service, so there another
+ * channel's SLO only counts if it's named.
+ */
 async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): Promise<SloRow | undefined> {
   const slo = findSubjectSlo(subject, slos, placeOf(asker))
   if (!slo || slo.place === placeOf(asker) || (subject.slo ?? subject.service)) return slo
@@ -248,9 +251,13 @@ async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): P
   return asker.incidentChannel || (beginsAsIncident(name) && !namesWhole(name, slo.name)) ? undefined : slo
 }
 
-/** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
+/**
+ * Loads the review that a thread's subject points to, with its incidents, lines, SLO and time zone. It may also write:
+ * if its outage has been logged elsewhere, the lines move to that incident.
+ */
 export async function loadReview(given: Subject, context: Context): Promise<Review> {
   const { asker, thread, heardReview } = context
+  // While a question about people's talk is answered, a copy with what they said stands in for the stored review.
   if (heardReview && heardReview.key.review === given.review) return heardReview
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
@@ -259,6 +266,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   const source = { key, slo, subject: given, clock, isReport: context.mayReport && isOfThread }
   const rows = await withStore(context, (store) => readRows(store, source, slos))
   const subject = updatedSubject(rows, source)
+  // `updatedSubject` appends any logged incident that has turned out to be this review's outage.
   const twin = subject.incidents[given.incidents.length]
   if (slo && twin) await moveToTwin(key, { place: slo.place, number: twin }, subject, context)
   const record = readableRecord(rows, source, asker)

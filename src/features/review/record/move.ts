@@ -10,7 +10,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
 import type { LoggedIncident } from '../../slo/edit.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
-import { isAlike } from '../../slo/log-incident.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { readRows } from './load.ts'
 import { affectedService, hasSeveralServices, loggedIncidents, type Review } from './review.ts'
 
@@ -40,7 +40,7 @@ export interface LoggingResult {
 }
 
 /** Finds the same incident in the ledger, if somebody has logged it already. Two running incidents with the same share are the same. */
-async function findSame(
+async function findLoggedDuplicate(
   { slo, incident }: LedgerEntry,
   { after, zone }: Plan,
   taken: readonly LedgerEntry[],
@@ -73,7 +73,7 @@ async function assignIncidentNumbers(
   const [logged, added]: [LedgerEntry[], IncidentRow[]] = [[], []]
   for (const entry of plan.entries) {
     const { workspace, place } = entry.slo
-    const same = await findSame(entry, plan, logged, asker.now.epochMilliseconds, store)
+    const same = await findLoggedDuplicate(entry, plan, logged, asker.now.epochMilliseconds, store)
     const number = (last.get(place) ?? 0) + 1 + added.filter((row) => row.place === place).length
     const row = { ...entry.incident, workspace, place, number, ...auditColumns(asker), ...FIRST_REVISION }
     if (!same) added.push(row)

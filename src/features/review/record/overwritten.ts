@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { detailsOf, type ReviewLine } from '../../../store/schema.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import type { ReviewedIncident, Snapshot } from './review.ts'
 
@@ -39,7 +40,7 @@ export function overwrittenValues(before: Snapshot, after: Snapshot | undefined)
   const incidents = before.incidents.flatMap((old) => {
     const next = successor(old)
     // Each review of a thread counts its unlogged incidents from the same id.
-    const which = old.number > 0 ? old.number : [before.subject.round, old.id]
+    const which = isLogged(old) ? old.number : [before.subject.round, old.id]
     return replacedFields(incidentValues(old), next && incidentValues(next)).map((value) => [which, value])
   })
   const removed = before.incidents.filter((old) => !successor(old))

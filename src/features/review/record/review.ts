@@ -10,6 +10,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
 import { nameKey } from '../../../values/slo-names.ts'
+import { isLogged, isUnlogged } from '../../slo/ledger.ts'
 
 export type {
   Review,
@@ -26,11 +27,11 @@ export const hasOutage = (subject: Subject | undefined): boolean =>
   !!subject && subject.incidents.length + subject.told.length > 0
 
 export const loggedIncidents = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
-  incidents.filter(({ number }) => number > 0)
+  incidents.filter(isLogged)
 
 /** Returns the unlogged incidents in the order in which they were added. Their ids count down from -1. */
 export const unloggedIncidents = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
-  incidents.filter(({ number }) => number === 0).sort((a, b) => b.id - a.id)
+  incidents.filter(isUnlogged).sort((a, b) => b.id - a.id)
 
 type Services = Pick<Review, 'slo' | 'service' | 'target' | 'incidents'>
 

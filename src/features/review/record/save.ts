@@ -22,8 +22,8 @@ import {
 import { channelToShareWith, loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
 import { auditColumns, INCIDENT_COLUMNS, nextRevisionColumns } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
-import { isAlike } from '../../slo/log-incident.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { changesBetween, type ReviewChange } from './changes.ts'
 import { applyEdits, type Edit, type LineDraft, newLine } from './edits.ts'
 import {
@@ -63,6 +63,9 @@ export interface SavedReview {
 export const sharesLinesWith = async ({ slo, key, incidents }: Review, asker: Asker): Promise<string | undefined> =>
   slo && incidents.some(({ linesFrom }) => linesFrom === key.place) ? channelToShareWith(slo, asker) : undefined
 
+/** A new line has a negative id until it's stored. */
+const isNewLine = ({ id }: ReviewLine): boolean => id < 0
+
 // Of n people who save at once, one wins each round. Without a queue that's n² / 2 rounds, and the last ones time out.
 const inTurn = createQueue()
 
@@ -82,6 +85,7 @@ export async function saveEdits(
   const { before, after, written, unlogged, newestId } = await withStore(context, async (store) => {
     await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
     return inTurn(asker.workspace, async () => {
+      // The commit fails if somebody else has written since these reads, and then we start again.
       for (;;) {
         const lastId = await store.reviews.lastId(asker.workspace)
         const rows = await readRows(store, review, slos)
@@ -119,7 +123,7 @@ export async function saveEdits(
     before,
     // A line that somebody else has added since would be named in this receipt too.
     review: { ...loaded, lines: loaded.lines.filter(({ id }) => id <= newestId) },
-    changes: changesBetween(before, { ...after, lines: [...after.lines.filter(({ id }) => id > 0), ...added] }),
+    changes: changesBetween(before, { ...after, lines: [...after.lines.filter((line) => !isNewLine(line)), ...added] }),
     incidents: written.incidents,
     unlogged,
     lines: [...written.added, ...written.lines].filter((line) => mayRead(audienceOf(asker), line)),
@@ -138,7 +142,7 @@ function withoutRepeats(edits: readonly Edit[], seen: Review, stored: Review): r
   return edits.filter((edit) => edit.op !== 'add-incident' || !isRepeat(edit.incident))
 }
 
-/** Throws a Refusal for corrected times that a what-if may have and a real incident can't, such as those in the future. */
+/** Throws a Refusal if edits give an incident impossible times, such as in the future. `applyEdits` allows those, for what-ifs. */
 export function checkTimes(before: Review, { incidents, clock }: Review): void {
   for (const incident of incidents) {
     const old = before.incidents.find(({ id }) => id === incident.id)
@@ -185,7 +189,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): UnloggedIncid
   return all
 }
 
-/** The rows for the title, the zone, the facts and the times of detection as they should be after the edits. */
+/** A review's title, zone, facts and times of detection are stored as lines. Returns those rows as they should be after the edits. */
 function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review): ReviewLine[] {
   const rowFor = (old: ReviewLine | undefined, draft: LineDraft): ReviewLine => {
     const next = old && { ...old, ...draft }
@@ -248,7 +252,8 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
   })
   // A line that was undone can't come back, so its number is free again.
   const numbered = rows.lines.filter(({ removed, history }) => !removed || history !== '[]')
-  for (const line of wanted.filter(({ id }) => id < 0)) {
+  // Each new line gets the next number of its kind, and is filed under a logged incident if there is one.
+  for (const line of wanted.filter(isNewLine)) {
     const incident = line.happenedAt === null ? logged[0] : nearestIncident(logged, line.happenedAt)
     const { slo } = affectedService(after, incident)
     numbered.push({
@@ -261,5 +266,5 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
       setBy: line.setBy || asker.person,
     })
   }
-  return { lines, added: numbered.filter(({ id }) => id < 0) }
+  return { lines, added: numbered.filter(isNewLine) }
 }

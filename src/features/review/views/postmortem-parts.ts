@@ -28,13 +28,13 @@ import { bareAmountText } from '../../slo/amounts.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { extentText, failedEventsText, isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { incidentLength } from '../../slo/ledger.ts'
+import { incidentLength, isSavedSlo } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
 import { costItems } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
 import { isDayAssumed } from '../facts/facts-text.ts'
-import { toldOutageOf } from '../facts/plan.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { isGuessed, namedLines } from '../record/findings.ts'
@@ -175,7 +175,7 @@ export function costSection({ review, costs }: Postmortem): Block[] {
   }
   const goesByTime = known.every(({ traffic, slo }) => !traffic && !slo.indicator)
   // Other incidents may have spent the budget of a target that isn't saved, so its balance is unknown.
-  const items = costItems(costs, 'SLO', ({ slo }) => slo.key !== '')
+  const items = costItems(costs, 'SLO', ({ slo }) => isSavedSlo(slo))
   const phases = sortedPhases(review.incidents)
   // One full outage costs its length, so a table would only say that twice.
   if (goesByTime && phases.length === 1 && phases.every(isFullOutage)) return section('Cost', bullets(items))

@@ -36,7 +36,7 @@ import { asStored, budgetToday, type Costs, costAnswers, costFields, costsOfRevi
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { knownFactsText, slotQuestion } from '../facts/facts-text.ts'
-import { pendingFacts, toldOutageOf } from '../facts/plan.ts'
+import { pendingFacts, toldOutageOf } from '../facts/told-outage.ts'
 import { measureSubcommand } from '../questions/measure.ts'
 import { missingSlots } from '../record/facts.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'

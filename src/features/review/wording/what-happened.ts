@@ -5,7 +5,7 @@ import { listText } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { incidentLength } from '../../slo/ledger.ts'
+import { incidentLength, isLogged, isUnlogged } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
 import {
   affectedService,
@@ -73,7 +73,7 @@ export const isUndated = ({ subject }: Review): boolean =>
 /** Whether somebody has said that it was down, or that everything failed. */
 const wasCalledDown = ({ facts, incidents }: Review): boolean =>
   // A command counts a full outage without anybody saying so.
-  facts?.every(({ share }) => share?.percent === 100) ?? incidents.every(({ number }) => number === 0)
+  facts?.every(({ share }) => share?.percent === 100) ?? incidents.every(isUnlogged)
 
 /**
  * Whether the review has an impact line, a count of failed events or an open share. Each may mean that the service wasn't down at
@@ -110,7 +110,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   const describeEffect = (incident: Incident, opensSentence = false): string =>
     effectText(incident, serviceNamesText(review), incident.endsAt === null ? 'running' : 'over', down, opensSentence)
   const dayToName = (incident: Incident): string | undefined => {
-    const hasDay = incident.endsAt !== null && (incident.number > 0 || incident.clocked || !isUndated(review))
+    const hasDay = incident.endsAt !== null && (isLogged(incident) || incident.clocked || !isUndated(review))
     const day = longDate(incident.startsAt, zone)
     return hasDay && day !== knownDay ? day : undefined
   }

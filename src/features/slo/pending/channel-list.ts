@@ -13,7 +13,7 @@ import { findName, placeOf, readable } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, OPEN, placeKey, usualSlos, withStore } from '../command-context.ts'
 import { incidentsOfOutages } from '../incident-time.ts'
-import { isAlike } from '../log-incident.ts'
+import { isAlike } from '../read-incidents.ts'
 import { hasReview, isAccountedFor, isOnSlo, type Listing, type UnloggedOutage } from './impact.ts'
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */

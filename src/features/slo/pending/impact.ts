@@ -8,7 +8,7 @@ import type { Period } from '../../../values/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { incidentText } from '../incident.ts'
 import { dayText } from '../incident-time.ts'
-import { exclusiveEnd } from '../ledger.ts'
+import { exclusiveEnd, isLogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { isSameDay, overlap } from '../same-outage.ts'
 
@@ -48,7 +48,7 @@ export function isAccountedFor(impact: PendingImpact, others: readonly Incident[
   const { kind, incident, startsAt, during, besides = [] } = impact
   if (incident) return false
   return others.some((each) => {
-    const isLoggedSince = each.number > 0 && !besides.includes(each.startsAt)
+    const isLoggedSince = isLogged(each) && !besides.includes(each.startsAt)
     if (each.planned && kind === 'doubt') return false
     if (kind === 'unread') return isLoggedSince && Math.abs(each.startsAt - startsAt) < DAY_MS
     if (during && each.clocked)

@@ -5,7 +5,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { BudgetStatus } from '../ledger.ts'
 import { sortedPhases, splitIntoPhases } from '../phases.ts'
-import { isSameDay, overlap, uncoveredPart } from '../same-outage.ts'
+import { FULLY_COVERED, isSameDay, overlap, uncoveredPart } from '../same-outage.ts'
 import { loadChannelList } from './channel-list.ts'
 import { hasReview, type PendingImpact, type UnloggedOutage } from './impact.ts'
 import { type AssessOptions, assessBudget } from './verdict.ts'
@@ -20,20 +20,22 @@ export function withoutRecounted(old: Incident, counted: readonly Incident[], cl
       each.clocked && phase.clocked ? overlap(each, phase) : isSameDay(each.startsAt, phase.startsAt, clock),
     )
   const replaced = splitIntoPhases(old).filter(isRecounted)
-  return replaced[0] ? (old.phases ? uncoveredPart(old, replaced, clock, 1) : undefined) : old
+  return replaced[0] ? (old.phases ? uncoveredPart(old, replaced, clock, FULLY_COVERED) : undefined) : old
 }
 
 /**
- * All that isn't logged and that the asker may see, of their own thread and of others.
+ * Loads all that may have spent budget but isn't logged, from the asker's thread and the channel's list, as far as they
+ * may see it.
  * @param isOfLedger the budget only has logged incidents, so the thread's own review is pending too
  */
 export async function loadPendingImpacts(context: Context, isOfLedger = true): Promise<PendingImpact[]> {
   const { asker, thread, commands, heardReview, isInWords } = context
   const inThread = (await commands.find((each) => each.findPending)?.findPending?.(context, isOfLedger)) ?? []
   const listed = (await loadChannelList(context)).flatMap((each): UnloggedOutage | [] => {
-    if (!isOfLedger && hasReview(each) && each.key === thread.subject?.review) return []
+    const isAlreadyInBudget = !isOfLedger && hasReview(each) && each.key === thread.subject?.review
+    if (isAlreadyInBudget) return []
     if (each.thread !== asker.conversation?.id) return each
-    // The thread knows these better than its rows do.
+    // The remaining rows are about this thread. Drop whatever this turn has a fresher version of.
     const isOfThread = each.kind === 'correction' || each.kind === 'doubt' || (each.kind === 'report' && !isOfLedger)
     if (isInWords && thread.subject && isOfThread) return []
     if (each.kind === 'talk' && context.talkDoubt !== undefined) return []
@@ -44,7 +46,7 @@ export async function loadPendingImpacts(context: Context, isOfLedger = true): P
   return [...listed, ...inThread]
 }
 
-/** Gives a status its assessment. With `counts`, its figures become the likely ones. */
+/** Attaches the best, likely and worst case to a budget's status. With `counts`, its own figures become the likely ones. */
 export function assessed<T extends BudgetStatus>(
   status: T,
   pending: readonly PendingImpact[],
@@ -55,8 +57,11 @@ export function assessed<T extends BudgetStatus>(
   return { ...(counts ? assessment.likely : status), assessment } as T
 }
 
-/** The status for an answer to state. A sentence's figures count the unconfirmed outages, and a typed command's don't. */
-export async function withPending<T extends BudgetStatus>(
+/**
+ * Loads what is unconfirmed, and weighs a budget's status against it. The figures for a sentence or a button then count
+ * the unconfirmed outages, and a typed command's don't.
+ */
+export async function assessWithPending<T extends BudgetStatus>(
   status: T,
   context: Context,
   { real = [], isOfLedger = false }: Pick<AssessOptions, 'real'> & { readonly isOfLedger?: boolean } = {},

@@ -6,11 +6,11 @@ import { compare, mul, ratio, sign } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { atShare, isShareOpen, isUpperBound, mentionedShare, waitsInThread, withoutProposals } from '../assumptions.ts'
 import { inOrder } from '../cost.ts'
-import type { BudgetStatus, SloStatus } from '../ledger.ts'
+import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../ledger.ts'
 import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases, withPhases } from '../phases.ts'
-import { isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
+import { FULLY_COVERED, isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
 import { hasReview, isAccountedFor, isInPeriod, isListed, isOnSlo, type PendingImpact } from './impact.ts'
 
 /** What a verdict may depend on: a share that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
@@ -44,17 +44,21 @@ export interface AssessOptions {
   readonly isApart?: boolean | undefined
 }
 
-/** Prometheus wins for the time that it has data for. Only a correction can still say that this time wasn't planned. */
-function affects(impact: PendingImpact, { slo, period, measured }: SloStatus): boolean {
+/** Whether a pending impact could change this budget: it's unplanned, not dismissed, in the period, and not on another SLO. */
+function affectsBudget(impact: PendingImpact, { slo, period, measured }: SloStatus): boolean {
   const { startsAt, incident, during, replaces } = impact
   const time = { startsAt, endsAt: incident?.endsAt ?? during?.to ?? null }
   const isMeasured = measured?.blind.every(({ from, to }) => !overlap(time, { startsAt: from, endsAt: to }))
+  // Prometheus wins for the time that it has data for. Only a correction can still say that this time wasn't planned.
   if (incident?.planned || (isMeasured && !replaces)) return false
-  if (isListed(impact) && (impact.isDismissed || impact.isUnrelated || slo.key === '')) return false
+  if (isListed(impact) && (impact.isDismissed || impact.isUnrelated || !isSavedSlo(slo))) return false
   return (!impact.slo || isOnSlo(impact, slo)) && isInPeriod(impact, period)
 }
 
-/** An outage that was last seen running is over if a known incident of that time has ended since. */
+/**
+ * Returns an impact's incident. If that was last seen running, and an overlapping known incident has ended since, it
+ * gets that end.
+ */
 function withKnownEnd(
   { incident, seenAt = Infinity }: PendingImpact,
   known: readonly Incident[],
@@ -71,13 +75,16 @@ export function remainderOf(
   impact: PendingImpact,
   known: readonly Incident[],
   clock: Clock,
-  same = 1,
+  same = FULLY_COVERED,
 ): Incident | undefined {
   const told = withKnownEnd(impact, known)
   return told && uncoveredPart(told, known, clock, same)
 }
 
-/** Whether a report is only taken for one of the others. Without times of day, their day is all that says so. */
+/**
+ * Whether a report may repeat another incident, though its times can't prove that: "20 minutes on Monday" may be
+ * Monday's 14:00-14:30. It also may if its thread was joined to another incident on a guess (`isJoined`).
+ */
 function mayBeDuplicate(
   { isJoined, isApart, incident }: PendingImpact,
   others: readonly Incident[],
@@ -85,65 +92,75 @@ function mayBeDuplicate(
 ): boolean {
   if (isJoined) return true
   // The thread's own outage may be imagined. A real one was matched when it was reported.
-  const ofChannel = others.filter(({ number, proposed }) => number > 0 || proposed?.isOfChannel)
-  const isLike = (other: Incident) =>
+  const ofChannel = others.filter((each) => isLogged(each) || each.proposed?.isOfChannel)
+  const matchesByDayAlone = (other: Incident) =>
     incident && !(incident.clocked && other.clocked) && sameness(incident, other, clock)
-  return !isApart && ofChannel.some(isLike)
+  return !isApart && ofChannel.some(matchesByDayAlone)
 }
 
-/** Those with times of day come first, so that they win over a rough length. Among those, what people told wins over a count. */
+/**
+ * Ranks reports of one outage, and the highest counts. Times of day beat a rough length, and then people's words beat a
+ * model's count.
+ */
 const rankOf = ({ incident, kind }: PendingImpact): number => (incident?.clocked ?? -1) - (kind === 'counted' ? 0.5 : 0)
 
 /**
- * Cuts each impact down to the time that no incident before it has, and sorts it by how sure it is. `margins` are the few minutes that
- * another report of a known outage adds.
+ * Groups the pending impacts by how they count, so that no minute is spent twice. Only the first group is in the likely
+ * figure.
+ * - `counted`: outages, cut down to the time that no known incident covers
+ * - `duplicates`: outages that may repeat a known one
+ * - `uncounted`: doubts, corrections, and anything of unknown size
+ * - `margins`: the few minutes that another report of a known outage adds
  */
-function sortImpacts(status: SloStatus, pending: readonly PendingImpact[], { real = [], isApart }: AssessOptions) {
+function groupImpacts(status: SloStatus, pending: readonly PendingImpact[], { real = [], isApart }: AssessOptions) {
   const { clock, measured } = status
-  const sorted: Record<'counted' | 'duplicates' | 'uncounted' | 'margins', PendingImpact[]> = {
+  const groups: Record<'counted' | 'duplicates' | 'uncounted' | 'margins', PendingImpact[]> = {
     counted: [],
     duplicates: [],
     uncounted: [],
     margins: [],
   }
   const known = [...status.incidents, ...real]
-  const apart = new Set(known.filter(({ number }) => isApart && number === 0))
+  // The outages that somebody has called separate from all others.
+  const apart = new Set(isApart ? known.filter(isUnlogged) : [])
   // Adding an incident would drop what a what-if has supposed on top of the measurements.
   const isSupposed = measured && sign(measured.supposed) !== 0
-  function add(impact: PendingImpact, told: Incident): void {
+  /** Puts an impact into its group, or into none if known incidents cover it. `told` is its outage as reported. */
+  function addToGroup(impact: PendingImpact, told: Incident): void {
     // Even outages that somebody has told apart can't spend the same minutes twice.
     const rivals = known.filter((each) => (each.clocked && told.clocked) || !(impact.isApart || apart.has(each)))
-    const part = uncoveredPart(told, rivals, clock, 1)
+    const part = uncoveredPart(told, rivals, clock, FULLY_COVERED)
     const rest = { ...impact, incident: part && { ...part, proposed: { instead: [], isOfChannel: true } } }
     // The ledger settles a share for its own channel. Between any other two accounts, the larger one may be right.
-    const isRival = (each: Incident) => each.proposed?.isOfChannel || (isListed(impact) && impact.isElsewhere)
-    if (
-      told.clocked &&
-      !told.failed &&
-      !isShareOpen(told) &&
-      rivals.some((each) => isRival(each) && each.clocked && isWorseThan(told, each))
-    )
-      sorted.uncounted.push({ ...impact, incident: told, doubt: 'another account of that time has a smaller share' })
+    const mayBeUnderstated = (each: Incident) => each.proposed?.isOfChannel || (isListed(impact) && impact.isElsewhere)
+    const hasTimesAndShare = told.clocked && !told.failed && !isShareOpen(told)
+    const claimsLargerShare =
+      hasTimesAndShare && rivals.some((each) => mayBeUnderstated(each) && each.clocked && isWorseThan(told, each))
+    // As when 14:00-14:50 is reported, and 14:02-14:49 is known.
+    const addsOnlyMargin = (): boolean => !impact.open && part !== told && !uncoveredPart(told, rivals, clock)
+    const isOnlyForWorstCase = impact.doubt || !hasReview(impact) || isSupposed
+    if (claimsLargerShare)
+      groups.uncounted.push({ ...impact, incident: told, doubt: 'another account of that time has a smaller share' })
     else if (!rest.incident) {
-      // A report that waits for a yes mustn't hide an outage that stands without it.
+      // All of its time is covered. But a report that waits for a yes mustn't hide an outage that stands without it.
       const confirmed = known.filter((each) => !waitsInThread(each))
       if (impact.isPartial || (hasReview(impact) && uncoveredPart(told, confirmed, clock)))
-        sorted.uncounted.push(impact)
-    } else if (!impact.open && part !== told && !uncoveredPart(told, rivals, clock)) sorted.margins.push(rest)
-    else if (impact.doubt || !hasReview(impact) || isSupposed) sorted.uncounted.push({ ...impact, incident: told })
-    else if (mayBeDuplicate(impact, rivals, clock)) sorted.duplicates.push(rest)
+        groups.uncounted.push(impact)
+    } else if (addsOnlyMargin()) groups.margins.push(rest)
+    else if (isOnlyForWorstCase) groups.uncounted.push({ ...impact, incident: told })
+    else if (mayBeDuplicate(impact, rivals, clock)) groups.duplicates.push(rest)
     else {
       known.push(rest.incident)
       if (impact.isApart) apart.add(rest.incident)
-      sorted.counted.push(rest)
+      groups.counted.push(rest)
     }
   }
-  for (const impact of pending.filter((each) => affects(each, status)).sort((a, b) => rankOf(b) - rankOf(a))) {
+  for (const impact of pending.filter((each) => affectsBudget(each, status)).sort((a, b) => rankOf(b) - rankOf(a))) {
     const told = withKnownEnd(impact, known)
-    if (told && !impact.replaces) add(impact, told)
-    else if (!isAccountedFor(impact, known, clock)) sorted.uncounted.push(impact)
+    if (told && !impact.replaces) addToGroup(impact, told)
+    else if (!isAccountedFor(impact, known, clock)) groups.uncounted.push(impact)
   }
-  return sorted
+  return groups
 }
 
 const bySpent = (all: readonly SloStatus[]): SloStatus[] => all.toSorted((a, b) => compare(a.spent, b.spent))
@@ -153,8 +170,11 @@ export const withImpacts = (status: SloStatus, impacts: readonly PendingImpact[]
     ? withIncidents(status, inOrder([...status.incidents, ...compact(impacts.map((it) => it.incident))]))
     : status
 
-/** The status with one more impact, unless that would give budget back. */
-function atWorst(status: SloStatus, { incident, replaces = [], isApart }: PendingImpact): SloStatus {
+/**
+ * Applies a doubtful impact for the worst case, in place of any incident that it corrects or repeats. It's ignored if
+ * it would give budget back.
+ */
+function withImpactIfWorse(status: SloStatus, { incident, replaces = [], isApart }: PendingImpact): SloStatus {
   const isReplaced = (each: Incident): boolean =>
     replaces.includes(each.startsAt) || (!isApart && !!incident && haveSamePhases(each, incident))
   const replaced = status.incidents.find(isReplaced)
@@ -162,32 +182,38 @@ function atWorst(status: SloStatus, { incident, replaces = [], isApart }: Pendin
   return bySpent([status, withIncidents(status, inOrder(next))])[1] as SloStatus
 }
 
+/** Whether there's no limit to what an impact may have cost, because its end or a part of it is unknown. */
 const isUnbounded = ({ incident, isPartial }: PendingImpact): boolean => !incident?.endsAt || isPartial === true
 
-const atLeastShare = (status: SloStatus): SloStatus =>
+/** The status if each unknown share is as small as it may be: the one that the timeline mentions, or 0. */
+const atSmallestShare = (status: SloStatus): SloStatus =>
   isUpperBound(status) ? atShare(status, mentionedShare(status.incidents)?.percent ?? 0) : status
 
-/** Works out the range of what a budget may have left. It reads nothing but its arguments. */
+/** Works out the best, likely and worst case of a budget, given all that is pending, and why they differ. Pure. */
 export function assessBudget(
   logged: SloStatus,
   pending: readonly PendingImpact[],
   options: AssessOptions = {},
 ): Assessment {
-  const { counted, duplicates, uncounted, margins } = sortImpacts(logged, pending, options)
+  const { counted, duplicates, uncounted, margins } = groupImpacts(logged, pending, options)
   const likely = withImpacts(logged, counted)
   const confirmed = withoutProposals(logged)
   const all = [...counted, ...uncounted, ...duplicates, ...margins]
   const unbounded = all.filter(isUnbounded)
+  // A correction that waits for a yes may lower the cost, so the worst case starts from the costlier version.
   const higher = confirmed && compare(confirmed.spent, logged.spent) > 0 ? withImpacts(confirmed, counted) : likely
-  const worst = unbounded[0] ? undefined : uncounted.reduce(atWorst, withImpacts(higher, [...duplicates, ...margins]))
+  const worst = unbounded[0]
+    ? undefined
+    : uncounted.reduce(withImpactIfWorse, withImpacts(higher, [...duplicates, ...margins]))
+  // A reason that decides whether the SLO is met comes first.
   const reasons = compact<Reason>([
-    atLeastShare(likely).met !== likely.met && { kind: 'share' },
+    atSmallestShare(likely).met !== likely.met && { kind: 'share' },
     confirmed && confirmed.met !== logged.met && { kind: 'proposal' },
     ...new Set([...unbounded, ...(likely.met ? uncounted : []), ...all]),
     confirmed && { kind: 'proposal' },
     isUpperBound(logged) && { kind: 'share' },
   ])
-  const best = bySpent(compact([logged, confirmed]).map(atLeastShare))[0] as SloStatus
+  const best = bySpent(compact([logged, confirmed]).map(atSmallestShare))[0] as SloStatus
   // A few minutes more are only worth a word if they could matter.
   const mentioned = worst && hasEnough(worst) ? uncounted : [...uncounted, ...margins]
   return { logged, best, likely, worst, counted, duplicates, uncounted: mentioned, reasons }
@@ -196,19 +222,26 @@ export function assessBudget(
 /** A status that nobody has assessed, such as a plain sum's, only has its own assumptions to weigh. */
 export const assessmentOf = (status: Assessed): Assessment => status.assessment ?? assessBudget(status, [])
 
-/** True if even the worst case passes, false if even the best case fails, and undefined otherwise. */
+/**
+ * Whether a budget passes a test however the doubts end: true if even the worst case passes, false if even the best
+ * fails, and undefined if it depends.
+ */
 export function holdsEitherWay(
   { best, worst }: Assessment,
   test = ({ met }: SloStatus): boolean => met,
 ): boolean | undefined {
-  return test(best) && ((worst && test(worst)) || undefined)
+  if (!test(best)) return false
+  return worst && test(worst) ? true : undefined
 }
 
-/** @param minimum in percent of the budget. Without it, anything above 0 is enough. */
+/**
+ * Whether enough budget is left to deploy.
+ * @param minimum in percent of the budget. Without it, anything above 0 is enough.
+ */
 export const hasEnough = ({ left, budget, met }: SloStatus, minimum?: number): boolean =>
   met && (minimum === undefined ? sign(left) > 0 : compare(left, mul(budget, ratio(minimum, 100))) >= 0)
 
-/** Finds what's wrong right now, whatever the budget says. */
+/** Finds what's wrong right now, whatever the budget says: an unplanned incident that is running, or trouble that Prometheus shows. */
 export function currentTrouble(status: BudgetStatus): Trouble | undefined {
   if (status.incidents.some(({ endsAt, planned }) => endsAt === null && !planned))
     return { verb: 'is', what: 'still down' }
@@ -217,7 +250,11 @@ export function currentTrouble(status: BudgetStatus): Trouble | undefined {
 
 export type Decision = 'enough' | 'budget' | 'running' | 'unconfirmed'
 
-/** @param minimum the percentage of the budget that has to be left, even in the worst case */
+/**
+ * Decides whether one SLO allows a deploy (`enough`), or why not: trouble right now (`running`), too little left
+ * (`budget`), or an answer that depends on something `unconfirmed`.
+ * @param minimum the percentage of the budget that has to be left, even in the worst case
+ */
 export function decideDeploy(assessment: Assessment, minimum?: number): Decision {
   if (currentTrouble(assessment.logged)) return 'running'
   const isEnough = holdsEitherWay(assessment, (status) => hasEnough(status, minimum))

@@ -19,10 +19,12 @@ import { incidentText } from './incident.ts'
 import { checkTime, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
+const LENGTH_TOLERANCE_MS = 30_000
+
 /** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
 export function isAlike(a: Incident, b: Incident, zone: string): boolean {
   if (a.endsAt === null || b.endsAt === null) return a.endsAt === b.endsAt
-  if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= 30_000) return false
+  if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= LENGTH_TOLERANCE_MS) return false
   if (a.clocked && b.clocked) return a.startsAt === b.startsAt
   return localOf(a.startsAt, zone).toPlainDate().equals(localOf(b.startsAt, zone).toPlainDate())
 }
@@ -55,13 +57,13 @@ function checkPlannedApart([whole, part, more]: readonly Outage[]): void {
 }
 
 /**
- * Reads the incidents in an option's text. Throws a Refusal for any that can't have happened.
- * @param isOne whether the text lists the phases of one incident. `share` then applies only to phases without their
+ * Parses text such as "14:02-14:49 30%" into incidents. Throws a Refusal for any that can't have happened.
+ * @param listsPhases whether the text lists the phases of one incident. `share` then applies only to phases without their
  * own.
  */
 export function readIncidents(
   text: string,
-  isOne: boolean,
+  listsPhases: boolean,
   {
     share,
     planned,
@@ -70,15 +72,15 @@ export function readIncidents(
   clock: Clock,
 ): readonly ReportedIncident[] {
   const impact = share === undefined ? {} : readImpact(share, clock)
-  const outages = (isOne ? readParts(text, clock) : readOutages(text, clock)).map((outage): Outage => {
-    const shared = isOne ? { ...impact, ...outage } : { ...outage, ...impact }
+  const outages = (listsPhases ? readParts(text, clock) : readOutages(text, clock)).map((outage): Outage => {
+    const shared = listsPhases ? { ...impact, ...outage } : { ...outage, ...impact }
     const work = planned === undefined ? outage.planned : planned === 'yes' || undefined
     return omitUndefined({ ...shared, ...(!outage.continues && detailsOf(details)), planned: work })
   })
   const phases = outages.map((outage) => outageToIncident(outage, clock))
   for (const phase of phases) checkTime(phase, clock.now.epochMilliseconds)
   // This throws if the phases overlap, which `incidentsOfOutages` would silently read as several incidents.
-  if (isOne && outages[1]?.continues) withPhases(phases[0] as Incident, phases)
+  if (listsPhases && outages[1]?.continues) withPhases(phases[0] as Incident, phases)
   const incidents = incidentsOfOutages(outages, clock)
   if (details.failed && incidents.length > 1)
     throw badWhen('A count of failed events belongs to one incident. Tell me each outage with its own count.')

@@ -16,7 +16,8 @@ import { clockForTimes } from '../../slo/ask-zone.ts'
 import { mayLog, placeKey, sloMeant, writableSlo } from '../../slo/command-context.ts'
 import { combinedReply, ledgerChange, wholeNote } from '../../slo/edit.ts'
 import { incidentLength } from '../../slo/ledger.ts'
-import { isAlike, readIncidents } from '../../slo/log-incident.ts'
+import { WHOLE_LEDGER } from '../../slo/options.ts'
+import { isAlike, readIncidents } from '../../slo/read-incidents.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { loadReview } from '../record/load.ts'
 import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
@@ -48,6 +49,7 @@ export const loggableParts = (review: Review, { asker }: Context): SloTimes[] =>
     return service.slo && words && mayLog(service.slo, asker) ? { slo: service.slo, words } : []
   })
 
+/** Decides what to log on which SLO: the call's own times, or else the unlogged ones of a review with several services. */
 async function timesToLog(
   { name, when, phases }: Raw,
   review: Review | undefined,
@@ -61,6 +63,7 @@ async function timesToLog(
   return [{ slo, words: when ?? phases ?? all.find((part) => part.slo.name === slo.name)?.words ?? '' }]
 }
 
+/** Whether an incident that is being logged is this one of the review. If nobody gave its day, the same length is enough. */
 const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
   isAlike(logged, unlogged, zone) ||
   (!unlogged.reported?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
@@ -105,7 +108,8 @@ function belongToReview(review: Review | undefined, entries: readonly LedgerEntr
   return isItsSlo && (joins || isNear)
 }
 
-function subjectWith(logged: readonly LedgerEntry[], before: Subject, review: Review | undefined): Subject {
+/** Updates what the thread is about after logging: the incidents' numbers are added, and their outages leave `told`. */
+function subjectAfterLogging(logged: readonly LedgerEntry[], before: Subject, review: Review | undefined): Subject {
   const isSeveral = review && hasSeveralServices(review)
   const { name } = isSeveral ? affectedService(review) : (logged[0] as LedgerEntry).slo
   const firstServiceIncidents = review?.incidents.filter(({ service }) => !service) ?? []
@@ -135,8 +139,8 @@ export function leftOutText(review: Review | undefined, context: Context): strin
   return left[0] ? `I can't log ${names} without an SLO in this channel. Save one, and say “log it” again.` : ''
 }
 
-/** Logs the outages. It checks all of them before it stores the first. */
-export async function logIncident(values: Raw, context: Context): Promise<Reply> {
+/** Writes a call's outages to the ledger, and replies with the budgets, a receipt and Undo. It checks all before it stores any. */
+export async function logIncidents(values: Raw, context: Context): Promise<Reply> {
   const { subject: before = NO_SUBJECT } = context.thread
   const existingReview = hasOutage(before) || before.review ? await loadReview(before, context) : undefined
   const parts = await timesToLog(values, existingReview, context)
@@ -146,16 +150,17 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   const clock = await clockForTimes(parts.map(({ words }) => words).join(';'), sloCall('log', values), context)
   const entries = parts.flatMap((part) => ledgerEntries(part, values, existingReview, clock))
   const belongs = belongToReview(existingReview, entries, values.joins === 'yes')
-  // Somebody may have logged the thread's outage elsewhere in the meantime. An `after` of 0 checks the whole ledger for it.
+  // Somebody may have logged the thread's outage elsewhere in the meantime, so the whole ledger is checked for it.
   const wasTimed =
     before.told.some(({ from }) => from !== undefined) || entries.some(({ was }) => was && before.hasOthers)
-  const after = values.after === undefined ? (wasTimed ? 0 : undefined) : Number(values.after)
+  const after = values.after === undefined ? (wasTimed ? Number(WHOLE_LEDGER) : undefined) : Number(values.after)
   // A thread that has only calculated a budget has no stored review, so there are no rows to move.
   const review = belongs && before.review ? existingReview : undefined
   const subjectAfter = (logged: readonly LedgerEntry[]): Subject =>
-    belongs ? subjectWith(logged, before, existingReview) : before
+    belongs ? subjectAfterLogging(logged, before, existingReview) : before
   const moved = await addToLedger({ entries, after, zone: clock.zone, review, subjectAfter }, context)
 
+  // All is stored, and the rest builds the reply. If outages have left the review for the ledger, Undo moves them back.
   const subject = subjectAfter(moved.logged)
   const isMove = review && moved.added.length > 0 && moved.unlogged.length > 0
   const saved = isMove && {
@@ -177,16 +182,19 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
     reply: { ...reply, thread: { ...reply.thread, subject } },
     balances: new Map(changes.map(({ reply: { answer }, balance }) => [answer.name, balance])),
   }
+  // A receipt compares two records. Incidents that add nothing to the review are compared with an empty one.
   const key = { ...placeKey(context.asker), review: '' }
   const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
   const addsToReview = belongs && existingReview && (isNew || hasSeveralServices(existingReview))
   const record = addsToReview ? existingReview : empty
   const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
-  const lacksOwn =
+  const omitsThreadsOutage =
     !belongs &&
     existingReview &&
     unloggedIncidents(existingReview).some((each) => figures.balances.has(affectedService(existingReview, each).name))
-  const remark = lacksOwn ? "That's without this thread's outage, which isn't logged." : leftOutText(review, context)
+  const remark = omitsThreadsOutage
+    ? "That's without this thread's outage, which isn't logged."
+    : leftOutText(review, context)
   const [first] = moved.logged
   const offer = isNew && first && offerToNoteAlert(first.slo.name, first.incident, context)
   return withParts(withReceipt(figures, { ...receipt, remark }, context), offer)

@@ -17,13 +17,13 @@ import { failedCount } from '../../../values/traffic.ts'
 import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import type { ReportedIncident } from '../../slo/incident-time.ts'
 import { incidentsOfOutages, withReportedValues } from '../../slo/incident-time.ts'
-import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSameTimesAndShares, splitIntoPhases } from '../../slo/phases.ts'
+import { isAlike, readIncidents } from '../../slo/read-incidents.ts'
 import { isSameDay, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { editsForFacts, toldOutageOf } from '../facts/plan.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
+import { editsForFacts, toldOutageOf } from '../facts/told-outage.ts'
 import { applyEdits, type Edit, keptInJoin } from '../record/edits.ts'
 import { loadReview, loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -61,7 +61,8 @@ export function asRunning(text: string): { phases: string; isEndUnknown: boolean
 }
 
 /**
- * Throws a Refusal if the phases can't be read, or can't have happened.
+ * Parses phases such as "19:02-19:40 100%; 20:05-?" into incidents. Throws a Refusal if they can't be read, or can't
+ * have happened.
  * @param isOne they're one incident however far apart they are, as in a button
  */
 export function parseGiven(text: string, { clock }: Review, isOne = false): Given {
@@ -77,6 +78,7 @@ export function parseGiven(text: string, { clock }: Review, isOne = false): Give
   return { incidents, isEndUnknown }
 }
 
+/** Adds a count of failed requests to the outage. Throws a Refusal if there are several outages. */
 export function withFailed(given: Given, failed: string | undefined): Given {
   const [only, other] = given.incidents
   if (!failed || !only) return given
@@ -103,7 +105,10 @@ function findSame(given: Incident, own: readonly ReviewedIncident[], another: st
   return near.slice(-1)
 }
 
-/** The given phases replace those that they overlap. Any other phase stays, since leaving it out would give budget back. */
+/**
+ * Merges an outage into the incidents that it matches. Its phases replace those that they overlap. Any other phase
+ * stays, since leaving it out would give budget back.
+ */
 function mergedOutage(given: ReportedIncident, same: readonly ReviewedIncident[], replacesAll: boolean): OutageUpdate {
   const kept = keptInJoin(same) as ReviewedIncident
   const old = same.flatMap(splitIntoPhases)
@@ -135,7 +140,10 @@ function newOutage(given: ReportedIncident, service: Service | undefined): Outag
   return { outage: { ...outage, service }, hasShare: hasShare(given) }
 }
 
-/** A start without an end makes no incident, and only fills the slots of a review that has none. */
+/**
+ * The edits for a start without an end. That makes no incident, so it's only noted as a fact, and only if the review
+ * has no incident yet.
+ */
 function startEdits({ startsAt, reported: [first] }: ReportedIncident, review: Review): Edit[] {
   const outage = toldOutageOf(review)
   const share = first?.percent === undefined ? undefined : printImpact(first)
@@ -149,6 +157,7 @@ function withoutLastPhase(given: ReportedIncident): ReportedIncident | undefined
   return first && last && { ...given, endsAt: last.endsAt, phases, reported: given.reported.slice(0, -1) }
 }
 
+/** Finds the SLO that the arguments name. Throws a Refusal that asks which, if the name is unknown and no target is given. */
 function namedSlo({ name, target }: OutageArguments, slos: readonly SloRow[], { asker }: Context): SloRow | undefined {
   const slo = findName(name ?? '', slos)
   const names = usualSlos(slos, placeOf(asker)).map((each) => each.name)
@@ -215,14 +224,17 @@ export interface OutagePlan {
   readonly oldObjective?: Pick<Review, 'service' | 'target'>
 }
 
-/** Changes nothing. Throws a Refusal if the outage doesn't fit the review. */
+/**
+ * Works out the edits that put an outage into the thread's review, as a new incident or merged into those that it
+ * matches. It saves none of them, and throws a Refusal if the outage doesn't fit.
+ */
 export async function planOutage(given: Given, args: OutageArguments, context: Context): Promise<OutagePlan> {
   const [slos, stored] = [await loadSlos(context), await threadReview(context)]
   // An incident's channel assumes no SLO, unless it's named after one.
   const { name: channel = '' } = context.asker.incidentChannel ?? {}
   const [namesake, rival] = slos.filter((each) => mayLog(each, context.asker) && namesWhole(channel, each.name))
-  const isFree = !(args.name ?? args.target ?? stored.slo ?? stored.service ?? stored.target ?? rival)
-  const slo = isFree ? namesake : namedSlo(args, slos, context)
+  const goesByChannelName = !(args.name ?? args.target ?? stored.slo ?? stored.service ?? stored.target ?? rival)
+  const slo = goesByChannelName ? namesake : namedSlo(args, slos, context)
   const record = await reviewOn(stored, slo, args, given, context)
   if (args.failed && !(slo ?? record.slo)?.traffic && !given.incidents.every(hasShare))
     throw new Refusal(
@@ -240,8 +252,8 @@ export async function planOutage(given: Given, args: OutageArguments, context: C
     const same = findSame(incident, own, args.another, record.clock)
     for (const each of same) unmatched.delete(each)
     if (!same[0]) return planEdits(record, newOutage(incident, service))
-    const isRepeat = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock)[0]
-    return isRepeat ? [] : planEdits(record, mergedOutage(incident, same, args.another === 'no'))
+    const onlyRepeatsLength = !incident.clocked && same[0].clocked && findSame(incident, same, 'yes', record.clock)[0]
+    return onlyRepeatsLength ? [] : planEdits(record, mergedOutage(incident, same, args.another === 'no'))
   })
   const own = slo ?? record.slo
   if (own) await checkNotLogged(edits, record, own, args, context)
