@@ -19,6 +19,10 @@ const askHowManyAreNeeded = (part: string, count: string): Guess => ({
 /** "99.9 x3" is the notation for redundant copies, but "99.9 x 3" may as well be three in series. */
 export const COPIES: readonly Alias[] = [
   alias([['compose', ''], AVAILABILITY, TIMES, COUNT], askHowManyAreNeeded),
+  alias(
+    [AVAILABILITY, slot((text) => /^x\d\d?$/.test(text))],
+    (part, copies) => `/availability compose ${part} ${copies}`,
+  ),
   alias([['compose', ''], COUNT, TIMES, AVAILABILITY], (count, part) => askHowManyAreNeeded(part, count)),
 ]
 

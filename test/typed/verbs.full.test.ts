@@ -105,6 +105,7 @@ describe('a verb', () => {
     ['/slo action Delete 2 stale replicas', /Action 2: Delete 2 stale replicas/],
     ['/slo action fix alerts', /Action 2: fix alerts/],
     ['/slo log checkout 2h', /Logged #2/],
+    ['/slo log checkout 7d', /Logged #2/],
     ['/slo action "done"', /Action 2: done/],
     ['/slo incident declare checkout elevated 500s', /down since today 17:00.*“elevated 500s”/s],
     ['/slo incident new checkout "db is down"', /down since today 17:00.*“db is down”/s],
@@ -209,7 +210,7 @@ test.each([
   ['/slo action export csv', /Action 2: export csv/],
   ['/slo log checkout last 7d', /Logged #2 on checkout: 7 days/],
   ['/slo log for the past 24 hours', /Logged #2 on checkout: 1 day/],
-  ['/slo incident log checkout 30d', /Logged #2 on checkout: 30 days/],
+  ['/slo incident log checkout last 30d', /Logged #2 on checkout: 30 days/],
   ['/slo policy strict', /policy: strict/],
   ['/budget set api 99.5', /Saved: api/],
   ['/quiz 10:00', /10:00 in Europe\/Berlin, weekdays/],
@@ -249,7 +250,7 @@ test.each(['search', 'find', 'history'])('an SLO called %s still narrows a list'
   expect((await chat.say(`/slo incidents ${name} 30d`)).answer).toEqual(named.answer)
 })
 
-test.each(['checkout last 7d', 'past 48 hours', 'checkout 2w'])('/slo log %s offers the list', async (rest) => {
+test.each(['checkout last 7d', 'past 48 hours', 'checkout last 2w'])('/slo log %s offers the list', async (rest) => {
   const team = await openTeam()
   const { tokenOf } = await team.say(`/slo log ${rest}`)
   expect((await team.send({ press: tokenOf('List the incidents'), on: 'private' })).text).toContain('#1')

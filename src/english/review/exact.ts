@@ -82,12 +82,17 @@ const DOCUMENTS = new Map([
   ['timeline', sloCall('review', { part: 'timeline' })],
 ])
 const REQUESTING = wordSet('ok now then and please write up draft give show me us the a')
+/** Without one of these, "Write a timeline" is advice for next time. */
+const HERE_AND_NOW = wordSet('now please me us the')
 
 /** Takes a bare request for a document off the end of a labelled line. In an action, it may be the work to do. */
 function splitOffRequest(call: Call): Candidate | undefined {
   const { text = '' } = call.raw
   const { from = 0 } = sentencesOf(text, []).at(-1) ?? {}
-  const [name = '', other] = words(text.slice(from)).filter((word) => !REQUESTING.has(word))
+  const last = words(text.slice(from))
+  const isListItem = /(?<!\S)\d\.$/.test(text.slice(0, from).trimEnd())
+  if (isListItem || !last.some((word) => HERE_AND_NOW.has(word))) return undefined
+  const [name = '', other] = last.filter((word) => !REQUESTING.has(word))
   const request = !other && DOCUMENTS.get(name)
   const line = request && linesToKeep(text.slice(0, from)).at(-1)
   if (!request || !line || line.kind === 'action') return undefined

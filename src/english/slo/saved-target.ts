@@ -103,17 +103,25 @@ export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
 export function withOwnSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const { slos, thread } = readerContext
   const [window, goal] = [message.values.at(-1), message.targets[0]]
-  // An unlogged review takes the outage as its own. Beside a logged one it may be a correction or a further one, so it's only a sum.
-  const isLogged = thread.subject?.incidents[0] !== undefined && !thread.subject.told[0]
-  if (!slos[0] || !window || !goal || (isReview(thread) && !isLogged)) return undefined
+  if (!slos[0] || !window || !goal || isReview(thread)) return undefined
   const [target, outages] = [Number.parseFloat(typedTarget(goal)), message.report.outages.slice(0, 1)]
   const [slo, other] = slos.filter(
     (each) => Number(each.target) === target && windowAsTyped(each) === windowText(window, ''),
   )
-  if (slo && !other && !isReview(thread))
-    return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
-  const call = budgetCall('left', { target: `${target}`, window: window.text, outages: outagesText(outages) })
-  return { call, ...APART_FROM_LEDGER }
+  if (slo && !other) return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
+  return sumOfOwnNumbers(message)
+}
+
+/** The budget from a message's own outage, target and window. Its last value is the window. */
+function sumOfOwnNumbers({ values, targets: [goal], report }: Message): Candidate | undefined {
+  const window = values.at(-1)?.text
+  if (!goal || !report.outages[0]) return undefined
+  const raw = {
+    target: `${Number.parseFloat(typedTarget(goal))}`,
+    window,
+    outages: outagesText(report.outages.slice(0, 1)),
+  }
+  return { call: budgetCall('left', raw), ...APART_FROM_LEDGER }
 }
 
 /** "Three hours in April" were on some day of April. */
@@ -125,6 +133,20 @@ async function dayInPastPeriod(
   return span && span.to < clock.now.epochMilliseconds
     ? localOf(span.from, clock.zone).toPlainDate().toString()
     : undefined
+}
+
+/** Answers a message that is a whole sum by itself. For any other, throws a Refusal that asks for the numbers. */
+function sumOrAskForNumbers({ name }: SavedSlo, message: Message, readerContext: ReaderContext): Candidate {
+  const { values, unquotedText } = message
+  const sum =
+    values.length === 3 &&
+    unquotedText.includes(`${message.targets[0]?.text} over ${values[2]?.text}`) &&
+    sumOfOwnNumbers(message)
+  if (sum) return sum
+  throw new Refusal('not-understood', "I can't tell what to work out. Which numbers should I use?", '/slo').offering(
+    [],
+    { call: wouldCall(name, {}, readerContext, { imagined: 'yes' }) },
+  )
 }
 
 const FROM_LEDGER: Rule = {
@@ -143,11 +165,7 @@ const FROM_LEDGER: Rule = {
       return { call: sloCall('measure', { what: 'fits', length: lengthText(others.mttr) }) }
     // A reading to press would count only the outage that the thread remembers, and not the ledger.
     if (ask && readerContext.thread.question?.isSaved && call.form === 'left')
-      throw new Refusal(
-        'not-understood',
-        "I can't tell what to work out. Which numbers should I use?",
-        '/slo',
-      ).offering([], { call: wouldCall(saved.name, {}, readerContext, { imagined: 'yes' }) })
+      return sumOrAskForNumbers(saved, message, readerContext)
     const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
     if (ask || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
     const isAboutUs =

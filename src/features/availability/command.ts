@@ -4,7 +4,6 @@ import { z } from 'zod'
 import { alias, TEXT } from '../../declarations/alias.ts'
 import { command } from '../../declarations/command.ts'
 import { checkable } from '../../replies/claims.ts'
-import { COPIES } from '../../typed/arithmetic.ts'
 import { compare } from './compare.ts'
 import { compose } from './compose.ts'
 import { convert } from './convert.ts'
@@ -31,7 +30,7 @@ export const availability = command({
   usual: 'table',
   calculates: true,
   subcommands,
-  aliases: [...COPIES, alias(['chain', TEXT], (parts) => `/availability serial ${parts}`)],
+  aliases: [alias(['chain', TEXT], (parts) => `/availability serial ${parts}`)],
   asked: {
     table: [
       'how much downtime does that allow',

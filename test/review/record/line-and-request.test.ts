@@ -22,7 +22,9 @@ test.each(['Write the postmortem', 'Now draft the postmortem please.', 'Give me 
 test.each([
   'lesson: we forgot the details. Write the postmortem sooner',
   'lesson: support knew nothing. Tell the customers',
+  'lesson: nobody knew what had been tried. Write a timeline',
+  'lesson: 1. page sooner 2. write the summary',
   'action: collect the graphs. Write the postmortem',
 ])('“%s” stays whole', async (line) => {
-  expect((await sayInReview(line)).postmortem).toContain(line.split('. ')[1])
+  expect((await sayInReview(line)).postmortem).toContain(line.split('. ').at(-1))
 })

@@ -140,21 +140,27 @@ const TAKES_NAME_OR_TEXT = slot(
 )
 
 /** "Log" is a noun too, so a length that sounds like a period may ask for the list. */
-const LOG_OF_PERIOD = [
-  [['for', 'in', ''], ['the', ''], ['last', 'past'], slot((text) => /^\d+ ?[hdw][a-z]*$/i.test(text))],
-  [slot((text) => /^(?:(?:7|\d\d+) ?d|\d+ ?w)[a-z]*$/i.test(text))],
-].map((period) =>
-  alias([['incident', 'incidents', 'outage', ''], 'log', maybe(SLO), ...period], (name, length) => ({
+const LOG_OF_PERIOD = alias(
+  [
+    ['incident', 'incidents', 'outage', ''],
+    'log',
+    maybe(SLO),
+    ['for', 'in', ''],
+    ['the', ''],
+    ['last', 'past'],
+    slot((text) => /^\d+ ?[hdw][a-z]*$/i.test(text)),
+  ],
+  (name, length) => ({
     question: `Should I log an outage that lasted ${length}?`,
     confirm: `/slo log ${name} ${length}`,
     choices: { 'List the incidents': sloCall('incidents', { name, period: length }) },
-  })),
+  }),
 )
 
 export const ALIASES: readonly Alias[] = [
   ...ACTIONS,
   ...SETTINGS,
-  ...LOG_OF_PERIOD,
+  LOG_OF_PERIOD,
   alias(['log', unlessSlo(wordOf(SHOW)), maybe(SLO)], (_, name) => `/slo incidents ${name}`),
   alias([unlessSlo(TAKES_NAME_OR_TEXT), VERB, maybe(slot((text) => /^#?\d$/.test(text)))], (name) =>
     usageCall('slo', name),
