@@ -89,6 +89,8 @@ test.each([
   ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
   ['what did that cost us? || yes', /Should I log that\?/],
   ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
+  ['what did that cost us? || yep', /Should I log that\?/],
+  ['what did that cost us? || yes please', /Should I log that\?/],
   ['what did that cost us? || thanks', /^$/],
   ['it was down 14:00 to 14:41', /^Was it down from 14:00 on 30 Dec(?!.*31 Dec)/s],
   ['it was down yesterday 14:00 to 14:41', /31 Dec/],

@@ -22,6 +22,9 @@ export interface HeardRequest {
 /** In words. "and at 99.99?" goes on from the last answer, but "how much downtime does 99.99 allow?" doesn't. */
 const LONGEST_FOLLOW_UP = 5
 
+/** "Ok" agrees too, but may only acknowledge an answer. */
+const saysYes = ({ agrees, text }: Message): boolean => agrees === true && /^y/i.test(text) && words(text).length <= 2
+
 /** Terms, sums that stand by themselves, and incidents that are named by their number don't need the thread. */
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
   const { thread, library } = context
@@ -35,7 +38,8 @@ function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, c
   const isSum = !isDeclined(call) && call.command !== 'slo' && message.targets[0] !== undefined
   const isWholeSum = isSum && message.text.split(' ').length > LONGEST_FOLLOW_UP
   const hasValue = thread.wasHeard ? message.values[0] : message.values.find(({ kind }) => kind === 'time')
-  const mayFollowUp = (hasValue && !isWholeSum) || (thread.wasHeard && (call.command === 'slo' || isDeclined(call)))
+  const mayFollowUp =
+    (hasValue && !isWholeSum) || (thread.wasHeard && (call.command === 'slo' || isDeclined(call) || saysYes(message)))
   // Without its thread, a question about the incident may well seem to be about nothing that Nines knows.
   const isOpen = isDeclined(call) || (call.command === 'concept' && library.namesIn(message.text).length === 0)
   return (
@@ -82,7 +86,7 @@ const standsAsItIs = (call: Call, { isLastResort }: Hearing): boolean =>
  */
 function readingsToTry(request: CallRequest, reread: Request | undefined, { thread }: Context): CallRequest[] {
   if (!reread || !('call' in reread)) return [request]
-  const confirms = thread.wasHeard && isDeclined(reread.call) && words(request.message?.text ?? '').join() === 'yes'
+  const confirms = thread.wasHeard && request.message && saysYes(request.message)
   return compact([confirms && { ...request, call: sloCall('log') }, reread, request])
 }
 

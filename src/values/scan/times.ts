@@ -1,5 +1,5 @@
 // Clock times, days and ranges of both as they are written: "3:10 p.m. to 3:40 p.m. EST", "Nov 20 14:02 - Nov 21 01:10", "the 3rd".
-// Patterns only; what they mean on a day and in a zone is worked out in `when.ts`.
+// These are only the patterns, which know no day or zone.
 
 const MONTHS = [
   'jan(?:uary)?',

@@ -66,3 +66,23 @@ test.each([true, false])('what is dismissed goes 30 days after that, with a mode
   await team.wait(2 * 24)
   expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
 })
+
+test.each(['it was down 16:00 to 16:20 just now', 'checkout is down again since 16:30'])(
+  "in an old thread, “%s” is today's outage, and the old one still counts",
+  async (said) => {
+    const team = await openTeam({ hasModel: false })
+    const thread = team.thread(HOUR)
+    await team.wait(72)
+    await thread.count()
+    expect((await thread.say(said)).text).toMatch(/23 Nov|today/)
+    expect(await team.gate()).not.toBe('enough')
+    expect((await team.aside('/slo incidents')).text).toContain('20 Nov')
+  },
+)
+
+test('a whole sum beside a logged incident can still be counted as a second outage', async () => {
+  const thread = (await openTeam({ hasModel: false })).thread()
+  await thread.say('checkout was down from 14:00 to 15:00 for everybody')
+  await thread.say('log it')
+  expect((await thread.say('we were down 47 minutes, our SLO is 99.9% over 30 days')).text).toContain('107 spent')
+})

@@ -35,3 +35,15 @@ test("the reminder says how old its values are, since the thread can't always be
   await team.wait(TO_MONDAY_AT_NINE)
   expect(team.reminders()[0]?.text).toMatch(/as of 20 Nov 15:05/)
 })
+
+test('without a model, an old Log leads to the form if people have written since', async () => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread(HOUR)
+  const answer = await thread.count()
+  thread.add('16:30 Mia the graphs say that it began half an hour earlier')
+  await team.wait(3)
+  const asked = await thread.press(answer, 'Log ')
+  expect(await team.logged()).toBe(0)
+  await thread.fill(asked, 'Log…', { other: 'started 13:30' })
+  expect(await team.logged()).toBe(90)
+})

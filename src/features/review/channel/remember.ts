@@ -23,7 +23,7 @@ import { byService, type Review, unloggedIncidents } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { dropCounted, figuresOf, loadCounted, storeCount } from './counted.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
-import { findOwner, findRow, isMember, linkOf, nextWeekdayMorning, originOf } from './rows.ts'
+import { findOwner, findRow, isMember, keepEarlierGuess, linkOf, nextWeekdayMorning, originOf } from './rows.ts'
 
 const NOON = { minutes: 12 * 60 }
 
@@ -179,6 +179,7 @@ export async function listReview(
     isLasting: lasts || stays ? 1 : listed?.isLasting === null ? null : 0,
     ...columns,
   }
+  await keepEarlierGuess(found, review, context)
   await withStore(context, async ({ channelReviews }) => {
     await channelReviews.put(row)
     // "Don't count it" was said of a guess, and now somebody has told of that outage.

@@ -2,6 +2,7 @@
 //
 // Such a row has an SLO, times, shares and a link. Anybody's words wait for a press.
 
+import { randomUUID } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { beginsAsIncident, namesWhole } from '../../../declarations/history.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -11,6 +12,8 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
 import { isOutsideChannels, loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { Listing } from '../../slo/pending/impact.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
+import { placeSpells } from '../record/facts.ts'
 import type { Review } from '../record/review.ts'
 
 export const isMember = async (asker: Asker): Promise<boolean> =>
@@ -129,4 +132,21 @@ export async function moveRowsTo(slo: SloRow, context: Context): Promise<void> {
       channelReviews.put({ ...row, subject: JSON.stringify(moved), countsIn }),
     )
   }
+}
+
+/**
+ * A thread's review takes over the row of the guess at its outage. If the review's outage began after all that the guess rests on, it's
+ * another one, so the guess gets a row of its own.
+ */
+export async function keepEarlierGuess(
+  row: ChannelReviewRow | undefined,
+  review: Review,
+  context: Context,
+): Promise<void> {
+  if (row?.kind !== 'guess') return
+  const startsAt =
+    review.incidents.find(({ clocked }) => clocked)?.startsAt ?? placeSpells(toldOutageOf(review).facts)[0].from
+  const { during, seenAt = 0 }: Listing = JSON.parse(row.subject)
+  if (!during || !startsAt || startsAt <= Math.max(seenAt, during.to)) return
+  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, review: randomUUID() }))
 }

@@ -14,7 +14,7 @@ import { hasReview, type Listing } from '../../slo/pending/impact.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { isWorseThan } from '../../slo/same-outage.ts'
 import { figuresOf, storeCount } from '../channel/counted.ts'
-import { findRow, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
+import { findRow, keepEarlierGuess, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { mayBeOutage } from '../imports/picked.ts'
 import type { Counted } from '../questions/model-answer.ts'
@@ -94,6 +94,7 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
   const again = heard.downAgain &&
     heard.downAgain.at >= during.to && { from: heard.downAgain.at - 60_000, to: heard.downAgain.at + 60_000 }
   const parts = again ? [{}, { during: again }] : undefined
+  await keepEarlierGuess(listed, record, context)
   await putRow({ review: record.key.review, kind: 'guess', isLasting: 1 }, { ...listing, parts }, slo, context)
 }
 

@@ -41,6 +41,7 @@ import {
 import { logLabel, toLoggable } from './log-buttons.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
+export const WRITTEN_SINCE = "I haven't logged it yet, because people have written here since I got those values."
 export const SHARING = { sharing: optional(yesOrNo, "Whether the SLO's channel gets the review's lines") }
 export const LOGS = { logs: optional(yesOrNo, "Whether it's logged too. A button from before 1.9 only saves it") }
 
@@ -53,7 +54,7 @@ const OPTIONS = {
 type Arguments = Args<typeof OPTIONS>
 
 /** Whether a button's values are over an hour old, and people have written in the thread since. */
-const isOutdated = async (until: number, context: Context): Promise<boolean> =>
+export const isOutdated = async (until: number, context: Context): Promise<boolean> =>
   context.asker.now.epochMilliseconds - until > HOUR_MS && lastChange(await loadTalk(context)) > until
 
 /** Throws a Refusal that asks first if people have written since an old button was made. No rule finds every correction, so any message counts. */
@@ -63,8 +64,7 @@ async function checkUpToDate(args: Arguments, raw: Raw, context: Context): Promi
   if (!edits[0] && !unloggedIncidents(review)[0]) return
   await checkStillRunning(given, Number(args.until), context)
   const label = logLabel(given.incidents.map((each) => toLoggable(each, args.name, review.clock)))
-  const question =
-    "I haven't logged it yet, because people have written here since I got those values. Are they still right?"
+  const question = `${WRITTEN_SINCE} Do you want to change them, or log them as they are?`
   throw new Refusal('changed-since', `${question}${args.sharing ? SHARING_TEXT : ''}`).offering([
     { label: 'Change', call: sloCall('change-outage', { ...raw, logs: 'yes' }) },
     { label, call: sloCall('log-outage', { ...raw, was: args.phases }) },

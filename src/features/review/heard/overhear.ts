@@ -10,7 +10,8 @@ import { cachePerObject } from '../../../runtime/recent.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
 import { nameKey } from '../../../values/slo-names.ts'
-import { DAY_MS } from '../../../values/time.ts'
+import { DAY_MS, localOf } from '../../../values/time.ts'
+import { RUNNING } from '../facts/slots.ts'
 import { isUnderReview, toldOutageOf } from '../facts/told-outage.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { mayBeOutage } from '../imports/picked.ts'
@@ -66,14 +67,15 @@ function withoutOwnDay(call: Call, { incidents: [first], clock }: Review): Call 
     : call
 }
 
-/** A start without a day means the last 24 hours. If the thread's outage is older, it means the day that puts it nearest to that. */
+/** A start without a day means the last 24 hours. But within an hour of when an older thread's outage began, it corrects that start. */
 function dayOfThread({ raw }: Call, { review: { incidents, clock } }: Copy): { day?: string; assumed?: string } {
   const [told, other] = chatValuesIn(raw.start ?? '')
   const heardAt = incidents[0]?.startsAt
-  if (raw.day || told?.kind !== 'time' || other || !heardAt || heardAt > clock.now.epochMilliseconds - DAY_MS) return {}
-  // Noon of the wanted day is this far from the told time.
-  const toNoonMs = (12 * 60 - told.minutes) * 60_000
-  return { day: dateOf(heardAt + toNoonMs, clock.zone).toString(), assumed: `${raw.assumed ?? ''} day`.trim() }
+  const mayBeOtherDay = raw.day || raw.doubts || raw.end === RUNNING || other
+  if (mayBeOtherDay || told?.kind !== 'time' || !heardAt || heardAt > clock.now.epochMilliseconds - DAY_MS) return {}
+  const heard = localOf(heardAt, clock.zone)
+  if (Math.abs(told.minutes - heard.hour * 60 - heard.minute) > 60) return {}
+  return { day: heard.toPlainDate().toString(), assumed: `${raw.assumed ?? ''} day`.trim() }
 }
 
 /** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */

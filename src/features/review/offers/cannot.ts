@@ -45,7 +45,7 @@ export const cannot = subcommand({
   async run({ what, zone: named, text: request = '' }, context): Promise<Reply> {
     if (what === 'part') return { private: true, blocks: [text(REPLIES.part)], answer: { type: 'cannot' } }
     const review = await threadReview(context)
-    // ChoiceQuestion to keep the message as a line, because a request that the bot can't meet may be a task for a person, and a
+    // Offer to keep the message as a line, because a request that the bot can't meet may be a task for a person, and a
     // message without a question mark may be a statement.
     const keeps = (request && (what === 'do' || !request.includes('?')) ? KEPT_AS : []).map((kind) => ({
       label: `Keep as ${KINDS[kind].phrase}`,
