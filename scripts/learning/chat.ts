@@ -2,13 +2,13 @@
 
 import { outageFeatures, phaseFeatures, shareCandidates } from '../../src/english/overheard/extent.ts'
 import { HEADINGS, headingFeatures } from '../../src/english/overheard/lines.ts'
-import { readThread } from '../../src/english/overheard/pick.ts'
 import {
   type JudgedItem,
   SIGNS,
   type Sign,
   signFeatures,
   signsOf,
+  surroundings,
   type TaggedItem,
   tagItem,
 } from '../../src/english/overheard/signs.ts'
@@ -18,6 +18,7 @@ import {
   type ReadThread,
   startCandidates,
   type TimeCandidate,
+  typedValues,
 } from '../../src/english/overheard/times.ts'
 import { roleValuesIn } from '../../src/english/tagger/roles.ts'
 import { sideChances } from '../../src/english/tagger/sides.ts'
@@ -93,6 +94,12 @@ interface Beginning extends LabelledThread {
   readonly isWhole: boolean
 }
 
+const readThread = (all: readonly JudgedItem[], zone: string): ReadThread => ({
+  all,
+  around: [...surroundings(all)],
+  typed: typedValues(all, zone),
+})
+
 /** People ask during an outage too, and a ranker that only knew whole threads would always find an end. */
 function beginningsOf(thread: JudgedThread): Beginning[] {
   const { all } = thread
@@ -122,7 +129,7 @@ function rightTimes(
 }
 
 function startRanking(thread: Beginning): Ranking {
-  const candidates = has(thread, 'start') ? startCandidates(thread.read) : []
+  const candidates = has(thread, 'start') ? [...startCandidates(thread.read)] : []
   return {
     candidates: candidates.map(({ features }) => features),
     right: rightTimes(candidates, thread.start, 'start', thread),
@@ -131,7 +138,7 @@ function startRanking(thread: Beginning): Ranking {
 
 function endRanking(thread: Beginning): Ranking {
   const { read, start = 0, end, hasPhases } = thread
-  const times = endCandidates(read, start)
+  const times = [...endCandidates(read, start)]
   const candidates = [noEndFeatures(read, start), ...times.map(({ features }) => features)]
   const isGoingOn = end === undefined || (end > (read.all.at(-1)?.item.at ?? 0) && !hasPhases)
   if (isGoingOn) return { candidates, right: [0] }

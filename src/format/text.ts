@@ -84,12 +84,7 @@ let graphemes: Intl.Segmenter | undefined
 export function cut(text: string, most: number): string {
   if (text.length <= most) return text
   graphemes ??= new Intl.Segmenter('en', { granularity: 'grapheme' })
-  let end = 0
-  for (const { index, segment } of graphemes.segment(text)) {
-    if (index + segment.length > most) break
-    end = index + segment.length
-  }
-  return text.slice(0, end)
+  return text.slice(0, graphemes.segment(text).containing(most)?.index ?? 0)
 }
 
 // How wide a text is where every character has its cell: a terminal, a code block.

@@ -1,8 +1,8 @@
 // Sorts a thread's messages into causes, fixes, actions and quotes for the timeline, and finds the actions' owners and due days.
 
-import { setImmediate as turn } from 'node:timers/promises'
 import type { HeardLine, Item } from '../../features/review/transcripts.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
+import { mapInSlices } from '../../runtime/time-slices.ts'
 import type { Ms } from '../../store/schema.ts'
 import { asOrder } from '../../values/actions.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
@@ -137,9 +137,8 @@ export async function linesOf(
   zone: string,
 ): Promise<HeardLine[]> {
   const { all } = thread
-  // In a long channel, each of the two steps would hold up other commands for a while.
-  const features = await turn(headingFeatures(thread, span))
-  const chances = await turn(features.map((each) => chancesOf(model, each)))
+  const features = headingFeatures(thread, span)
+  const chances = await mapInSlices(features, (each) => chancesOf(model, each))
   const kinds = all
     .map((message, nth) => headingOf(chances[nth] ?? [], message, span))
     .map((kind, nth, each) =>
@@ -147,7 +146,7 @@ export async function linesOf(
         ? undefined
         : kind,
     )
-  return all.flatMap((message, nth): HeardLine | HeardLine[] => {
+  const lines = await mapInSlices(all, (message, nth): HeardLine | HeardLine[] => {
     const source = message.item
     const kind = kinds[nth] ?? (edges.includes(source) ? 'timeline' : undefined)
     if (kind === 'action') {
@@ -159,4 +158,5 @@ export async function linesOf(
     if (!kind || (kind === 'timeline' && isOutvoted(message, happenedAt, span))) return []
     return { source, kind: kind === 'timeline' && happenedAt === null ? 'note' : kind, happenedAt }
   })
+  return lines.flat()
 }

@@ -9,6 +9,7 @@ import type { Heard, HeardTime, Item } from '../../features/review/transcripts.t
 import { inDays } from '../../features/slo/set.ts'
 import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
 import { weightsPath } from '../../runtime/paths.ts'
+import { collectInSlices } from '../../runtime/time-slices.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MOST_PHASES } from '../../values/outage/report.ts'
@@ -40,12 +41,6 @@ export type Models = Readonly<Record<(typeof MODELS)[number], LinearModel>>
 const namedModels = (models: readonly LinearModel[]): Models =>
   Object.fromEntries(MODELS.map((name, at) => [name, models[at]])) as Models
 
-export const readThread = (all: readonly JudgedItem[], zone: string): ReadThread => ({
-  all,
-  around: surroundings(all),
-  typed: typedValues(all, zone),
-})
-
 const MOST_OFFERED = 5
 /** A wrong figure costs more than a question, so a lesser chance of phases is enough. */
 const HAS_PHASES = 0.35
@@ -72,7 +67,7 @@ function bestTimes(candidates: readonly TimeCandidate[], chances: readonly numbe
 }
 
 async function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Promise<Ends> {
-  const candidates = await turn(endCandidates(thread, start))
+  const candidates = await collectInSlices(endCandidates(thread, start))
   const [none = 1, ...chances] = rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
 }
@@ -113,20 +108,21 @@ function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
 function correctsEnd(nth: number, { all }: ReadThread): boolean {
   const [one, other, third] = all[nth]?.values ?? []
   const old = other && !third ? [one, other].find((each) => each?.sense === 'old') : undefined
+  if (!old) return false
   const ends = all.slice(0, nth).flatMap(({ values }) => values.filter(({ role }) => role === 'end'))
-  return old !== undefined && ends.some(({ value }) => value.text === old.value.text)
+  return ends.some(({ value }) => value.text === old.value.text)
 }
 
 /** The rankers pick the times, and the thread's alerts may overrule them. */
 async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: Models, toldStart?: Ms) {
   const people = thread.all.filter(({ item }) => !isAlert(item))
   const [first, last] = [spells[0], spells.at(-1)]
-  const candidates = startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread))
-  await turn()
+  const candidates = await collectInSlices(
+    startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread)),
+  )
   const ranked = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
   const starts = first ? withAlertStart(ranked, first, people) : ranked
   const start = toldStart ?? starts[0]?.at ?? 0
-  await turn()
   const picked = await pickEnds(models.end, thread, start)
   const { ends, hasEnd } = last ? withAlertEnd(picked, last, people) : picked
   const end = hasEnd ? ends[0]?.at : undefined
@@ -138,8 +134,7 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   const models = namedModels(openModels(CHAT_WEIGHTS).models)
   const { all, firings, otherTimes } = await sift(items, models.signs, zone)
   await turn()
-  const thread = readThread(all, zone)
-  await turn()
+  const thread = { all, typed: typedValues(all, zone), around: await collectInSlices(surroundings(all)) }
   const spells = spellsOf(firings)
   const { starts, ends, hasEnd, span } = await pickTimes(thread, spells, models, toldStart)
   await turn()

@@ -4,6 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { compact } from '../../declarations/reply.ts'
 import type { HeardTime, Item } from '../../features/review/transcripts.ts'
 import type { LinearModel } from '../../math/regression.ts'
+import { createPause } from '../../runtime/time-slices.ts'
 import type { Ms } from '../../store/schema.ts'
 import { type Firing, isAlert, sortAlerts } from './alerts.ts'
 import { splitOffAsides } from './asides.ts'
@@ -18,31 +19,30 @@ export interface Sifted {
   readonly otherTimes: readonly HeardTime[]
 }
 
-/** How many characters are tagged before other people's commands get a turn. */
-const AT_ONCE = 500
 const MOST_OTHER_TIMES = 6
 
 const isOfApp = (item: Item): boolean => item.isApp || isAlert(item)
 
 async function judge(items: readonly Item[], model: LinearModel, zone: string, setsAside: boolean) {
   const [all, asides]: [JudgedItem[], JudgedItem[]] = [[], []]
-  function add(item: Item, text: string, judged: JudgedItem[]): void {
+  const pause = createPause()
+  async function add(item: Item, text: string, judged: JudgedItem[]): Promise<void> {
+    await pause()
     // After an unrelated alert, a first report would look like a mere reply.
     const before = judged.findLast((each) => isOfApp(each.item) === isOfApp(item))
     const lastTwo = [...compact([before]), { ...tagItem({ ...item, text }), item }]
     const signs = signsOf(model, signFeatures(lastTwo, lastTwo.length - 1))
     judged.push({ ...(lastTwo.at(-1) as JudgedItem), signs })
   }
-  let [read, reportedAt]: [number, Ms | undefined] = [AT_ONCE, undefined]
+  let reportedAt: Ms | undefined
   for (const item of items) {
-    if (read >= AT_ONCE) read = await turn(0)
-    read += item.text.length
+    await pause()
     // A log leaves the fences of its code block behind.
     if (/^`+\w*$/.test(item.text)) continue
     const splits = item.isLog || (setsAside && !item.isApp)
     const [own, aside] = splits ? splitOffAsides(item, reportedAt, zone) : [item.text, '']
-    if (own) add(item, own, all)
-    if (aside && asides.length < MOST_OTHER_TIMES) add(item, aside, asides)
+    if (own) await add(item, own, all)
+    if (aside && asides.length < MOST_OTHER_TIMES) await add(item, aside, asides)
     if (own && reportedAt === undefined && isLiveReport(all.at(-1) as JudgedItem)) reportedAt = item.at
   }
   return { all, asides }

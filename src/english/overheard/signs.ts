@@ -126,28 +126,41 @@ export const signLevels = (template: number, signs: Signs, variant = 0): number[
 
 const OF_THE_STORY = ['trouble', 'start', 'end', 'cause', 'fix', 'tried', 'relapse', 'action'] as const
 
+type Totals = Readonly<Record<'most' | 'total' | 'lately', number>>
+
+/** For each message, how much of a sign the messages before it have, or with a step of -1 those after it. */
+function runningTotals(all: readonly JudgedItem[], sign: keyof Signs, step: number): Totals[] {
+  let [most, total, lately] = [0, 0, 0]
+  const totals = (step > 0 ? all : all.toReversed()).map(({ signs }) => {
+    const soFar = { most, total, lately }
+    // `lately` fades with each sign of trouble, so that a false hope doesn't count against the real recovery.
+    lately = Math.max(signs[sign], lately * (1 - signs.trouble - signs.tried))
+    most = Math.max(most, signs[sign])
+    total += signs[sign]
+    return soFar
+  })
+  return step > 0 ? totals : totals.reverse()
+}
+
 /** For each message, the features of what stands around it: its neighbours' signs, and the strongest of all before and after it. */
-export function surroundings(all: readonly JudgedItem[]): number[][] {
-  const features = all.map((): number[] => [])
-  for (const sign of OF_THE_STORY)
-    for (const step of [1, -1]) {
-      // `lately` fades with each sign of trouble, so that a false hope doesn't count against the real recovery.
-      let [most, total, lately] = [0, 0, 0]
-      for (let at = step > 0 ? 0 : all.length - 1; all[at]; at += step) {
-        const chance = all[at]?.signs[sign] ?? 0
-        features[at]?.push(
-          ...levels(130, sign, most, step),
-          ...levels(131, sign, total / 4, step),
-          ...levels(132, sign, all[at - step]?.signs[sign] ?? 0, step),
-          ...levels(133, sign, chance - most, step),
-          ...(sign === 'end' || sign === 'fix' ? levels(134, sign, lately, step) : []),
-        )
-        lately = Math.max(chance, lately * (1 - (all[at]?.signs.trouble ?? 0) - (all[at]?.signs.tried ?? 0)))
-        most = Math.max(most, chance)
-        total += chance
-      }
+export function* surroundings(all: readonly JudgedItem[]): Generator<number[]> {
+  const passes = OF_THE_STORY.flatMap((sign) =>
+    [1, -1].map((step) => ({ sign, step, totals: runningTotals(all, sign, step) })),
+  )
+  for (const [at, { signs }] of all.entries()) {
+    const features: number[] = []
+    for (const { sign, step, totals } of passes) {
+      const { most, total, lately } = totals[at] as Totals
+      features.push(
+        ...levels(130, sign, most, step),
+        ...levels(131, sign, total / 4, step),
+        ...levels(132, sign, all[at - step]?.signs[sign] ?? 0, step),
+        ...levels(133, sign, signs[sign] - most, step),
+        ...(sign === 'end' || sign === 'fix' ? levels(134, sign, lately, step) : []),
+      )
     }
-  return features
+    yield features
+  }
 }
 
 /** The message that has most of a sign. */

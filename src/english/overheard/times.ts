@@ -267,10 +267,10 @@ function typedCandidate(
   return { at, nth, isTyped: true, features }
 }
 
-export const startCandidates = (thread: ReadThread): TimeCandidate[] => [
-  ...thread.all.map((_, nth) => ownCandidate(nth, thread)),
-  ...thread.typed.flatMap((value) => value.readings.map((each) => typedCandidate(value, each, 'start', thread))),
-]
+export function* startCandidates(thread: ReadThread): Generator<TimeCandidate> {
+  for (const nth of thread.all.keys()) yield ownCandidate(nth, thread)
+  for (const value of thread.typed) yield* value.readings.map((each) => typedCandidate(value, each, 'start', thread))
+}
 
 /** With the start known, a length gives an end, and a time on the clock is most likely the next one after the start. */
 function endReadings({ roled: { value }, readings }: TypedValue, start: Ms, written: Ms): Reading[] {
@@ -285,20 +285,20 @@ function endReadings({ roled: { value }, readings }: TypedValue, start: Ms, writ
   return next <= written + LEEWAY_MS ? [{ at: next, how }, ...others] : others
 }
 
-export function endCandidates(thread: ReadThread, start: Ms): TimeCandidate[] {
+export function* endCandidates(thread: ReadThread, start: Ms): Generator<TimeCandidate> {
   const { all, typed } = thread
   const looksBack = roughLength((all[0]?.item.at ?? start) - start)
-  const ofTyped = typed.flatMap((value) => {
+  function asEnd(candidate: TimeCandidate): TimeCandidate[] {
+    const { at, isTyped } = candidate
+    const features = [...candidate.features, mix(190, roughLength(at - start)), mix(191, Number(isTyped), looksBack)]
+    return at > start ? [{ ...candidate, features }] : []
+  }
+  for (const nth of all.keys()) yield* asEnd(ownCandidate(nth, thread))
+  for (const value of typed) {
     const written = all[value.nth]?.item.at ?? start
     const readings = endReadings(value, start, written).filter(({ at }) => at <= written + LEEWAY_MS)
-    return readings.map((each) => typedCandidate(value, each, 'end', thread))
-  })
-  return [...all.map((_, nth) => ownCandidate(nth, thread)), ...ofTyped]
-    .filter(({ at }) => at > start)
-    .map((each) => ({
-      ...each,
-      features: [...each.features, mix(190, roughLength(each.at - start)), mix(191, Number(each.isTyped), looksBack)],
-    }))
+    yield* readings.flatMap((each) => asEnd(typedCandidate(value, each, 'end', thread)))
+  }
 }
 
 /** The features of the candidate "nobody has said that it's over". */

@@ -1,7 +1,7 @@
 // What stops an import: a fault in the file, or a doubt that the asker can settle with a button.
 
-import { setImmediate as turn } from 'node:timers/promises'
 import { amendingRefusal, Refusal } from '../../declarations/refusal.ts'
+import { mapInSlices } from '../../runtime/time-slices.ts'
 
 /** What an import may ask about. Each answer is an option of the button's call. */
 export const DOUBTS = [
@@ -49,9 +49,6 @@ export class UnknownLayout extends Refusal {
 export const at = <T>(where: string, read: () => T): T =>
   amendingRefusal(read, ({ message }) => badFile(`${where}: ${message} I haven't imported anything.`))
 
-/** After this many rows other people's messages get their turn. */
-const ROWS_IN_A_TURN = 200
-
 /**
  * Works like `flatMap`, but adds the row's place in the file to any Refusal, and yields to the event loop now and then.
  */
@@ -59,12 +56,7 @@ export async function mapRows<Row extends { readonly where: string }, T>(
   rows: readonly Row[],
   read: (row: Row) => readonly T[],
 ): Promise<T[]> {
-  const all: T[] = []
-  for (const [count, row] of rows.entries()) {
-    if (count % ROWS_IN_A_TURN === 0) await turn()
-    all.push(...at(row.where, () => read(row)))
-  }
-  return all
+  return (await mapInSlices(rows, (row) => at(row.where, () => read(row)))).flat()
 }
 
 export const FORMATS = 'I import incidents from CSV or JSON, and SLOs from OpenSLO, Sloth or Pyrra.'

@@ -12,8 +12,8 @@ const log = (count: number): string =>
   lines(count, (nth) => `14:1${nth % 5}:${10 + (nth % 50)} WARN timeout pod-${nth}`)
 const message = (text: string) => ({ author: 'Mia', at: at('14:15'), text })
 
-test.each([3, 60, 600])('a log of %i lines is one item, and the words around it are others', (count) => {
-  const items = itemsOf([message(`from the gateway:\n${log(count)}\naction: add an alert on timeouts`)])
+test.each([3, 60, 600])('a log of %i lines is one item, and the words around it are others', async (count) => {
+  const items = await itemsOf([message(`from the gateway:\n${log(count)}\naction: add an alert on timeouts`)])
 
   expect(items.map(({ isLog, label }) => (isLog ? 'log' : (label?.kind ?? 'words')))).toEqual([
     'words',
@@ -22,16 +22,16 @@ test.each([3, 60, 600])('a log of %i lines is one item, and the words around it 
   ])
 })
 
-test('a timeline that quotes errors is still a list', () => {
+test('a timeline that quotes errors is still a list', async () => {
   const timeline = '14:02 first ERROR in the gateway\n14:05 paged\n14:10 rolled back\n14:20 last ERROR\n14:30 all clear'
 
-  expect(itemsOf([message(timeline)])).toHaveLength(5)
+  expect(await itemsOf([message(timeline)])).toHaveLength(5)
 })
 
-test('past the limit on items, the longest lists stay whole', () => {
+test('past the limit on items, the longest lists stay whole', async () => {
   const long = Array.from({ length: 20 }, () => message(lines(80, (nth) => `- host ${nth} is patched`)))
 
-  expect(itemsOf([...long, message('- one\n- two')])).toHaveLength(22)
+  expect(await itemsOf([...long, message('- one\n- two')])).toHaveLength(22)
 })
 
 test('a question below a long log gets its cost, and Keep stores no more than one line of the log', async () => {

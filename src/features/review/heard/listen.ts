@@ -76,7 +76,7 @@ export async function listen(
   context: Context,
   named?: string,
 ): Promise<Findings> {
-  const items = itemsOf(messages)
+  const items = await itemsOf(messages)
   const heard = await pickFor(items, review, context)
   const { thread } = context
   // Two messages are too few for the picker, but "checkout is down since 19:40" is clear enough. A whole story in one is left to a model.
@@ -91,7 +91,7 @@ export async function listen(
   const isPart = missing !== undefined
   const offer: ImportPreview = {
     facts: isPart ? [] : [likeliestOutage(heard, review)],
-    proposals: pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
+    proposals: await pickedProposals(items, isOutage ? { ...heard, chance: 1 } : heard, review),
     scope: await scopeOf(items, heard, review, context, named),
     // Catching up still has to read what was left out.
     ...(!isPart && { until: Math.max(...messages.map(({ at, editedAt = at }) => editedAt)) }),

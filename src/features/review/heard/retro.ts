@@ -109,7 +109,7 @@ export async function findRetro(question: string, context: Context): Promise<Ret
   }))
   const hasAlert = talk.some(({ isApp, text }) => isApp && stateOfAlert(text) !== undefined)
   const meant = said[1] && !hasAlert && (await findMeant(all, said, own, context))
-  if (!meant || tellsOwnOutage(await pickFor(itemsOf(talk), own, context), meant, said[1] as Said, own))
+  if (!meant || tellsOwnOutage(await pickFor(await itemsOf(talk), own, context), meant, said[1] as Said, own))
     return undefined
   const { slo, incident, isElsewhere } = meant
   const outcome = isElsewhere

@@ -1,8 +1,8 @@
 // Finds the causes that came back: those that several incidents share, in the same words or as the same kind of failure.
 
-import { setImmediate as turn } from 'node:timers/promises'
 import type { Concept } from '../../../content/entry.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { mapInSlices } from '../../../runtime/time-slices.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { createFailureFinder } from '../search/failures.ts'
 import { searchWords } from '../search/incident-index.ts'
@@ -34,23 +34,16 @@ interface CauseKeywords {
   readonly failure: Concept | undefined
 }
 
-/** Yield to the event loop after this many causes, so that other messages aren't held up. */
-const CAUSES_IN_A_TURN = 100
-
 async function readCauses(
   causes: readonly string[],
   context: Pick<Context, 'library'>,
 ): Promise<Map<string, CauseKeywords>> {
-  const readings = new Map<string, CauseKeywords>()
   const failureOf = createFailureFinder(context)
-  for (const cause of new Set(causes)) {
-    if (readings.size % CAUSES_IN_A_TURN === 0) await turn()
-    readings.set(cause, {
-      words: [...new Set(keywords(cause))].sort().join(' '),
-      failure: failureOf(cause),
-    })
-  }
-  return readings
+  const readings = await mapInSlices([...new Set(causes)], (cause): [string, CauseKeywords] => [
+    cause,
+    { words: [...new Set(keywords(cause))].sort().join(' '), failure: failureOf(cause) },
+  ])
+  return new Map(readings)
 }
 
 /**

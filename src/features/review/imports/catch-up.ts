@@ -87,16 +87,16 @@ async function read(
   const [fitting = [], [unread] = []] = groupBySize(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
   const [latest = []] = groupBySize(upToThere.toReversed(), room, size)
-  const items = itemsOf(upToThere.filter((message) => latest.includes(message) || fitting.includes(message)))
+  const items = await itemsOf(upToThere.filter((message) => latest.includes(message) || fitting.includes(message)))
   const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
-  const all = itemsOf(messages)
+  const all = await itemsOf(messages)
   const found = await pickFor(all, review, context)
   // A part of a thread has neither its start nor its end for sure.
   const heard = after === 0 && cutAt === undefined && !isPart && mayBeOutage(found) ? found : undefined
   const scope = heard ? await scopeOf(all, heard, review, context) : {}
   if (picked) return { ...picked, by: 'model', unread, heard, scope }
   const facts = heard ? [likeliestOutage(heard, review)] : []
-  return { facts, proposals: pickedProposals(all, found, review), by: 'rules', heard, scope }
+  return { facts, proposals: await pickedProposals(all, found, review), by: 'rules', heard, scope }
 }
 
 const heardAnswer = ({ starts, ends, shares }: Heard) => ({

@@ -3,6 +3,7 @@
 import type { Item } from '../../../declarations/domain/heard.ts'
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import { cut } from '../../../format/text.ts'
+import { mapInSlices } from '../../../runtime/time-slices.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/review/alert.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
@@ -122,7 +123,7 @@ function furtherLines({ text, forwarded = '' }: ThreadMessage): number {
 }
 
 /** The items of a thread. Their number is limited, because every one of them is tagged and weighed against the others. */
-export function itemsOf(messages: readonly ThreadMessage[]): Item[] {
+export async function itemsOf(messages: readonly ThreadMessage[]): Promise<Item[]> {
   const further = messages.map(furtherLines)
   let room = MOST_FURTHER_LINES
   let tooMany = Number.POSITIVE_INFINITY
@@ -130,7 +131,8 @@ export function itemsOf(messages: readonly ThreadMessage[]): Item[] {
     room -= count
     if (room < 0) tooMany = Math.min(tooMany, count)
   }
-  return messages.flatMap((message, nth) => splitMessage(message, (further[nth] ?? 0) >= tooMany))
+  const items = await mapInSlices(messages, (message, nth) => splitMessage(message, (further[nth] ?? 0) >= tooMany))
+  return items.flat()
 }
 
 function splitLines(message: ThreadMessage, lines: readonly string[]): Item[] {
@@ -170,7 +172,8 @@ export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: L
   }
 }
 
-function exactProposal(item: Item, at: number, items: readonly Item[], zone: string): SuggestedLine | undefined {
+/** Proposes a labelled line, a line that starts with a time, and an alert when it first fires and when it's last resolved. */
+export function exactProposal(item: Item, at: number, items: readonly Item[], zone: string): SuggestedLine | undefined {
   const { label, text, isApp, author } = item
   if (isApp) {
     const [state, title] = [stateOfAlert(text), titleOfAlert(text)]
@@ -186,7 +189,3 @@ function exactProposal(item: Item, at: number, items: readonly Item[], zone: str
   const successor = label?.kind === 'cause' && items.slice(at + 1).find((each) => each.label?.kind === 'cause')
   return successor ? (successor.label?.replaces ? undefined : { ...proposal, isTicked: false }) : proposal
 }
-
-/** Labelled lines, lines that start with a time, and each alert when it first fires and when it's last resolved. */
-export const exactProposals = (items: readonly Item[], zone: string): ReadonlyMap<Item, SuggestedLine | undefined> =>
-  new Map(items.map((item, at) => [item, exactProposal(item, at, items, zone)]))

@@ -4,6 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Heard, HeardLine } from '../../../declarations/domain/heard.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
+import { mapInSlices } from '../../../runtime/time-slices.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
@@ -12,7 +13,7 @@ import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
-import { exactProposals, type Item, itemToProposal, type SuggestedLine } from './message-quotes.ts'
+import { exactProposal, type Item, itemToProposal, type SuggestedLine } from './message-quotes.ts'
 import type { IncidentFact } from './stated-facts.ts'
 
 /** What an offer adds to the thread's subject. */
@@ -59,15 +60,20 @@ function lineToProposals({ source, kind, happenedAt, actions }: HeardLine, zone:
 }
 
 /** The lines for a review, in the thread's order. Labelled lines and alerts are taken as they are, and the picker sorts the rest. */
-export function pickedProposals(items: readonly Item[], heard: Heard, { clock }: Review): SuggestedLine[] {
-  const exact = exactProposals(items, clock.zone)
+export async function pickedProposals(
+  items: readonly Item[],
+  heard: Heard,
+  { clock }: Review,
+): Promise<SuggestedLine[]> {
   const picked = new Map(mayBeOutage(heard) ? heard.lines.map((line) => [line.source, line]) : [])
-  return items.flatMap((item) => {
-    const [own, line] = [exact.get(item), item.isApp || item.label ? undefined : picked.get(item)]
+  const proposals = await mapInSlices(items, (item, at) => {
+    const own = exactProposal(item, at, items, clock.zone)
+    const line = item.isApp || item.label ? undefined : picked.get(item)
     const all = own ? [own] : line ? lineToProposals(line, clock.zone) : []
     const lacksPin = item.isPinned && item.text !== '' && !all.some(({ kind }) => kind === 'timeline')
     return lacksPin ? [...all, itemToProposal(item, 'timeline', clock.zone)] : all
   })
+  return proposals.flat()
 }
 
 /** The one SLO that the thread names far more often than any other. */
