@@ -210,6 +210,7 @@ test.each([
   ['/slo action export csv', /Action 2: export csv/],
   ['/slo log checkout last 7d', /Logged #2 on checkout: 7 days/],
   ['/slo log for the past 24 hours', /Logged #2 on checkout: 1 day/],
+  ['/slo incident log checkout 30d', /Logged #2 on checkout: 30 days/],
   ['/slo incident log checkout last 30d', /Logged #2 on checkout: 30 days/],
   ['/slo policy strict', /policy: strict/],
   ['/budget set api 99.5', /Saved: api/],

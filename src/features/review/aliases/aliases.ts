@@ -140,7 +140,7 @@ const TAKES_NAME_OR_TEXT = slot(
 )
 
 /** "Log" is a noun too, so a length that sounds like a period may ask for the list. */
-const LOG_OF_PERIOD = alias(
+const LOG_OF_PERIOD = [
   [
     ['incident', 'incidents', 'outage', ''],
     'log',
@@ -150,17 +150,20 @@ const LOG_OF_PERIOD = alias(
     ['last', 'past'],
     slot((text) => /^\d+ ?[hdw][a-z]*$/i.test(text)),
   ],
-  (name, length) => ({
+  // "Incident log 30d" is in doubt even without "last", but "log 30d" is the command itself.
+  [['incident', 'incidents', 'outage'], 'log', maybe(SLO), slot((text) => /^\d+ ?[dw][a-z]*$/i.test(text))],
+].map((pattern) =>
+  alias(pattern, (name, length) => ({
     question: `Should I log an outage that lasted ${length}?`,
     confirm: `/slo log ${name} ${length}`,
     choices: { 'List the incidents': sloCall('incidents', { name, period: length }) },
-  }),
+  })),
 )
 
 export const ALIASES: readonly Alias[] = [
   ...ACTIONS,
   ...SETTINGS,
-  LOG_OF_PERIOD,
+  ...LOG_OF_PERIOD,
   alias(['log', unlessSlo(wordOf(SHOW)), maybe(SLO)], (_, name) => `/slo incidents ${name}`),
   alias([unlessSlo(TAKES_NAME_OR_TEXT), VERB, maybe(slot((text) => /^#?\d$/.test(text)))], (name) =>
     usageCall('slo', name),
