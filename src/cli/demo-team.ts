@@ -134,6 +134,7 @@ export async function addDemoThread(bot: Bot, asker: Asker, day: Temporal.ZonedD
     thread: 'demo-thread',
     conversation: { id: 'demo-thread' },
     names: async (people) => new Map(people.map((id) => [id, id === asker.person ? asker.name : id])),
+    parent: async () => messages[0],
     recent: async () => ({ messages }),
     history: async (after = 0) => ({ messages: messages.filter(({ at }) => at > after) }),
   }

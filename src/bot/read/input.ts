@@ -105,7 +105,7 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     const { readWithStranger } = await import('./strangers.ts')
     return readWithStranger(line, read, context, lookups)
   }
-  const search = callForMessageAbove(line, context)
+  const search = await callForMessageAbove(line, context)
   return search ? { act: 'call', call: search } : orAboutAlert(await read(context), context)
 }
 

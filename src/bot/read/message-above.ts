@@ -64,12 +64,12 @@ function callForOtherMessage(words: string, context: Context): Call | undefined 
   )
 }
 
-export function callForMessageAbove(words: string, context: Context): Call | undefined {
+export async function callForMessageAbove(words: string, context: Context): Promise<Call | undefined> {
   const { thread } = context
   if (!pointsAtMessage(words)) return undefined
   const isOfPast = asksOfPast(words)
   // A review's search knows the alert too, and its cause besides.
-  if (isOfPast && isReview(thread)) return undefined
+  if (isOfPast && (isReview(thread) || (await hasHeardCause(context)))) return undefined
   return callForAlert(words, isOfPast, context) ?? callForOtherMessage(words, context)
 }
 
@@ -98,6 +98,7 @@ export async function orAboutAlert(request: CallRequest, context: Context): Prom
     : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
   const isOfPast = hasTrait(context.commands, call, 'findsSimilar')
   if (!(isGuess || isOfPast) || !mayMeanAlert(message)) return request
+  if (isOfPast && !asksForRunbook(message.text) && (await hasHeardCause(context))) return request
   const located = { ...context, asker: await loadMessageAbove(asker, context) }
   // Under any other message, only a first question that would have been searched for by its own words is taken that way.
   const isLookUp = thread.answered === undefined && (isOfPast || call.form === 'search')

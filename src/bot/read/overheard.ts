@@ -7,8 +7,8 @@ import { isAtTopLevel } from '../../declarations/history.ts'
 import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
+import { saysYes } from '../../english/yes-or-no/question.ts'
 import { writerOf } from '../../replies/model-words.ts'
-import { words } from '../../values/scan/words.ts'
 import type { Request } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
 
@@ -21,9 +21,6 @@ export interface HeardRequest {
 
 /** In words. "and at 99.99?" goes on from the last answer, but "how much downtime does 99.99 allow?" doesn't. */
 const LONGEST_FOLLOW_UP = 5
-
-/** "Ok" agrees too, but may only acknowledge an answer. */
-const saysYes = ({ agrees, text }: Message): boolean => agrees === true && /^y/i.test(text) && words(text).length <= 2
 
 /** Terms, sums that stand by themselves, and incidents that are named by their number don't need the thread. */
 function mayNeedThread(call: Call, message: Message, overhearing: Overhearing, context: Context): boolean {
@@ -84,9 +81,14 @@ const standsAsItIs = (call: Call, { isLastResort }: Hearing): boolean =>
  * The message as it reads with the thread's talk, and then as it reads alone. A bare yes after "Was it down from…?" is first tried as
  * "log it", which asks before it writes.
  */
-function readingsToTry(request: CallRequest, reread: Request | undefined, { thread }: Context): CallRequest[] {
+function readingsToTry(
+  request: CallRequest,
+  reread: Request | undefined,
+  { thread, commands }: Context,
+): CallRequest[] {
   if (!reread || !('call' in reread)) return [request]
-  const confirms = thread.wasHeard && request.message && saysYes(request.message)
+  const answersDoubt = findSubcommand(commands, reread.call)?.changes
+  const confirms = thread.wasHeard && !answersDoubt && request.message && saysYes(request.message)
   return compact([confirms && { ...request, call: sloCall('log') }, reread, request])
 }
 

@@ -14,7 +14,7 @@ import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
 import { releaseAsked } from '../../english/yes-or-no/question.ts'
-import { mayReadBackwards } from '../../english/yes-or-no/verdict.ts'
+import { mayReadBackwards, serviceWithoutSlo } from '../../english/yes-or-no/verdict.ts'
 import { hasDoubts } from '../../values/outage/extent.ts'
 import { isAboutSame, isSameOutage, toldIn } from '../../values/outage/known.ts'
 import { readOutages } from '../../values/outage/options.ts'
@@ -113,14 +113,16 @@ export async function runWithPendingChanges(
   run: (known: Context) => Promise<Reply>,
 ): Promise<Reply> {
   const { context, copy, hearing } = turn
-  const omitsYesOrNo = request.message && mayReadBackwards(request.call, request.message)
+  const { call, message, readerContext } = request
+  const omitsYesOrNo =
+    message && (mayReadBackwards(call, message) || serviceWithoutSlo(call, message, readerContext?.slos) !== undefined)
   const isInWords = !isTyped(request, turn) && request.act !== 'share'
-  const asksDeploy = context.model && request.message && releaseAsked(request.message) !== undefined
+  const asksDeploy = context.model && message && releaseAsked(message) !== undefined
   const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, asksDeploy, isInWords }
   /** Runs the call, and keeps unconfirmed outages out of what the thread will store. */
   async function answer(within: Context, omitsAssumptions: boolean): Promise<Reply> {
     const made = await run(within)
-    if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
+    if (findSubcommand(context.commands, call)?.changes || made.isOfOtherThread) return made
     const reply = (!omitsAssumptions && (await proposalsOf(context)?.withConditions(made, request, within))) || made
     return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
   }

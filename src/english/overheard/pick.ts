@@ -15,6 +15,7 @@ import type { Ms } from '../../store/schema.ts'
 import { MOST_PHASES } from '../../values/outage/report.ts'
 import { periodIn } from '../../values/period.ts'
 import { exact } from '../../values/scan/numbers.ts'
+import { ECHO_MS } from '../../values/time.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import { type Ends, isAlert, relapsesIn, type Spell, spellsOf, withAlertEnd, withAlertStart } from './alerts.ts'
@@ -129,6 +130,12 @@ async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: M
   return { starts, ends, hasEnd, span: { start, end } }
 }
 
+/** From when on a report of trouble contradicts an end. A thread that began after the end retells it, so there only the order counts. */
+function knownOverAt(end: HeardTime, [first]: readonly JudgedItem[]): Ms {
+  const isLive = first !== undefined && first.item.at <= end.at
+  return isLive ? Math.min(end.source.at, end.at + ECHO_MS) : end.source.at
+}
+
 /** Each step lets other work run first. */
 export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: Ms): Promise<Heard> {
   const models = namedModels(openModels(CHAT_WEIGHTS).models)
@@ -143,7 +150,7 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   await turn()
   const fired = firings.find(({ from }) => from)?.items[0]
   const downAgain = all.findLast(reportsRelapse)?.item
-  const isAfterEnd = downAgain && hasEnd && downAgain.at > (ends[0]?.source.at ?? Infinity)
+  const isAfterEnd = downAgain && hasEnd && ends[0] && downAgain.at > knownOverAt(ends[0], all)
   const ofAlerts = spells.length > MOST_PHASES ? fired : undefined
   const phases = isAfterEnd ? downAgain : spells[1] ? ofAlerts : phasesIn(models.phases, thread)
   await turn()

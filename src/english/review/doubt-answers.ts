@@ -7,6 +7,7 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { blankOut } from '../../values/values.ts'
+import { saysYes } from '../yes-or-no/question.ts'
 import { slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -15,7 +16,7 @@ const SHOWS_DOUBTS = ['error-budget', 'review-measure', 'review-lines']
 
 /** A bare yes or no answers "Was it over at 10:03?", if that's the only doubt. */
 function yesOrNo({ message, review, thread }: Tagged): Call | undefined {
-  const said = words(message.text).join(' ')
+  const said = saysYes(message) ? 'yes' : words(message.text).join(' ')
   if (!['yes', 'no'].includes(said) || message.values[0] || !SHOWS_DOUBTS.includes(thread.answered ?? ''))
     return undefined
   const [doubt, other] = doubtsOf(toldOutageOf(review))

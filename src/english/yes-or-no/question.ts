@@ -2,8 +2,10 @@
 // wording that leaves any doubt gets the figures alone.
 
 import type { Message } from '../../declarations/message.ts'
+import { NAME } from '../../declarations/message.ts'
+import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 
 /** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */
 export type Claim = 'met' | 'missed' | 'credit' | 'lasts' | 'runs out'
@@ -79,6 +81,10 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     .map((clause) => clause.map((word) => (NAMES_OF_SLO.includes(word) ? 'slo' : word)))
 }
 
+/** "Ok" agrees too, but may only acknowledge an answer. */
+export const saysYes = ({ agrees, text }: Message): boolean =>
+  agrees === true && /^y/i.test(text) && words(text).length <= 2
+
 export const asksYesOrNo = (message: Message): boolean => questionsIn(message).length > 0
 
 /** Whether the question asks nothing but what its phrases say. */
@@ -129,4 +135,34 @@ export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'free
     if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(said[said.indexOf(verb) - 1] ?? '')) return 'deploy'
   }
   return undefined
+}
+
+const RELEASE = '(?:deploy|ship|release|freeze|roll out)'
+const WORD = '(\\p{L}[\\p{L}\\d_-]*)'
+/**
+ * Where a service's name stands: "deploy payments", "deploy the payments service" and "can payments deploy?". Any other word after an
+ * article is what gets deployed, as in "the migration". The second group has the next word.
+ */
+const SERVICE_PLACES = [
+  `\\b(?:we|i|to|still) ${RELEASE} (?:to |${NAME} and )?${WORD}(?: ${WORD})?`,
+  `\\b${RELEASE} (?:the|our) ${WORD} service\\b`,
+  `\\b(?:can|may|should) ${WORD} (?:still )?${RELEASE}\\b`,
+].map((pattern) => new RegExp(pattern, 'iu'))
+
+/** An adverb, a version, or a pronoun such as "something". */
+const NO_NAME = /ly$|^v\d|^(?:any|some|every)/i
+const CHANGES = words('changes fixes updates hotfixes code stuff staging')
+
+const mayBeName = (word = ''): boolean =>
+  word !== '' && !isCommonWord(word) && !isStop(word.toLowerCase()) && !NO_NAME.test(word)
+
+/** The service that a question about releases names, if that has no SLO here. */
+export function unknownServiceIn({ masked }: Message): string | undefined {
+  const text = withoutValues(masked)
+  const [found] = SERVICE_PLACES.flatMap((place) => {
+    const [, word = '', next] = place.exec(text) ?? []
+    // In "risky changes", the first word only describes the second.
+    return mayBeName(word) && !CHANGES.includes(word.toLowerCase()) && !mayBeName(next) ? word : []
+  })
+  return found
 }

@@ -1,7 +1,13 @@
 // Decides which calls are answered from what people wrote to each other in a thread, and what the others have to say about it.
 
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
-import { findSubcommand, type Hearing, type Overhearing, type Subcommand } from '../../../declarations/command.ts'
+import {
+  findSubcommand,
+  type Hearing,
+  hasTrait,
+  type Overhearing,
+  type Subcommand,
+} from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { isAtTopLevel, isJoinedLate } from '../../../declarations/history.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -19,7 +25,7 @@ import { isGeneralMeasure } from '../questions/measure.ts'
 import { dateOf, placeSpells } from '../record/facts.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
-import { isRunning, type Review } from '../record/review.ts'
+import { isRunning, joinedCauses, type Review } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
 import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
 import { findLaterTalk, updateLaterTalk, withLaterTalk } from './later-talk.ts'
@@ -149,6 +155,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     if (!concerns(call, context) || (record.slo && nameKey(name ?? '') !== nameKey(record.slo.name))) return false
     if (needsKeeping(call, context))
       return isOutage && copy.hasNews && (call.form === 'line' ? !record.lines[0] : copy.filled.length > 0)
+    // A cause is worth searching for, even if the thread may not be about an outage.
+    if (hasTrait(context.commands, call, 'findsSimilar') && joinedCauses(review) !== joinedCauses(record)) return true
     return isOutage || (isOfIncident(call, context) && (isInsisted || mayBeOutage(heard)))
   }
   /** A button that changes the review or opens its form would find none of this in the record. */

@@ -1,0 +1,86 @@
+// Without a model, a thread's questions are answered from all of its talk, and for the service and day that people named.
+
+import { expect, test } from 'vitest'
+import { HOUR, openTeam } from './team.ts'
+
+const BLIP = `10:03 Ana checkout is throwing 503s, started 10:00
+  10:05 Ana about 80% of requests failing
+  10:10 Ana recovered at 10:10`
+
+test.each(['have we had this before?', 'has this happened before?', 'seen this before?'])(
+  '“%s” searches for the cause, and not only for the first message',
+  async (question) => {
+    const team = await openTeam({ hasModel: false })
+    const earlier = team.thread()
+    await earlier.say('/slo log checkout 3 Nov 10:00-10:10')
+    await earlier.say('cause: the okapi push set the timeout to 300ms')
+    expect((await team.thread(HOUR).say(question)).text).toMatch(/3 Nov.*okapi/)
+  },
+)
+
+test('the cause counts under an alert too', async () => {
+  const team = await openTeam({ hasModel: false })
+  await team.aside('/slo log checkout 3 Nov 10:00-10:10 note="the okapi push set the timeout to 300ms"')
+  const thread = team.thread(`14:01 Ana [FIRING:1] CheckoutErrorRateHigh (checkout, critical)\n${HOUR}`)
+  expect((await thread.say('have we had this before?')).text).toMatch(/^Yes, on 3 Nov/)
+})
+
+test.each(['yes', 'yep'])('“%s” answers a question about the day before it offers to log', async (yes) => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread(BLIP)
+  await thread.count()
+  await team.wait(72)
+  expect((await thread.say('checkout was down on 19 November from 08:00 to 08:05')).text).toContain('Was it on Thu')
+  const { text } = await thread.say(yes)
+  expect(text).toContain('19 Nov')
+  expect(text).not.toContain('Should I log')
+})
+
+test("a relapse on the next day isn't lost if its end looks like the first day's", async () => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread(BLIP)
+  thread.talk.messages = thread.talk.messages.map((each) => ({ ...each, at: each.at - 86_400_000 }))
+  thread.add(`09:02 Ana checkout is down again since 09:00
+    10:21 Ana recovered at 10:20`)
+  const answer = await thread.say('can we deploy?')
+  expect(answer.text).toContain('down again since 09:00')
+  await thread.fill(answer, answer.labels[0] ?? '')
+  expect(await team.gate()).not.toBe('enough')
+})
+
+test.each([
+  ['can we deploy payments?', 'payments'],
+  ['is it safe to ship Billing today?', 'Billing'],
+  ['ok to release the orders service?', 'orders'],
+  ['should we freeze auth-api?', 'auth-api'],
+  ['can payments deploy?', 'payments'],
+  ['can we deploy checkout and payments?', 'payments'],
+])('“%s” gets no yes or no from the budget of another service', async (question, name) => {
+  const team = await openTeam({ hasModel: false })
+  for (const thread of [team.thread(), team.thread(BLIP)]) {
+    const { text } = await thread.say(question)
+    expect(text).toContain(`There's no SLO called “${name}” here`)
+    expect(text).not.toMatch(/\b(?:yes|no),/i)
+  }
+})
+
+test('what is deployed, where and when are no services', async () => {
+  const team = await openTeam({ hasModel: false })
+  const rests = [
+    'checkout',
+    'chekout',
+    'the migration',
+    'tonight',
+    'on Friday',
+    'to prod',
+    'v2.3',
+    'safely',
+    'before lunch',
+    'or not',
+    'yet',
+    'anyway',
+    'changes',
+    'risky changes',
+  ]
+  for (const rest of rests) expect((await team.aside(`can we deploy ${rest}?`)).text, rest).not.toContain('no SLO')
+})
