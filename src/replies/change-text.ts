@@ -14,6 +14,8 @@ const CHANGES: Readonly<Record<string, string>> = {
   would: 'an outage',
   reading: 'an outage',
   'log-review': 'logging it',
+  'log-outage': 'logging an outage',
+  'add-lines': "the thread's lines",
   paste: 'the timeline',
   line: 'a change to a line',
   remove: 'a removal',

@@ -47,3 +47,17 @@ test('without a model, an old Log leads to the form if people have written since
   await thread.fill(asked, 'Log…', { other: 'started 13:30' })
   expect(await team.logged()).toBe(90)
 })
+
+test('an old Log for two outages says which one each question is about, and either can be changed', async () => {
+  const team = await openTeam()
+  const thread = team.thread(`09:12 Ana checkout was down 09:00 to 09:10\n${HOUR}`)
+  const answer = await thread.count('phases="09:00-09:10 100%; 14:00-15:00 100%"')
+  thread.add('16:30 Mia the second one began half an hour earlier')
+  await team.wait(3)
+  const first = await thread.press(answer, 'Log ')
+  expect(first.text).toMatch(/^I haven't logged .*09:00–09:10.*go on with logging an outage/s)
+  const second = await thread.press(first, 'Log 09:00')
+  expect(second.text).toMatch(/I haven't logged .*14:00–15:00/)
+  await thread.fill(second, 'Change', { phases: '13:30-15:00 100%' })
+  expect(await team.logged()).toBe(100)
+})

@@ -30,7 +30,7 @@ import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 import { destinationOf, findLoggable, logLabel } from './log-buttons.ts'
-import { isOutdated, LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT, WRITTEN_SINCE } from './log-outage.ts'
+import { isOutdated, LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT, writtenSinceText } from './log-outage.ts'
 import { quotedWords, timeText } from './quotes.ts'
 
 /** A menu's label and its description each have this many characters. */
@@ -193,7 +193,7 @@ export const keepHeard = subcommand({
     const offer = await heldOffer(id, review, context)
     const skipsMenus = offer.fields?.some((field) => field.name in picked) && !Object.values(picked).some(Boolean)
     if (logs && skipsMenus && offer.until && (await isOutdated(offer.until, context)))
-      throw new Refusal('changed-since', `${WRITTEN_SINCE} Check them first.`).offering([
+      throw new Refusal('changed-since', `${writtenSinceText('it')} Check them first.`).offering([
         { label: 'Log…', call: sloCall('change-heard', { offer: id, logs, sharing }) },
       ])
     const { heard: [read] = [], others = [] } = Object.groupBy(offer.facts ?? [], ({ what }) =>

@@ -14,9 +14,11 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
+import { sortedPhases } from '../../slo/phases.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
 import { overlap } from '../../slo/same-outage.ts'
 import { dropRecounted } from '../channel/counted.ts'
@@ -41,7 +43,8 @@ import {
 import { logLabel, toLoggable } from './log-buttons.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
-export const WRITTEN_SINCE = "I haven't logged it yet, because people have written here since I got those values."
+export const writtenSinceText = (what: string): string =>
+  `I haven't logged ${what} yet, because people have written here since I got those values.`
 export const SHARING = { sharing: optional(yesOrNo, "Whether the SLO's channel gets the review's lines") }
 export const LOGS = { logs: optional(yesOrNo, "Whether it's logged too. A button from before 1.9 only saves it") }
 
@@ -63,11 +66,13 @@ async function checkUpToDate(args: Arguments, raw: Raw, context: Context): Promi
   const { given, review, edits } = await plan(args, context)
   if (!edits[0] && !unloggedIncidents(review)[0]) return
   await checkStillRunning(given, Number(args.until), context)
-  const label = logLabel(given.incidents.map((each) => toLoggable(each, args.name, review.clock)))
-  const question = `${WRITTEN_SINCE} Do you want to change them, or log them as they are?`
+  const all = given.incidents.map((each) => toLoggable(each, args.name, review.clock))
+  // A button may log several outages. Each gets its own question, because the form only holds one.
+  const which = compact([args.name, all.flatMap(({ shown }) => shown).join('; ')]).join(', ')
+  const question = `${writtenSinceText(`this outage (${which})`)} Do you want to change them, or log them as they are?`
   throw new Refusal('changed-since', `${question}${args.sharing ? SHARING_TEXT : ''}`).offering([
     { label: 'Change', call: sloCall('change-outage', { ...raw, logs: 'yes' }) },
-    { label, call: sloCall('log-outage', { ...raw, was: args.phases }) },
+    { label: logLabel(all), call: sloCall('log-outage', { ...raw, was: args.phases }) },
   ])
 }
 
@@ -122,21 +127,38 @@ interface Logging {
   readonly sharing: string | undefined
   /** The call that adds the thread's lines. */
   readonly lines: Maybe<Call>
+  /** The form was sent with "?" for the end. */
+  readonly lacksEnd?: boolean
+}
+
+/** Whether the end was left as "?", and the review has neither ended nor logged that phase since. */
+function isEndMissing({ incidents, isEndUnknown }: Given, review: Review): boolean {
+  const last = isEndUnknown && sortedPhases(incidents).at(-1)
+  return !!last && !review.incidents.some((each) => overlap(each, last) && (each.endsAt !== null || isLogged(each)))
+}
+
+const NO_END = "I can't log it without an end, so it stays unconfirmed. When did it end?"
+
+/** Asks for the end. If the receipt has nothing else to say, this takes the place of "The review already has that". */
+function withEndQuestion(saved: Reply): Reply {
+  const [receipt] = saved.receipts ?? []
+  if (!receipt || saved.changed) return withParts(saved, caveat(NO_END))
+  return { ...saved, receipts: [{ ...receipt, slots: { news: NO_END, cost: '', question: '' } }] }
 }
 
 /**
  * The second transaction of **Log**: moves the saved outage to the ledger. Undo only takes back this step, which leaves
  * the outage unconfirmed.
  */
-export async function logSaved(saved: Reply, { isMeant, sharing, lines }: Logging, asked: Context): Promise<Reply> {
+export async function logSaved(saved: Reply, logging: Logging, asked: Context): Promise<Reply> {
+  const { isMeant, sharing, lines, lacksEnd } = logging
   const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
   const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
   const incidents = unloggedIncidents(review).filter(isMeant)
   const { slo } = affectedService(review, incidents[0])
   if (!incidents[0]) {
-    const lack =
-      !review.incidents[0] && caveat("I can't log it without an end, so it stays unconfirmed. When did it end?")
-    return { ...withParts(saved, lack), nextCalls: compact([lines]) }
+    const reply = lacksEnd ? withEndQuestion(saved) : withParts(saved, !review.incidents[0] && caveat(NO_END))
+    return { ...reply, nextCalls: compact([lines]) }
   }
   if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
   // `log-review` asks for the SLO, or says why this channel can't log on it.
@@ -179,10 +201,13 @@ export const logOutage = subcommand({
       await dropRecounted({ slo, incidents: parseGiven(was, review).incidents }, review.clock, context)
     }
     const isMeant = (incident: ReviewedIncident): boolean =>
+      // A "?" doesn't confirm that it's still down, which would count all the time since.
+      !(given.isEndUnknown && incident.endsAt === null) &&
       (!args.name || nameKey(affectedService(review, incident).name) === nameKey(args.name)) &&
       given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
     const lines = context.overhears && args.until && sloCall('add-lines')
-    const logged = await logSaved(saved, { isMeant, sharing: args.sharing, lines }, context)
+    const lacksEnd = isEndMissing(given, review)
+    const logged = await logSaved(saved, { isMeant, sharing: args.sharing, lines, lacksEnd }, context)
     if (given.isEndUnknown) {
       const until = args.until && `${context.asker.now.epochMilliseconds}`
       const running = sloCall('log-outage', { ...raw, until, phases: asRunning(args.phases).phases })
