@@ -86,3 +86,20 @@ test('a whole sum beside a logged incident can still be counted as a second outa
   await thread.say('log it')
   expect((await thread.say('we were down 47 minutes, our SLO is 99.9% over 30 days')).text).toContain('107 spent')
 })
+
+test('a guess is deleted once its own button has logged it', async () => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread(HOUR)
+  await thread.log(await thread.count())
+  await team.wait(32 * 24)
+  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+})
+
+test('a guess that a command has logged stays, and counts again if that incident is removed', async () => {
+  const team = await openTeam({ hasModel: false })
+  await team.thread(HOUR).count()
+  await team.aside('/slo log checkout 14:00-14:20')
+  await team.wait(100 * 24)
+  await team.aside('/slo remove checkout 1')
+  expect(firstLine(await team.aside(REPORT))).toContain('may have been over budget')
+})
