@@ -176,7 +176,7 @@ test('two separate outages take one press, and one Undo', async () => {
     'phases="06:00-06:10 100%" another=yes',
   )
   const receipt = await thread.log(answer)
-  expect.soft(receipt.text).not.toContain('nobody has logged')
+  expect.soft(receipt.text).not.toContain('unconfirmed outage')
   expect(await team.logged()).toBe(70)
   await thread.press(receipt, 'Undo')
   expect([await team.logged(), await team.gate()]).toEqual([0, 'unconfirmed'])
@@ -270,4 +270,13 @@ test('times from noon replace a logged length, which is stored at noon too', asy
   await thread.fill(answer, 'Change', { phases: '12:00-12:30 100%' })
   expect((await team.aside('/slo incidents')).text).toContain('12:00')
   expect(await team.logged()).toBe(30)
+})
+
+test("times that answer “Should I log that?” are counted, and aren't also said to be left out", async () => {
+  const thread = (await openTeam({ hasModel: false })).thread(HOUR.replace(', 100% of requests are failing', ''))
+  await thread.count()
+  expect((await thread.say('log it')).text).toContain('Should I log that?')
+  const { text } = await thread.say('checkout was down 14:05-14:41 for 30%')
+  expect(text).toContain('10.8 of 43.2 minutes')
+  expect(text).not.toContain("That's without")
 })

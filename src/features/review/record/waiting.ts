@@ -33,6 +33,10 @@ export function withUncounted(value: string | undefined, { waiting = [] }: Threa
   return { waiting: value ? [...others, { calls: [], keys: [], value }] : others }
 }
 
+/** A plain "log it" has no figures of its own, so it adds nothing to an outage that the thread counts already. */
+const logsAsItIs = ({ form, options }: CallOutline): boolean =>
+  form === 'log' && options.every((option) => option === 'name' || option === 'note')
+
 /** Names what would change a figure and doesn't count: a new target, a removal, an unclear report, or a proposal that is a day old. */
 export function uncountedLabels(
   { waiting = [], subject }: Thread,
@@ -44,7 +48,8 @@ export function uncountedLabels(
     const isOfOther = status && proposal?.slo !== undefined && proposal.slo !== status.slo.name
     // Outside a review, talk moves on.
     const since = proposal ? (status?.period.from ?? 0) : subject?.review ? 0 : now.epochMilliseconds - DAY_MS
-    return isOfOther || at < since ? [] : [...calls, ...heldWrites(entry)].filter(changesBudget).map(changeText)
+    const changes = [...calls.filter((call) => !(subject?.told[0] && logsAsItIs(call))), ...heldWrites(entry)]
+    return isOfOther || at < since ? [] : changes.filter(changesBudget).map(changeText)
   })
   return [...new Set(labels)]
 }
