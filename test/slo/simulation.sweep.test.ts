@@ -190,7 +190,7 @@ const VIEWS: Record<string, (world: World, outage: Outage) => Promise<void>> = {
     expect((await world.say(`measure what=breach incident=${outage.id} name=${outage.service}`)).text).toMatch(
       // An outage that was only told can take back the ledger's no.
       isMet
-        ? /^(?:\w+: )?(?:No|That depends on .* nobody has logged.*With (?:it|them), .* over budget)/s
+        ? /^(?:\w+: )?(?:No|That depends on .* unconfirmed outage.*With (?:it|them), .* over budget)/s
         : /^(?:\w+: )?Yes/,
     )
   },

@@ -48,7 +48,7 @@ test('a running incident closes it until it ends', async () => {
 test('an unconfirmed outage only closes it if it could change the answer', async () => {
   const { ask, chat } = await gateAfter('^checkout was down yesterday from 09:00 to 09:40')
 
-  expect(await ask('min=50')).toMatchObject({ status: 200, message: expect.stringContaining('nobody has logged') })
+  expect(await ask('min=50')).toMatchObject({ status: 200, message: expect.stringContaining('unconfirmed outage') })
   expect(await ask('min=75')).toMatchObject({ status: 409, reason: 'unconfirmed' })
   await chat.say('^checkout had an outage on Tuesday at 11:00')
   expect(await ask('min=1')).toMatchObject({ status: 409, reason: 'unconfirmed' })
@@ -248,7 +248,7 @@ test("a direct chat's typed verdict doesn't pass over the outage that it has jus
     AT_PROMPT,
   )
 
-  expect(text).toMatch(/^That depends on an outage that nobody has logged/)
+  expect(text).toMatch(/^That depends on an unconfirmed outage/)
 })
 
 test.each([

@@ -161,11 +161,11 @@ test('a long document comes whole, in pages of at most 40,000 characters, with i
   expect(whole).toContain('password=<masked-secret>')
 })
 
-test('the status names an outage that nobody has logged', async () => {
+test('the status names an unconfirmed outage', async () => {
   const team = await openTeam()
   await team.chat.say('^checkout was down yesterday from 09:00 to 09:40')
 
-  expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('that nobody has logged')
+  expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('an unconfirmed outage')
 })
 
 test('the status says what its verdict is about', async () => {

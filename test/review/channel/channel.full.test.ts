@@ -25,7 +25,7 @@ const VIEWS = [
   '/slo report',
   '/slo postmortem yesterday',
 ]
-const TRACE = /zebra|\b50 min|nobody has logged|unlogged/
+const TRACE = /zebra|\b50 min|unconfirmed outage|unlogged/
 const OWN = { conversation: { id: 'T0' } }
 const GUEST = { isRestricted: async () => true }
 const later = (days: number) => ({ now: FRIDAY.now.add({ hours: 24 * days }) })
@@ -104,7 +104,7 @@ describe('a budget', () => {
       ]
       expect({ ...answer, markdown: '' }).toMatchObject({ ...plain.answer, markdown: '' })
       expect(JSON.stringify(answer)).toContain('"unconfirmed":{"count":1,"remainingSeconds":-408,')
-      expect(text).toMatch(/leaves out an outage.*50 minutes/)
+      expect(text).toMatch(/leaves out an unconfirmed outage.*50 minutes/)
       expect(text).toContain('shop is over budget by 7 minutes')
       expect(text).not.toMatch(/^Yes/)
     },
@@ -342,7 +342,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await chat.spent('shop')).toBe(50)
     await chat.say('lesson: feed the okapi', OWN)
     expect((await chat.say('^/slo postmortem 1')).text).toMatch(/zebra.*okapi/s)
-    expect((await chat.say(BUDGET)).text).not.toContain('nobody has logged')
+    expect((await chat.say(BUDGET)).text).not.toContain('unconfirmed outage')
   })
 
   test('the weekly post adds a line', async () => {
@@ -412,7 +412,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 test("a report that nobody has confirmed doesn't hide the review", async () => {
   const { text } = await (await reviewed()).say('^shop was down for 50 minutes yesterday, what does that cost?')
 
-  expect(text).toMatch(/nobody has logged|an unconfirmed outage/)
+  expect(text).toMatch(/an unconfirmed outage/)
 })
 
 test("an outage that was logged elsewhere and removed doesn't count again", async () => {

@@ -317,7 +317,7 @@ describe("an incident's channel", () => {
     const verdict = await team.verdict()
 
     expect(answer.text).toContain('26% of the budget')
-    expect(verdict.text).toMatch(/11\.2 spent.*an outage from another channel/s)
+    expect(verdict.text).toMatch(/11\.2 spent.*an unconfirmed outage from another channel/s)
     for (const question of ['what was the root cause?', '/slo incidents', 'has the db pool failed before?'])
       expect((await team.ask('team/other', '30/12:00', question)).text).not.toContain('v412')
     await team.ask('inc-7/side', '30/12:10', '/slo log')
@@ -381,9 +381,9 @@ describe("an SLO's own channel and those of its incidents", () => {
     team.talk(second, OUTAGE)
     const answer = await team.ask(second, '14:40', 'what did this cost?')
     const leftOut =
-      /leaves out an outage from another channel.*20 minutes.*With it, checkout has at least 12 minutes left/s
+      /leaves out an unconfirmed outage from another channel.*20 minutes.*With it, checkout has at least 12 minutes left/s
 
-    expect(answer.text).toMatch(/12 minutes left.*counts an outage from another channel/s)
+    expect(answer.text).toMatch(/12 minutes left.*counts an unconfirmed outage from another channel/s)
     expect((await answer.keep()).text).toMatch(leftOut)
     expect((await team.ask(second, '14:50', 'write the postmortem')).text).toMatch(leftOut)
   })
@@ -395,7 +395,7 @@ describe("an SLO's own channel and those of its incidents", () => {
     await team.keep('team/other', OUTAGE.replace('checkout', 'billing'))
 
     expect((await team.ask('inc-7', '15:00', '/slo billing')).text).toMatch(/43 minutes left(?!.*outage)/s)
-    expect((await team.ask('sales/one', '15:00', '/slo checkout')).text).toContain('an outage from another channel')
+    expect((await team.ask('sales/one', '15:00', '/slo checkout')).text).toContain('outage from another channel')
   })
 
   test.each(['can we deploy?', 'what was the root cause?', 'what are the action items?'])(

@@ -182,7 +182,7 @@ describe('before a press', () => {
     const verdict = await chat.say('can we deploy?', ELSEWHERE)
     await chat.press(verdict.tokenOf("Don't count it"), ELSEWHERE)
 
-    expect(verdict.text).toMatch(/^That depends on an outage.*\(checkout, today\).*chat\.example\/t/s)
+    expect(verdict.text).toMatch(/^That depends on an unconfirmed outage.*\(checkout, today\).*chat\.example\/t/s)
     expect(verdict.answer.spentSeconds).toBe(0)
     expect((await chat.say('can we deploy?', ELSEWHERE)).text).toMatch(/^Yes/)
   })
@@ -195,7 +195,7 @@ describe('before a press', () => {
     await chat.press(kept.tokenOf('Undo'))
     await chat.say('what did that cost us?')
 
-    expect((await chat.say('can we deploy?', ELSEWHERE)).text).toMatch(/^That depends on an outage/)
+    expect((await chat.say('can we deploy?', ELSEWHERE)).text).toMatch(/^That depends on an unconfirmed outage/)
   })
 
   test('that ends once the day has a logged incident, or after 30 days', async () => {

@@ -184,7 +184,7 @@ describe('slo outage', () => {
     const chat = await open(PLANNING)
     await chat.count('phases="10:00-10:04 100%"')
 
-    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('nobody has logged (checkout, 4 minutes')
+    expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('unconfirmed outage (checkout, 4 minutes')
   })
 
   test.each([

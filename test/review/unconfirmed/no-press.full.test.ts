@@ -41,7 +41,7 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
     'how are we doing?',
     'any incidents this month?',
   ])('is in the first line of “%s”', async (words) => {
-    expect(firstLine(await (await open()).team.aside(words))).toMatch(/unconfirmed|over budget|nobody has logged/i)
+    expect(firstLine(await (await open()).team.aside(words))).toMatch(/unconfirmed|over budget/i)
   })
 
   test('is asked about once by two replicas, in its thread, on Monday at 09:00', async () => {

@@ -20,7 +20,7 @@ export function reasonText({ reasons: [reason], logged }: Assessment): string {
   if (reason.open)
     return reason.open === 'part' ? "a part that isn't counted yet" : 'a correction that nobody has confirmed'
   if (reason.kind === 'talk') return 'what people have written since'
-  return reason.kind === 'unread' ? "messages that I couldn't read" : 'an outage that nobody has logged'
+  return reason.kind === 'unread' ? "messages that I couldn't read" : 'an unconfirmed outage'
 }
 
 /** Says what it depends on whether the budget is met. Empty if a plain yes or no can be given. */
@@ -63,9 +63,9 @@ function countedText(status: SloStatus, lead: string): string {
   const { logged, likely, counted: all } = assessmentOf(status)
   const counted = all.filter(isListed)
   if (!counted[0]) return ''
-  const [what, them] = counted[1] ? [`${counted.length} outages`, 'them'] : ['an outage', 'it']
+  const [what, them] = counted[1] ? [`${counted.length} unconfirmed outages`, 'them'] : ['an unconfirmed outage', 'it']
   const where = counted.every(({ isElsewhere }) => isElsewhere) ? ' from another channel' : ''
-  const listed = `${what}${where} that nobody has logged (${outagesText(counted, status.clock)})`
+  const listed = `${what}${where} (${outagesText(counted, status.clock)})`
   const partial = counted.some(({ isPartial }) => isPartial)
     ? ' A part whose times nobody has given is missing either way.'
     : ''
