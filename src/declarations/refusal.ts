@@ -1,6 +1,8 @@
 // An error that we explain to the asker. Anything else that is thrown is a bug, and is logged with a reference.
 
 import { cut, oneLine } from '../format/text.ts'
+import { TimeoutError } from '../runtime/timeout.ts'
+import { isStoreDown } from '../store/errors.ts'
 import type { Call, Choice } from './call.ts'
 import type { Question } from './question.ts'
 
@@ -115,3 +117,8 @@ export function quoted(given: string, most = 60): string {
 
 export const confirmation = (question: string, call: Call, others: readonly Choice[] = []): Refusal =>
   new Refusal('confirm', question, `/${call.command}`).offering([{ label: 'Yes', call }, ...others], { call })
+
+/** For the `catch` of a step that a reply can do without. It swallows a refusal, and a store that is slow or down. */
+export function unlessBug(error: unknown): undefined {
+  if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error
+}

@@ -1,11 +1,11 @@
 // Recognizes the first question in a retro's thread, which then continues the review of its incident.
 
 import type { Retro } from '../../declarations/command.ts'
+import { unlessBug } from '../../declarations/refusal.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
 import type { Core } from '../open/core.ts'
 import { type Incoming, loadTurn } from '../open/turns.ts'
 import { mayReport } from '../run/place-report.ts'
-import { unlessBug } from '../turn/turn.ts'
 
 /** A longer message is a paste. */
 const LONGEST_QUESTION = 600

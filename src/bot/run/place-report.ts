@@ -3,12 +3,13 @@
 import { hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
+import { unlessBug } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { tellsOfAnother } from '../../english/review/begin.ts'
 import { deniesOutage } from '../../english/tagger/denials.ts'
 import { joinReplies } from '../layout/join-replies.ts'
 import type { Input, Request } from '../turn/input.ts'
-import { type Turn, type TurnResult, unlessBug } from '../turn/turn.ts'
+import type { Turn, TurnResult } from '../turn/turn.ts'
 
 /** A typed command does what it's told, and neither a direct chat nor a private thread has a channel's history. */
 export function mayReport(input: Input, { subject }: Thread, asker: Asker): boolean {

@@ -5,9 +5,9 @@ import { partsOf } from '../../declarations/call.ts'
 import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { digestOf, overwriteBy } from '../../declarations/overwrite.ts'
-import { confirmation } from '../../declarations/refusal.ts'
+import { confirmation, unlessBug } from '../../declarations/refusal.ts'
 import type { Block, Button } from '../../declarations/reply.ts'
-import { type Turn, type TurnResult, unlessBug } from '../turn/turn.ts'
+import type { Turn, TurnResult } from '../turn/turn.ts'
 
 /** Throws a Refusal that asks again, unless the button was shown for just what it would overwrite now. */
 export async function askIfStale({ call, digest }: CallPress, context: Context): Promise<void> {

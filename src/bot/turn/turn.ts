@@ -7,11 +7,8 @@ import type { Asker, Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { type Part, withParts } from '../../declarations/parts.ts'
 import type { OpenQuestion, QuestionBack } from '../../declarations/question-back.ts'
-import { Refusal } from '../../declarations/refusal.ts'
 import type { Card, Maybe, Reply } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import { TimeoutError } from '../../runtime/timeout.ts'
-import { isStoreDown } from '../../store/errors.ts'
 import type { Input, Meaning, Request } from './input.ts'
 import type { Lookups } from './lookups.ts'
 import type { Outcome } from './outcome.ts'
@@ -71,10 +68,6 @@ export interface TurnResult {
 }
 
 export type CallRequest = Extract<Request, { call: Call }>
-
-export function unlessBug(error: unknown): undefined {
-  if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error
-}
 
 export function addParts(answered: TurnResult, ...parts: readonly Maybe<Part>[]): TurnResult {
   const { outcome } = answered

@@ -61,3 +61,36 @@ test('an old Log for two outages says which one each question is about, and eith
   await thread.fill(second, 'Change', { phases: '13:30-15:00 100%' })
   expect(await team.logged()).toBe(100)
 })
+
+describe.each([true, false])('between the answer and its Log, with a model: %s', (hasModel) => {
+  async function logAfter(message: string) {
+    const team = await openTeam({ hasModel })
+    const thread = team.thread(`16:23 Ana checkout is throwing 503s, started 16:20
+      16:25 Ana about 80% of requests failing
+      16:30 Ana recovered at 16:30`)
+    const answer = await thread.count('phases="16:20-16:30 80%"')
+    thread.add(`17:05 Mia ${message}`)
+    await team.wait(0.2)
+    const receipt = await thread.press(answer, 'Log ')
+    expect(await team.logged()).toBe(8)
+    return { team, thread, receipt }
+  }
+
+  test.each(['correction: it actually started at 15:00', 'checkout is down again'])(
+    '“%s” is quoted, and holds up deploys until it is settled',
+    async (message) => {
+      const { team, thread, receipt } = await logAfter(message)
+      expect(receipt.text).toMatch(new RegExp(`written since:\\n.*${message}`))
+      expect(receipt.labels).toContain('Undo')
+      expect(await team.gate()).toBe('unconfirmed')
+      await thread.press(receipt, "It's right")
+      expect(await team.gate()).toBe('enough')
+    },
+  )
+
+  test('small talk changes nothing', async () => {
+    const { team, receipt } = await logAfter('thanks all, good work')
+    expect(receipt.text).not.toContain('written since')
+    expect(await team.gate()).toBe('enough')
+  })
+})

@@ -11,6 +11,7 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Subject, Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { findName } from '../../../values/slo-names.ts'
@@ -21,7 +22,7 @@ import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { loadReview } from '../record/load.ts'
 import { figuresOf } from './counted.ts'
-import { mayList, putRow, removeRow, threadRow } from './rows.ts'
+import { findRow, mayList, putRow, removeRow, threadRow } from './rows.ts'
 import { findDoubts, findUnconfirmed } from './thread-pending.ts'
 
 type Report = Pick<PendingChange, 'outages' | 'slo'>
@@ -101,12 +102,20 @@ async function updateDoubts(
 export const updateDoubtsOf = (subject: Subject, context: Context): Promise<void> =>
   updateDoubts(subject, { thread: {}, isPublic: true, form: undefined }, context)
 
+/** Ends the doubt from later talk, unless that rests on a message which is newer than the button that was pressed. */
+async function removeSettledTalk(settledAt: Ms | undefined, context: Context): Promise<void> {
+  const key = threadRow('later', context)
+  const { seenAt = 0 }: Partial<Listing> = JSON.parse((await findRow(key, context))?.subject ?? '{}')
+  if (!settledAt || seenAt <= settledAt) await removeRow(key, context)
+}
+
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function listWaiting(turn: SavedTurn, context: Context): Promise<void> {
   const { thread, isPublic, raw, writes } = turn
   const before = context.thread
   const hasLeft = before.wasHeard && before.subject?.review && thread.subject?.review !== before.subject?.review
-  if (thread.settledAt !== before.settledAt || hasLeft) await removeRow(threadRow('later', context), context)
+  if (thread.settledAt !== before.settledAt || hasLeft)
+    await removeSettledTalk(hasLeft ? undefined : thread.settledAt, context)
   await updateCorrections(turn, context)
   if (writes && thread.subject?.review) await updateDoubts(thread.subject, turn, context)
   if (before.subject?.review && before.subject.review !== thread.subject?.review)

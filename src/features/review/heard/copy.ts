@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { loadTalk } from '../../../declarations/team-thread.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { haveSameCost } from '../../slo/phases.ts'
 import { UNKNOWN_TIME } from '../facts/slots.ts'
@@ -11,9 +12,11 @@ import type { Item, SuggestedLine } from '../imports/message-quotes.ts'
 import { type ImportPreview, inScope, offerEdits } from '../imports/preview.ts'
 import { applyEdits, MOST_LINES } from '../record/edits.ts'
 import { type Facts, placeSpells } from '../record/facts.ts'
+import { threadReview } from '../record/load.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import type { Findings } from './listen.ts'
+import { listen } from './listen.ts'
 
 export type HeardSlot = 'start' | 'end' | 'share'
 
@@ -86,6 +89,14 @@ export async function copyOf(found: Findings, real: Review, context: Context): P
   const hasGuessedTimes = filled.some((slot) => slot !== 'share')
   const review = { ...applyEdits(kept, editsForFacts(outage, { ...facts, origins })), guessed, hasGuessedTimes }
   return { ...found, offer, record, review, filled, hasNews: edits.length > 0 }
+}
+
+/** What the built-in reader makes of the thread. Undefined if there's no talk that Nines may read. */
+export async function readWithoutModel(context: Context): Promise<Copy | undefined> {
+  const recent = (await loadTalk(context))[0] && (await context.asker.recent?.())
+  if (!recent) return undefined
+  const record = await threadReview(context)
+  return copyOf(await listen(recent, record, context), record, context)
 }
 
 /** A recent start would otherwise be stored as an outage that is still running, though the thread may well have its end. */

@@ -9,7 +9,7 @@ import { needed } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { lastChange } from '../../../declarations/team-thread.ts'
+import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -27,6 +27,7 @@ import { reviewHere } from '../imports/preview.ts'
 import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
 import type { Copy } from './copy.ts'
+import { readWithoutModel } from './copy.ts'
 import { listLaterTalk } from './list-heard.ts'
 import { changeCall } from './log-buttons.ts'
 import { quoteLines, sourceItems } from './quotes.ts'
@@ -138,8 +139,28 @@ export function withLaterTalk(reply: Reply, later: readonly Item[], { record, it
   const others = reply.parts?.map((part) =>
     'buttons' in part ? { ...part, buttons: part.buttons.filter(({ label }) => label !== 'Change') } : part,
   )
-  const whole = { ...reply, answer: { ...reply.answer, doubts }, parts: [ranked('answer', ...row), ...(others ?? [])] }
+  const whole: Reply = {
+    ...reply,
+    answer: { ...reply.answer, doubts },
+    parts: [{ ...ranked('answer', ...row), isKept: true }, ...(others ?? [])],
+  }
   return withParts(whole, caveat(SENTENCE, ...quoteLines(later, record)))
+}
+
+/**
+ * **Log** logs what its button shows, though somebody may have corrected that before the press. Its receipt then quotes them, and the
+ * channel gets the doubt, since nobody may ever ask in this thread again.
+ */
+export async function checkTalkSinceButton(receipt: Reply, before: Context): Promise<Reply> {
+  const context = { ...before, thread: { ...before.thread, ...receipt.thread } }
+  const { settledAt } = context.thread
+  const read = settledAt && lastChange(await loadTalk(context)) > settledAt && (await readWithoutModel(context))
+  if (!read) return receipt
+  const copy = { ...read, review: read.record, filled: [] }
+  const later = await findLaterTalk(copy, context)
+  if (!later[0]) return receipt
+  await listLaterTalk(copy.record, { seenAt: lastChange(later) }, context)
+  return withLaterTalk(receipt, later, copy, context)
 }
 
 export const settleTalk = subcommand({

@@ -5,7 +5,7 @@ import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
+import { Refusal, unlessBug } from '../../../declarations/refusal.ts'
 import { compact, type Field, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
@@ -40,6 +40,7 @@ import {
   planOutage,
   withFailed,
 } from './decode-outage.ts'
+import { checkTalkSinceButton } from './later-talk.ts'
 import { logLabel, toLoggable } from './log-buttons.ts'
 import { ADD_LINES } from './thread-lines.ts'
 
@@ -173,7 +174,14 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
       await loadReview({ ...subject, review: key }, { ...context, thread: {} })
   const sharedWith = sharing && (await shareFromNowOn(await loadReview(thread.subject ?? NO_SUBJECT, context), context))
   const notice = sharedWith && `Everybody in ${sharedWith} can read this review's lines and actions, later ones too.`
-  return { ...withParts(logged, caveat(notice)), thread, nextCalls: compact([lines]), saysWhoSees: Boolean(notice) }
+  const receipt = {
+    ...withParts(logged, caveat(notice)),
+    thread,
+    nextCalls: compact([lines]),
+    saysWhoSees: Boolean(notice),
+  }
+  // It's logged by now, so a failure here mustn't hide the receipt.
+  return (await checkTalkSinceButton(receipt, context).catch(unlessBug)) ?? receipt
 }
 
 /** Handles **Log**, and the form behind **Change**. */

@@ -4,22 +4,12 @@ import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Hearing } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { hasNewTalk, loadTalk } from '../../../declarations/team-thread.ts'
+import { hasNewTalk } from '../../../declarations/team-thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { NEW } from '../record/find.ts'
-import { threadReview } from '../record/load.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
 import { afterModel } from './after-model.ts'
-import { type Copy, copyOf } from './copy.ts'
-import { listen } from './listen.ts'
-
-/** What the built-in reader makes of the thread, which is all that other threads learn if the answer has no cost. */
-async function guessFrom(context: Context): Promise<Copy | undefined> {
-  const recent = (await loadTalk(context))[0] && (await context.asker.recent?.())
-  if (!recent) return undefined
-  const record = await threadReview(context)
-  return copyOf(await listen(recent, record, context), record, context)
-}
+import { readWithoutModel } from './copy.ts'
 
 /**
  * Undefined unless the call is for the model's own words, and the model is there.
@@ -33,7 +23,8 @@ export async function hearForModel(
   const writer = writerOf(context)
   const isOwn = form === 'ask' || (form === 'write' && (raw.incident ?? NEW) === NEW)
   if (command !== 'slo' || !isOwn || !writer || writer.failure()) return undefined
-  const guess = await guessFrom(context)
+  // This is all that other threads learn if the answer has no cost.
+  const guess = await readWithoutModel(context)
   return {
     context,
     // Whoever chose the call hasn't seen the thread, and would point it at some logged incident.
