@@ -82,6 +82,8 @@ export interface Context extends Services {
   readonly asksDeploy?: boolean | undefined
   /** A verdict on releases leaves out its "Yes" or "No", because either could be misread as an answer to this question. */
   readonly omitsYesOrNo?: boolean | undefined
+  /** The question may be about a service without an SLO here, so a go-ahead says which services it's for. */
+  readonly mayMeanOtherService?: boolean | undefined
   /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */
   readonly mayReport?: boolean | undefined
 

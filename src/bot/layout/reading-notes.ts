@@ -4,7 +4,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import { aside, caveat, note, question, ranked, withParts } from '../../declarations/parts.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../../declarations/reply.ts'
-import { serviceWithoutSlo, yesOrNo } from '../../english/yes-or-no/verdict.ts'
+import { yesOrNo } from '../../english/yes-or-no/verdict.ts'
 import { listText } from '../../format/text.ts'
 import { checkClaims, withVerdict } from '../../replies/claims.ts'
 import type { MakeButton } from '../turn/stored-calls.ts'
@@ -21,17 +21,12 @@ export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
   // A plain yes mustn't rest on what was only overheard, or on a thread that wasn't read.
   const isOfThread = reply.answer.doubts?.some((doubt) => 'slot' in doubt && doubt.slot === 'thread')
   const mayAnswer = !isPartial && !isOfThread && ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
-  const unknown = message && serviceWithoutSlo(request.call, message, request.readerContext?.slos)
-  const notCovered = unknown && `There's no SLO called ${quoted(unknown)} here, so this may not cover it.`
   const lead = compact([
-    // An answer from a thread opens with what it assumes.
-    !isOfThread && notCovered,
     mayAnswer && message && yesOrNo(reply, request, message, verdict?.meetsGoal),
     verdict?.sentence,
   ]).join(' ')
   return withParts(
     lead ? withVerdict(reply, lead) : reply,
-    caveat(isOfThread && notCovered),
     ignored.length > 0 && caveat(`I ignored ${listText(ignored.map((word) => quoted(word)))}.`),
     note(request.windowNote),
     carried.length > 0 && note(`From earlier: ${carried.join(', ')}.`),

@@ -69,7 +69,7 @@ export async function callForMessageAbove(words: string, context: Context): Prom
   if (!pointsAtMessage(words)) return undefined
   const isOfPast = asksOfPast(words)
   // A review's search knows the alert too, and its cause besides.
-  if (isOfPast && (isReview(thread) || (await hasHeardCause(context)))) return undefined
+  if (isOfPast && (isReview(thread) || (await searchesForCause(words, context)))) return undefined
   return callForAlert(words, isOfPast, context) ?? callForOtherMessage(words, context)
 }
 
@@ -80,6 +80,10 @@ async function hasHeardCause(context: Context): Promise<boolean> {
   const there = context.heardReview ? context : (await overhearing?.hear(context, false))?.context
   return there?.heardReview?.lines.some(({ kind }) => kind === 'cause') ?? false
 }
+
+/** The message above only has the symptom. Once people have named a cause, the search for similar incidents tries both. */
+const searchesForCause = async (words: string, context: Context): Promise<boolean> =>
+  !asksForRunbook(words) && hasHeardCause(context)
 
 /**
  * People ask about an alert in more ways than a list holds. So a question is about it too if it names nothing, and the reader could
@@ -98,7 +102,7 @@ export async function orAboutAlert(request: CallRequest, context: Context): Prom
     : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
   const isOfPast = hasTrait(context.commands, call, 'findsSimilar')
   if (!(isGuess || isOfPast) || !mayMeanAlert(message)) return request
-  if (isOfPast && !asksForRunbook(message.text) && (await hasHeardCause(context))) return request
+  if (isOfPast && (await searchesForCause(message.text, context))) return request
   const located = { ...context, asker: await loadMessageAbove(asker, context) }
   // Under any other message, only a first question that would have been searched for by its own words is taken that way.
   const isLookUp = thread.answered === undefined && (isOfPast || call.form === 'search')

@@ -13,8 +13,8 @@ import { unlessBug, unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
-import { releaseAsked } from '../../english/yes-or-no/question.ts'
-import { mayReadBackwards, serviceWithoutSlo } from '../../english/yes-or-no/verdict.ts'
+import { mayNameOtherService, releaseAsked } from '../../english/yes-or-no/question.ts'
+import { mayReadBackwards } from '../../english/yes-or-no/verdict.ts'
 import { hasDoubts } from '../../values/outage/extent.ts'
 import { isAboutSame, isSameOutage, toldIn } from '../../values/outage/known.ts'
 import { readOutages } from '../../values/outage/options.ts'
@@ -113,12 +113,12 @@ export async function runWithPendingChanges(
   run: (known: Context) => Promise<Reply>,
 ): Promise<Reply> {
   const { context, copy, hearing } = turn
-  const { call, message, readerContext } = request
-  const omitsYesOrNo =
-    message && (mayReadBackwards(call, message) || serviceWithoutSlo(call, message, readerContext?.slos) !== undefined)
+  const { call, message } = request
+  const omitsYesOrNo = message && mayReadBackwards(call, message)
+  const mayMeanOtherService = message && mayNameOtherService(message)
   const isInWords = !isTyped(request, turn) && request.act !== 'share'
   const asksDeploy = context.model && message && releaseAsked(message) !== undefined
-  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, asksDeploy, isInWords }
+  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, mayMeanOtherService, asksDeploy, isInWords }
   /** Runs the call, and keeps unconfirmed outages out of what the thread will store. */
   async function answer(within: Context, omitsAssumptions: boolean): Promise<Reply> {
     const made = await run(within)

@@ -22,7 +22,7 @@ import { type Ends, isAlert, relapsesIn, type Spell, spellsOf, withAlertEnd, wit
 import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
 import { linesOf } from './lines.ts'
 import { sift } from './sift.ts'
-import { type JudgedItem, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
+import { type JudgedItem, reportsRecovery, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
 import {
   endCandidates,
   noEndFeatures,
@@ -130,10 +130,14 @@ async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: M
   return { starts, ends, hasEnd, span: { start, end } }
 }
 
-/** From when on a report of trouble contradicts an end. A thread that began after the end retells it, so there only the order counts. */
-function knownOverAt(end: HeardTime, [first]: readonly JudgedItem[]): Ms {
-  const isLive = first !== undefined && first.item.at <= end.at
-  return isLive ? Math.min(end.source.at, end.at + ECHO_MS) : end.source.at
+/**
+ * Whether a report of trouble comes after the outage's end. A later message may have been misread as that end, so in a live thread it's
+ * enough that its time had passed, and somebody had reported a recovery.
+ */
+function followsEnd({ at }: Item, end: HeardTime, all: readonly JudgedItem[]): boolean {
+  const isLive = all.some(({ item }) => item.at <= end.at)
+  const wasOver = at > end.at + ECHO_MS && all.some((each) => each.item.at < at && reportsRecovery(each))
+  return at > end.source.at || (isLive && wasOver)
 }
 
 /** Each step lets other work run first. */
@@ -150,7 +154,7 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   await turn()
   const fired = firings.find(({ from }) => from)?.items[0]
   const downAgain = all.findLast(reportsRelapse)?.item
-  const isAfterEnd = downAgain && hasEnd && ends[0] && downAgain.at > knownOverAt(ends[0], all)
+  const isAfterEnd = downAgain && hasEnd && ends[0] && followsEnd(downAgain, ends[0], all)
   const ofAlerts = spells.length > MOST_PHASES ? fired : undefined
   const phases = isAfterEnd ? downAgain : spells[1] ? ofAlerts : phasesIn(models.phases, thread)
   await turn()

@@ -141,28 +141,21 @@ const RELEASE = '(?:deploy|ship|release|freeze|roll out)'
 const WORD = '(\\p{L}[\\p{L}\\d_-]*)'
 /**
  * Where a service's name stands: "deploy payments", "deploy the payments service" and "can payments deploy?". Any other word after an
- * article is what gets deployed, as in "the migration". The second group has the next word.
+ * article is what gets deployed, as in "the migration".
  */
 const SERVICE_PLACES = [
-  `\\b(?:we|i|to|still) ${RELEASE} (?:to |${NAME} and )?${WORD}(?: ${WORD})?`,
-  `\\b${RELEASE} (?:the|our) ${WORD} service\\b`,
+  `\\b(?:we|i|to|still) ${RELEASE} (?:to |${NAME} and )?${WORD}`,
+  `\\b${RELEASE} (?:the|our) ${WORD} (?:service|api)\\b`,
   `\\b(?:can|may|should) ${WORD} (?:still )?${RELEASE}\\b`,
 ].map((pattern) => new RegExp(pattern, 'iu'))
 
 /** An adverb, a version, or a pronoun such as "something". */
-const NO_NAME = /ly$|^v\d|^(?:any|some|every)/i
-const CHANGES = words('changes fixes updates hotfixes code stuff staging')
+const NO_NAME = /ly$|^v\d|^(?:any|some|every)/
 
-const mayBeName = (word = ''): boolean =>
-  word !== '' && !isCommonWord(word) && !isStop(word.toLowerCase()) && !NO_NAME.test(word)
-
-/** The service that a question about releases names, if that has no SLO here. */
-export function unknownServiceIn({ masked }: Message): string | undefined {
-  const text = withoutValues(masked)
-  const [found] = SERVICE_PLACES.flatMap((place) => {
-    const [, word = '', next] = place.exec(text) ?? []
-    // In "risky changes", the first word only describes the second.
-    return mayBeName(word) && !CHANGES.includes(word.toLowerCase()) && !mayBeName(next) ? word : []
-  })
-  return found
+/** Whether a question about releases may name a service that has no SLO here. Any rare word may be one, so a reply mustn't claim that it is. */
+export function mayNameOtherService({ masked }: Message): boolean {
+  if (!SERVICE_PLACES.some((place) => place.test(masked))) return false
+  const text = withoutValues(masked).toLowerCase()
+  const found = SERVICE_PLACES.flatMap((place) => place.exec(text)?.[1] ?? [])
+  return found.some((word) => !isCommonWord(word) && !isStop(word) && !NO_NAME.test(word))
 }

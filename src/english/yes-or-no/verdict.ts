@@ -6,7 +6,7 @@ import type { Message } from '../../declarations/message.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { isUntracked } from '../../features/slo/ledger.ts'
 import { dependsText } from '../../features/slo/pending/text.ts'
-import { type Claim, claimAsked, releaseAsked, unknownServiceIn } from './question.ts'
+import { type Claim, claimAsked, releaseAsked } from './question.ts'
 
 /** The fields of an answer that settle a question. */
 interface Figures {
@@ -89,15 +89,8 @@ export function withClaimAsked(candidate: Candidate, message: Message): Candidat
   return isVerdict ? { ...candidate, call: withArguments(call, { what: verdictMeasure(message) }) } : candidate
 }
 
-const releaseVerdictOf = ({ form, raw }: Call): string | undefined =>
-  ['freeze', 'deploy'].find((each) => form === each || raw.what === each || raw[each] === 'yes')
-
-/** The service that a message asks to release, if the call's verdict would come from the SLOs of others. */
-export const serviceWithoutSlo = (call: Call, message: Message, slos: readonly unknown[] = []): string | undefined =>
-  slos[0] && releaseVerdictOf(call) ? unknownServiceIn(message) : undefined
-
 /** Whether a call's yes or no on releases could be taken the wrong way after this message. */
-export function mayReadBackwards(call: Call, message: Message): boolean {
-  const way = releaseVerdictOf(call)
+export function mayReadBackwards({ form, raw }: Call, message: Message): boolean {
+  const way = ['freeze', 'deploy'].find((each) => form === each || raw.what === each || raw[each] === 'yes')
   return way !== undefined && way !== releaseAsked(message)
 }

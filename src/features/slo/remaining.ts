@@ -215,6 +215,9 @@ export function deployVerdict(
   const trouble = held[0] && currentTrouble(held[0].logged)
   if (trouble) return `There's budget, but ${held[0]?.logged.slo.name} ${trouble.verb} ${trouble.what}.`
   if (policy) return shareLeftText(all)
+  const names = all[3] ? 'the services below' : listText(all.map(({ slo }) => slo.name).filter(Boolean))
+  if (context.mayMeanOtherService && names)
+    return `There's budget to deploy ${names}, but I haven't checked any other service.`
   if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }

@@ -88,9 +88,38 @@ describe.each([true, false])('between the answer and its Log, with a model: %s',
     },
   )
 
-  test('small talk changes nothing', async () => {
-    const { team, receipt } = await logAfter('thanks all, good work')
+  test.each([
+    'thanks all, good work',
+    'no errors for 5 minutes',
+    'retro at 15:00 tomorrow',
+    'retro at 18:00',
+    'cpu is at 40%, all good',
+  ])('“%s” changes nothing', async (message) => {
+    const { team, receipt } = await logAfter(message)
     expect(receipt.text).not.toContain('written since')
     expect(await team.gate()).toBe('enough')
   })
+})
+
+test('a correction that the form has taken in holds up nothing', async () => {
+  const team = await openTeam()
+  const thread = team.thread('16:23 Ana checkout is down since 16:20\n16:30 Ana recovered at 16:30')
+  const answer = await thread.count('phases="16:20-16:30 100%"')
+  thread.add('16:50 Mia it started at 16:10, not 16:20')
+  await thread.fill(answer, 'Change', { phases: '16:10-16:30 100%' })
+  expect([await team.logged(), await team.gate()]).toEqual([20, 'enough'])
+})
+
+test('with two services, a missed correction holds up both, and each has its own form', async () => {
+  const team = await openTeam()
+  await team.aside('/slo set search 99.9 30d')
+  const thread = team.thread(`16:23 Ana checkout is down since 16:20
+    16:26 Raj search is down since 16:25
+    16:36 Ana checkout recovered at 16:30, search at 16:35`)
+  const answer = await thread.count('name=checkout phases="16:20-16:30 100%"', 'name=search phases="16:25-16:35 100%"')
+  thread.add('16:50 Mia correction: search actually went down at 15:00')
+  const receipt = await thread.press(answer, 'Log')
+  expect([await team.gate(), await team.gate('search')]).toEqual(['unconfirmed', 'unconfirmed'])
+  await thread.fill(receipt, 'Change search', { phases: '15:00-16:35 100%' })
+  expect([await team.gate(), await team.gate('search')]).toEqual(['enough', 'budget'])
 })

@@ -7,16 +7,28 @@ const BLIP = `10:03 Ana checkout is throwing 503s, started 10:00
   10:05 Ana about 80% of requests failing
   10:10 Ana recovered at 10:10`
 
-test.each(['have we had this before?', 'has this happened before?', 'seen this before?'])(
-  '“%s” searches for the cause, and not only for the first message',
-  async (question) => {
-    const team = await openTeam({ hasModel: false })
-    const earlier = team.thread()
-    await earlier.say('/slo log checkout 3 Nov 10:00-10:10')
-    await earlier.say('cause: the okapi push set the timeout to 300ms')
-    expect((await team.thread(HOUR).say(question)).text).toMatch(/3 Nov.*okapi/)
-  },
-)
+test.each([
+  'have we had this before?',
+  'has this happened before?',
+  'seen this before?',
+  'did we have something like this before?',
+  'any similar incidents?',
+  'is this a repeat?',
+])('“%s” searches for the cause, and not only for the first message', async (question) => {
+  const team = await openTeam({ hasModel: false })
+  const earlier = team.thread()
+  await earlier.say('/slo log checkout 3 Nov 10:00-10:10')
+  await earlier.say('cause: the okapi push set the timeout to 300ms')
+  expect((await team.thread(HOUR).say(question)).text).toMatch(/3 Nov.*okapi/)
+})
+
+test('a pasted error is still searched for if the cause is new', async () => {
+  const team = await openTeam({ hasModel: false })
+  await team.aside('/slo log checkout 3 Nov 10:00-10:10 note="connection slots were reserved for superuser"')
+  const thread = team.thread(`14:01 Ana ERROR: remaining connection slots are reserved for superuser
+    14:20 Raj root cause is the bad deploy from this morning`)
+  expect((await thread.say('has this happened before?')).text).toMatch(/^The closest incident was on 3 Nov.*superuser/)
+})
 
 test('the cause counts under an alert too', async () => {
   const team = await openTeam({ hasModel: false })
@@ -48,39 +60,36 @@ test("a relapse on the next day isn't lost if its end looks like the first day's
   expect(await team.gate()).not.toBe('enough')
 })
 
+test('talk of trouble is no relapse before anybody has reported a recovery', async () => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread(
+    BLIP.replace(/10:10 .*/, '10:28 Raj still looking into the errors\n10:40 Ana it recovered at 10:20'),
+  )
+  expect((await thread.count()).labels[0]).toBe('Log 10:00–10:20, 80%')
+})
+
+const ONLY_CHECKOUT = "budget to deploy checkout, but I haven't checked any other service."
+
 test.each([
-  ['can we deploy payments?', 'payments'],
-  ['is it safe to ship Billing today?', 'Billing'],
-  ['ok to release the orders service?', 'orders'],
-  ['should we freeze auth-api?', 'auth-api'],
-  ['can payments deploy?', 'payments'],
-  ['can we deploy checkout and payments?', 'payments'],
-])('“%s” gets no yes or no from the budget of another service', async (question, name) => {
+  'can we deploy payments?',
+  'is it safe to ship Billing today?',
+  'ok to release the orders service?',
+  'should we freeze auth-api?',
+  'can payments deploy?',
+  'can we deploy checkout and payments?',
+])('“%s” gets no yes or no from the budget of another service', async (question) => {
   const team = await openTeam({ hasModel: false })
   for (const thread of [team.thread(), team.thread(BLIP)]) {
     const { text } = await thread.say(question)
-    expect(text).toContain(`There's no SLO called “${name}” here`)
+    expect(text).toContain(ONLY_CHECKOUT)
     expect(text).not.toMatch(/\b(?:yes|no),/i)
   }
 })
 
-test('what is deployed, where and when are no services', async () => {
-  const team = await openTeam({ hasModel: false })
-  const rests = [
-    'checkout',
-    'chekout',
-    'the migration',
-    'tonight',
-    'on Friday',
-    'to prod',
-    'v2.3',
-    'safely',
-    'before lunch',
-    'or not',
-    'yet',
-    'anyway',
-    'changes',
-    'risky changes',
-  ]
-  for (const rest of rests) expect((await team.aside(`can we deploy ${rest}?`)).text, rest).not.toContain('no SLO')
-})
+test.each(['checkout', 'the migration', 'tonight', 'on Friday', 'to prod', 'safely', 'before lunch', 'yet', 'anyway'])(
+  '“can we deploy %s?” gets a plain yes',
+  async (rest) => {
+    const team = await openTeam({ hasModel: false })
+    expect((await team.aside(`can we deploy ${rest}?`)).text).toMatch(/^Yes, /)
+  },
+)

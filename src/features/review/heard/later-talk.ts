@@ -12,10 +12,10 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
-import type { Ms } from '../../../store/schema.ts'
+import type { Ms, Phase } from '../../../store/schema.ts'
 import { stateOfAlert } from '../../../values/review/alert.ts'
 import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
-import { ECHO_MS, localOf } from '../../../values/time.ts'
+import { ECHO_MS, HOUR_MS, localOf } from '../../../values/time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
 import { loadCounted } from '../channel/counted.ts'
@@ -25,7 +25,8 @@ import type { Item } from '../imports/message-quotes.ts'
 import { pickFor } from '../imports/picked.ts'
 import { reviewHere } from '../imports/preview.ts'
 import { freeText } from '../record/options.ts'
-import type { Review, ReviewedIncident } from '../record/review.ts'
+import type { Review } from '../record/review.ts'
+import { affectedService } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 import { readWithoutModel } from './copy.ts'
 import { listLaterTalk } from './list-heard.ts'
@@ -37,11 +38,13 @@ const LONGEST_READ = 600
 /** A shorter length in chat is a timeout or a latency. */
 const SHORTEST_SECONDS = 60
 
+const isNewShare = (share: number, phases: readonly Phase[]): boolean =>
+  !phases.some((phase) => Math.abs(toNumber(shareAsRatio(phase)) - share) < 0.005)
+
 /** Whether a value is a time, a length or a share that the review doesn't have. */
 function isNewValue(value: ChatValue, { incidents, clock }: Review): boolean {
   const phases = sortedPhases(incidents)
-  if (value.kind === 'share')
-    return !phases.some((phase) => Math.abs(toNumber(shareAsRatio(phase)) - toNumber(value.share)) < 0.005)
+  if (value.kind === 'share') return isNewShare(toNumber(value.share), phases)
   if (value.kind === 'length') {
     const lengths = incidents.map((each) => incidentLength(each, clock.now.epochMilliseconds) / 1000)
     return value.seconds >= SHORTEST_SECONDS && !lengths.includes(value.seconds)
@@ -129,9 +132,13 @@ const SENTENCE = 'That leaves out what people have written since:'
 
 export function withLaterTalk(reply: Reply, later: readonly Item[], { record, items }: Copy, context: Context): Reply {
   const until = `${lastChange(items)}`
-  const change = changeCall(record, record.incidents.at(-1) as ReviewedIncident, until)
+  const lastByService = new Map(record.incidents.map((each) => [affectedService(record, each).name, each]))
   const row = [
-    context.button('Change', change),
+    ...[...lastByService]
+      .slice(-2)
+      .map(([name, incident]) =>
+        context.button(lastByService.size > 1 ? `Change ${name}` : 'Change', changeCall(record, incident, until)),
+      ),
     context.answerButton("It's right as it is", sloCall('settle-talk', { until })),
   ]
   const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: SENTENCE.replace(':', '.') }]
@@ -147,6 +154,26 @@ export function withLaterTalk(reply: Reply, later: readonly Item[], { record, it
   return withParts(whole, caveat(SENTENCE, ...quoteLines(later, record)))
 }
 
+/** A time further than this from the outage is about something else, as in "retro at 15:00". */
+const NEAR_MS = 6 * HOUR_MS
+
+/** The messages that the picker takes the start, the end and the share from, by whether the record has that value. */
+function compareSources({ heard, record }: Copy): { agreeing: Item[]; differing: Item[] } {
+  const phases = sortedPhases(record.incidents)
+  const edges = compact(phases.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt]))
+  const times = compact([heard.starts[0], heard.hasEnd && heard.ends[0]])
+    .filter(({ at, isTyped }) => isTyped && edges.some((edge) => Math.abs(at - edge) <= NEAR_MS))
+    .map(({ at, source }) => ({ source, isNew: !edges.includes(at) }))
+  const shares = heard.shares
+    .slice(0, 1)
+    .map(({ percent, source }) => ({ source, isNew: isNewShare(percent / 100, phases) }))
+  const all = [...times, ...shares]
+  return {
+    agreeing: compact(all.map(({ source, isNew }) => !isNew && source)),
+    differing: compact(all.map(({ source, isNew }) => isNew && source)),
+  }
+}
+
 /**
  * **Log** logs what its button shows, though somebody may have corrected that before the press. Its receipt then quotes them, and the
  * channel gets the doubt, since nobody may ever ask in this thread again.
@@ -157,7 +184,14 @@ export async function checkTalkSinceButton(receipt: Reply, before: Context): Pro
   const read = settledAt && lastChange(await loadTalk(context)) > settledAt && (await readWithoutModel(context))
   if (!read) return receipt
   const copy = { ...read, review: read.record, filled: [] }
-  const later = await findLaterTalk(copy, context)
+  // People go on talking while a button waits, so a time or a share alone isn't enough.
+  const { agreeing, differing } = compareSources(copy)
+  const corrections = differing.filter((item) => lastChange([item]) > settledAt)
+  const { downAgain, lastReport } = copy.heard
+  const isTrouble = (item: Item): boolean =>
+    item.isApp || item === downAgain || (item === lastReport && !agreeing.includes(item))
+  const trouble = (await findLaterTalk(copy, context, true)).filter(isTrouble)
+  const later = [...new Set([...corrections, ...trouble])].slice(0, MOST_QUOTED)
   if (!later[0]) return receipt
   await listLaterTalk(copy.record, { seenAt: lastChange(later) }, context)
   return withLaterTalk(receipt, later, copy, context)

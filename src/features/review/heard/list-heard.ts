@@ -46,12 +46,12 @@ async function namedSlo(slo: SloRow | undefined, context: Context): Promise<SloR
 }
 
 /** For a known outage whose figures people have put in doubt since. It ends when somebody settles that. */
-export async function listLaterTalk(
-  { slo, incidents, clock }: Review,
-  values: Partial<Listing>,
-  context: Context,
-): Promise<void> {
-  const listing = { zone: clock.zone, about: incidents.at(-1)?.startsAt, ...values }
+export async function listLaterTalk(review: Review, values: Partial<Listing>, context: Context): Promise<void> {
+  const { slo, incidents, clock } = review
+  // Nothing says which of several services the talk is about.
+  const names = new Set(incidents.flatMap((each) => affectedService(review, each).slo?.name ?? []))
+  const parts = names.size > 1 ? [...names].map((name) => ({ subject: { ...NO_SUBJECT, slo: name } })) : undefined
+  const listing = { zone: clock.zone, about: incidents.at(-1)?.startsAt, parts, ...values }
   if (await mayList(context))
     await putRow({ review: threadRow('later', context), kind: 'talk', isLasting: 1 }, listing, slo, context)
 }

@@ -130,6 +130,8 @@ interface Logging {
   readonly lines: Maybe<Call>
   /** The form was sent with "?" for the end. */
   readonly lacksEnd?: boolean
+  /** The same press goes on to log another outage. */
+  readonly hasMore?: boolean
 }
 
 /** Whether the end was left as "?", and the review has neither ended nor logged that phase since. */
@@ -152,7 +154,7 @@ function withEndQuestion(saved: Reply): Reply {
  * the outage unconfirmed.
  */
 export async function logSaved(saved: Reply, logging: Logging, asked: Context): Promise<Reply> {
-  const { isMeant, sharing, lines, lacksEnd } = logging
+  const { isMeant, sharing, lines, lacksEnd, hasMore } = logging
   const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
   const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
   const incidents = unloggedIncidents(review).filter(isMeant)
@@ -180,6 +182,7 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
     nextCalls: compact([lines]),
     saysWhoSees: Boolean(notice),
   }
+  if (hasMore) return receipt
   // It's logged by now, so a failure here mustn't hide the receipt.
   return (await checkTalkSinceButton(receipt, context).catch(unlessBug)) ?? receipt
 }
@@ -215,7 +218,11 @@ export const logOutage = subcommand({
       given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
     const lines = context.overhears && args.until && sloCall('add-lines')
     const lacksEnd = isEndMissing(given, review)
-    const logged = await logSaved(saved, { isMeant, sharing: args.sharing, lines, lacksEnd }, context)
+    const logged = await logSaved(
+      saved,
+      { isMeant, sharing: args.sharing, lines, lacksEnd, hasMore: Boolean(more) },
+      context,
+    )
     if (given.isEndUnknown) {
       const until = args.until && `${context.asker.now.epochMilliseconds}`
       const running = sloCall('log-outage', { ...raw, until, phases: asRunning(args.phases).phases })

@@ -188,6 +188,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
         ...known,
         ...withButtonsFor(there, isOffered),
         omitsYesOrNo: known.omitsYesOrNo,
+        mayMeanOtherService: known.mayMeanOtherService,
         isInWords: true,
       }
       const within = isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy

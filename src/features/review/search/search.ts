@@ -6,6 +6,7 @@ import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { type Block, bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { loadTalk } from '../../../declarations/team-thread.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
@@ -13,7 +14,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { passage } from '../../../values/literals.ts'
 import { readPeriod } from '../../../values/period.ts'
-import { type Alert, alertInSight, readAlert } from '../../../values/review/alert-names.ts'
+import { type Alert, alertInSight, readAlert, searchableText } from '../../../values/review/alert-names.ts'
 import { NOTES } from '../../../values/review/kinds.ts'
 import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from '../../documents/document.ts'
 import { asksAspect, hasSubject, parseQuery } from '../../documents/query.ts'
@@ -110,11 +111,21 @@ async function previousIncidentText(
 
 const hasCloseMatch = ({ matches }: HistoryMatches): boolean => matches.some(({ isClose }) => isClose)
 
+const preferringCause = (byCause: HistoryMatches, other: HistoryMatches): HistoryMatches =>
+  other.matches.length === 0 || hasCloseMatch(byCause) ? byCause : other
+
 /** Searches, and leaves out the documents that only share a common word. */
 async function searchWorthShowing(words: string, scope: Scope, context: Context): Promise<HistoryMatches> {
   const found = await searchHistory(words, scope, context)
   const isWorthIt = (match: Match): boolean => isIncident(match) || match.isClose || match.coverage >= COVERAGE.offered
   return { ...found, documents: found.documents.filter(isWorthIt), matches: found.matches.filter(isWorthIt) }
+}
+
+/** For a review that is only in people's talk. The error that began the thread may be known, though its cause is new. */
+async function searchFirstMessage(scope: Scope, context: Context): Promise<HistoryMatches> {
+  const { asker, heardReview } = context
+  const first = heardReview && (asker.above ?? (asker.parent && (await loadTalk(context))[0]))
+  return searchWorthShowing(searchableText(first?.text ?? ''), scope, context)
 }
 
 /** Answers "has this happened before?" under an alert. Undefined if it has no name, or has no history and there's `more` to say. */
@@ -165,6 +176,18 @@ const nothingSimilar = (review: Review, { slos, within, corpus }: Scope & { read
     corpus.gap && ` ${corpus.gap}`,
   )
 
+async function noMatchBlock(
+  review: Review,
+  hasWords: boolean,
+  scope: Scope & { readonly corpus: Corpus },
+  context: Context,
+): Promise<Block> {
+  const lacksQuery = !hasWords && joinedCauses(review) === '' && scope.slos.length > 0
+  return lacksQuery
+    ? text(await previousIncidentText(review, scope.slos, await clockOf(context), context))
+    : nothingSimilar(review, scope)
+}
+
 export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
   traits: { usesReview: true, findsSimilar: true },
@@ -189,7 +212,8 @@ export const searchSubcommand = subcommand({
     const triesCause = !hasCloseMatch(byWords) && (!hasWords || isLikeThis === 'yes')
     const cause = triesCause ? reviewQuery(review, context) : ''
     const byCause = await searchWorthShowing(cause && isFollowUp ? `${asked} ${cause}` : cause, scope, context)
-    const found = byWords.matches.length === 0 || hasCloseMatch(byCause) ? byCause : byWords
+    const bySymptom = hasWords || alert ? undefined : await searchFirstMessage(scope, context)
+    const found = preferringCause(byCause, bySymptom ?? byWords)
     // The same cause says more than the same alert.
     const hasCause = joinedCauses(review) !== ''
     const hasSameCause = hasCause && hasCloseMatch(byCause)
@@ -201,7 +225,8 @@ export const searchSubcommand = subcommand({
     const answer = { type: 'similar-incidents' as const, incidents, ...(found.documents.length > 0 && { documents }) }
     const [best] = found.matches
     const shown = best && {
-      ...(await bestMatchReply(best, found, clock, context, 'verdict')),
+      // The same symptom with another cause is no plain yes.
+      ...(await bestMatchReply(best, found, clock, context, found === bySymptom ? undefined : 'verdict')),
       ...afterQuoting(best, found),
     }
     if (shown || unlogged[0]) return withUnloggedMatches({ blocks: [], ...shown, answer }, unlogged, context)
@@ -210,9 +235,7 @@ export const searchSubcommand = subcommand({
         blocks: [text('What should I look for? Paste the error, or tell me the cause with “cause: …”.')],
         answer,
       }
-    const lacksQuery = !hasWords && joinedCauses(review) === '' && slos.length > 0
-    if (lacksQuery) return { blocks: [text(await previousIncidentText(review, slos, clock, context))], answer }
-    return { blocks: [nothingSimilar(review, scope)], answer }
+    return { blocks: [await noMatchBlock(review, hasWords, scope, context)], answer }
   },
 })
 
