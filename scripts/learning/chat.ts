@@ -197,14 +197,14 @@ const rankerDataset = (rankings: readonly Ranking[]): RankerDataset => ({
 })
 
 const phaseExamples = ({ read, kinds }: Beginning): Example[] =>
-  phaseFeatures(read).map((features, at) => ({
+  Array.from(phaseFeatures(read), (features, at) => ({
     features,
     label: Number(kinds[at]?.some((kind) => kind === 'relapse' || kind === 'sharenow')),
   }))
 
 function headingExamples(thread: Beginning): Example[] {
   const { read, kinds, start = 0, end } = thread
-  return headingFeatures(read, { start, end: has(thread, 'end') ? end : undefined }).map((features, at) => ({
+  return Array.from(headingFeatures(read, { start, end: has(thread, 'end') ? end : undefined }), (features, at) => ({
     features,
     label: HEADINGS.findIndex(([, ...signs]) => signs.some((sign) => kinds[at]?.includes(sign))),
   }))

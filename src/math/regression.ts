@@ -51,10 +51,3 @@ export function chancesOf(model: LinearModel, features: readonly number[]): numb
   addScores(model, features, scores)
   return Array.from(toLogs(scores), Math.exp)
 }
-
-/** The probability of each candidate, given its features, by a model with one class. */
-export function rank(model: LinearModel, candidates: readonly (readonly number[])[]): number[] {
-  const scores = new Float64Array(candidates.length)
-  for (const [at, features] of candidates.entries()) addScores(model, features, scores.subarray(at, at + 1))
-  return Array.from(toLogs(scores), Math.exp)
-}

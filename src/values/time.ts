@@ -334,6 +334,3 @@ export function lengthText(seconds: number): string {
 
 /** Which command is meant doesn't depend on when it is asked, only its dates do. */
 export const ANY_TIME: Clock = { now: Temporal.Instant.fromEpochMilliseconds(0), zone: 'UTC', isAssumed: true }
-
-/** People still report an outage a little after it has ended. */
-export const ECHO_MS = 5 * 60_000

@@ -77,10 +77,10 @@ export function outageFeatures({ all }: ReadThread): number[] {
 }
 
 /** For the model that says whether a message tells of a relapse or of a changed share. */
-export function phaseFeatures({ all, around }: ReadThread): number[][] {
+export function phaseFeatures({ all, around }: ReadThread): IteratorObject<number[]> {
   const shares = typedShares(all)
   let [toldShare, recovery, recoveredAt, ranges] = [0, 0, 0, 0]
-  return all.map(({ signs, words, parts, gist, item, values }, nth) => {
+  return all.values().map(({ signs, words, parts, gist, item, values }, nth) => {
     const own = values.filter(({ value }) => value.kind === 'time' && value.edge === 'to').length
     const hasShare = shares.some((each) => each.nth === nth)
     const features = [

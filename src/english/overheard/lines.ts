@@ -2,7 +2,7 @@
 
 import type { HeardLine, Item } from '../../features/review/transcripts.ts'
 import { chancesOf, type LinearModel } from '../../math/regression.ts'
-import { mapInSlices } from '../../runtime/time-slices.ts'
+import { collectInSlices, mapInSlices } from '../../runtime/time-slices.ts'
 import type { Ms } from '../../store/schema.ts'
 import { asOrder } from '../../values/actions.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
@@ -34,10 +34,10 @@ export interface Span {
   readonly end: Ms | undefined
 }
 
-export function headingFeatures({ all, around }: ReadThread, { start, end }: Span): number[][] {
+export function headingFeatures({ all, around }: ReadThread, { start, end }: Span): IteratorObject<number[]> {
   const lastBeforeEnd = end === undefined ? -1 : all.findLastIndex(({ item }) => item.at < end)
   const looksBack = end !== undefined && end < (all[0]?.item.at ?? 0)
-  return all.map(({ item, signs, words, parts }, nth) => {
+  return all.values().map(({ item, signs, words, parts }, nth) => {
     const stage = looksBack ? 3 : item.at < start ? 0 : end === undefined || item.at < end ? 1 : 2
     const toEnd = lastBeforeEnd < 0 ? 99 : Math.max(-3, Math.min(8, lastBeforeEnd - nth))
     return [
@@ -137,8 +137,7 @@ export async function linesOf(
   zone: string,
 ): Promise<HeardLine[]> {
   const { all } = thread
-  const features = headingFeatures(thread, span)
-  const chances = await mapInSlices(features, (each) => chancesOf(model, each))
+  const chances = await collectInSlices(headingFeatures(thread, span).map((each) => chancesOf(model, each)))
   const kinds = all
     .map((message, nth) => headingOf(chances[nth] ?? [], message, span))
     .map((kind, nth, each) =>

@@ -7,22 +7,22 @@ import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Heard, HeardTime, Item } from '../../features/review/transcripts.ts'
 import { inDays } from '../../features/slo/set.ts'
-import { chancesOf, type LinearModel, rank } from '../../math/regression.ts'
+import { addScores, chancesOf, type LinearModel, toLogs } from '../../math/regression.ts'
 import { weightsPath } from '../../runtime/paths.ts'
-import { collectInSlices } from '../../runtime/time-slices.ts'
+import { collectInSlices, mapInSlices } from '../../runtime/time-slices.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MOST_PHASES } from '../../values/outage/report.ts'
 import { periodIn } from '../../values/period.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import { ECHO_MS } from '../../values/time.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import { type Ends, isAlert, relapsesIn, type Spell, spellsOf, withAlertEnd, withAlertStart } from './alerts.ts'
 import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
 import { linesOf } from './lines.ts'
 import { sift } from './sift.ts'
-import { type JudgedItem, reportsRecovery, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
+import { type JudgedItem, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
 import {
   endCandidates,
   noEndFeatures,
@@ -62,6 +62,13 @@ function merged<T>(candidates: readonly T[], chances: readonly number[], keyOf: 
 
 const featuresOf = ({ features }: { readonly features: readonly number[] }): readonly number[] => features
 
+/** The probability of each candidate, given its features, by a model with one class. */
+async function rank(model: LinearModel, candidates: readonly (readonly number[])[]): Promise<number[]> {
+  const scores = new Float64Array(candidates.length)
+  await mapInSlices(candidates, (features, at) => addScores(model, features, scores.subarray(at, at + 1)))
+  return Array.from(toLogs(scores), Math.exp)
+}
+
 function bestTimes(candidates: readonly TimeCandidate[], chances: readonly number[], { all }: ReadThread): HeardTime[] {
   const best = merged(candidates, chances, ({ at }) => at)
   return best.map(({ at, nth, isTyped, chance }) => ({ at, isTyped, chance, source: (all[nth] as JudgedItem).item }))
@@ -69,16 +76,16 @@ function bestTimes(candidates: readonly TimeCandidate[], chances: readonly numbe
 
 async function pickEnds(model: LinearModel, thread: ReadThread, start: Ms): Promise<Ends> {
   const candidates = await collectInSlices(endCandidates(thread, start))
-  const [none = 1, ...chances] = rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
+  const [none = 1, ...chances] = await rank(model, [noEndFeatures(thread, start), ...candidates.map(featuresOf)])
   return { ends: bestTimes(candidates, chances, thread), hasEnd: none < LIKELY }
 }
 
-function pickShares(model: LinearModel, thread: ReadThread): Pick<Heard, 'shares' | 'mayBeReversed'> {
+async function pickShares(model: LinearModel, thread: ReadThread): Promise<Pick<Heard, 'shares' | 'mayBeReversed'>> {
   const { all } = thread
   const candidates = shareCandidates(thread)
   const everybody = strongest(all, (signs) => signs.everybody)
   const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
-  const [best, ...others] = merged(candidates, rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
+  const [best, ...others] = merged(candidates, await rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
   const rest =
     best && best.percent < 100 && best.percent !== 50 ? { ...best, percent: exact(100 - best.percent) } : undefined
   const shares = compact([best, rest, ...others])
@@ -100,8 +107,8 @@ function objectiveIn(all: readonly JudgedItem[]): Heard['objective'] {
 }
 
 /** The last such message, because the record may have dealt with the earlier ones. */
-function phasesIn(model: LinearModel, thread: ReadThread): Item | undefined {
-  const chances = phaseFeatures(thread).map((features) => chancesOf(model, features)[1] ?? 0)
+async function phasesIn(model: LinearModel, thread: ReadThread): Promise<Item | undefined> {
+  const chances = await collectInSlices(phaseFeatures(thread).map((features) => chancesOf(model, features)[1] ?? 0))
   return thread.all.findLast(({ item }, nth) => (chances[nth] ?? 0) >= HAS_PHASES && !isAlert(item))?.item
 }
 
@@ -121,7 +128,7 @@ async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: M
   const candidates = await collectInSlices(
     startCandidates(thread).filter(({ nth, isTyped }) => !isTyped || !correctsEnd(nth, thread)),
   )
-  const ranked = bestTimes(candidates, rank(models.start, candidates.map(featuresOf)), thread)
+  const ranked = bestTimes(candidates, await rank(models.start, candidates.map(featuresOf)), thread)
   const starts = first ? withAlertStart(ranked, first, people) : ranked
   const start = toldStart ?? starts[0]?.at ?? 0
   const picked = await pickEnds(models.end, thread, start)
@@ -131,13 +138,12 @@ async function pickTimes(thread: ReadThread, spells: readonly Spell[], models: M
 }
 
 /**
- * Whether a report of trouble comes after the outage's end. A later message may have been misread as that end, so in a live thread it's
- * enough that its time had passed, and somebody had reported a recovery.
+ * Whether a report of trouble comes after the outage's end. The end of a relapse may have been read as the day before, so in a live
+ * thread it's enough that the report is hours later than that time.
  */
 function followsEnd({ at }: Item, end: HeardTime, all: readonly JudgedItem[]): boolean {
   const isLive = all.some(({ item }) => item.at <= end.at)
-  const wasOver = at > end.at + ECHO_MS && all.some((each) => each.item.at < at && reportsRecovery(each))
-  return at > end.source.at || (isLive && wasOver)
+  return at > end.source.at || (isLive && at > end.at + 6 * HOUR_MS)
 }
 
 /** Each step lets other work run first. */
@@ -148,16 +154,13 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
   const thread = { all, typed: typedValues(all, zone), around: await collectInSlices(surroundings(all)) }
   const spells = spellsOf(firings)
   const { starts, ends, hasEnd, span } = await pickTimes(thread, spells, models, toldStart)
-  await turn()
   const edges = compact([starts[0]?.source, hasEnd && ends[0]?.source, all.find(reportsTrouble)?.item])
   const lines = await linesOf(models.heading, thread, span, edges, zone)
-  await turn()
   const fired = firings.find(({ from }) => from)?.items[0]
   const downAgain = all.findLast(reportsRelapse)?.item
   const isAfterEnd = downAgain && hasEnd && ends[0] && followsEnd(downAgain, ends[0], all)
   const ofAlerts = spells.length > MOST_PHASES ? fired : undefined
-  const phases = isAfterEnd ? downAgain : spells[1] ? ofAlerts : phasesIn(models.phases, thread)
-  await turn()
+  const phases = isAfterEnd ? downAgain : spells[1] ? ofAlerts : await phasesIn(models.phases, thread)
   // A bare time only answers a question, and reports nothing.
   const worded = all.filter(({ tokens, values }) => tokens.length > values.length)
   const report = strongest(worded, ({ trouble }) => trouble)
@@ -174,7 +177,7 @@ export async function pick(items: readonly Item[], { zone }: Clock, toldStart?: 
     ends: withOthers(ends),
     hasEnd,
     relapses: relapsesIn(spells),
-    ...pickShares(models.share, thread),
+    ...(await pickShares(models.share, thread)),
     detected: fired && toMinute(fired.at),
     phases,
     objective: objectiveIn(all),

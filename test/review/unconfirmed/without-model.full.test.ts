@@ -60,7 +60,7 @@ test("a relapse on the next day isn't lost if its end looks like the first day's
   expect(await team.gate()).not.toBe('enough')
 })
 
-test('talk of trouble is no relapse before anybody has reported a recovery', async () => {
+test('talk of trouble just after the end is no relapse, if the end is only told later', async () => {
   const team = await openTeam({ hasModel: false })
   const thread = team.thread(
     BLIP.replace(/10:10 .*/, '10:28 Raj still looking into the errors\n10:40 Ana it recovered at 10:20'),

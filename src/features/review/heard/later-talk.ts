@@ -15,7 +15,7 @@ import { toNumber } from '../../../math/rational.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { stateOfAlert } from '../../../values/review/alert.ts'
 import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
-import { ECHO_MS, HOUR_MS, localOf } from '../../../values/time.ts'
+import { HOUR_MS, localOf } from '../../../values/time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
 import { loadCounted } from '../channel/counted.ts'
@@ -37,6 +37,8 @@ const MOST_QUOTED = 3
 const LONGEST_READ = 600
 /** A shorter length in chat is a timeout or a latency. */
 const SHORTEST_SECONDS = 60
+/** People still report an outage a little after it has ended. */
+const ECHO_MS = 5 * 60_000
 
 const isNewShare = (share: number, phases: readonly Phase[]): boolean =>
   !phases.some((phase) => Math.abs(toNumber(shareAsRatio(phase)) - share) < 0.005)
