@@ -137,25 +137,20 @@ export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'free
   return undefined
 }
 
-const RELEASE = '(?:deploy|ship|release|freeze|roll out)'
-const WORD = '(\\p{L}[\\p{L}\\d_-]*)'
+const isRare = (word = ''): boolean => word !== '' && !isCommonWord(word) && !isStop(word) && !/\d/.test(word)
+const isReleaseVerb = (word: string): boolean => word === 'freeze' || (word !== 'go' && SHIPS.includes(word))
+
 /**
- * Where a service's name stands: "deploy payments", "deploy the payments service" and "can payments deploy?". Any other word after an
- * article is what gets deployed, as in "the migration".
+ * Whether a question about releases may name a service that has no SLO here, as the verb's subject or its object without an article.
+ * Any rare word there may be one, so a reply mustn't claim that it is.
  */
-const SERVICE_PLACES = [
-  `\\b(?:we|i|to|still) ${RELEASE} (?:to |${NAME} and )?${WORD}`,
-  `\\b${RELEASE} (?:the|our) ${WORD} (?:service|api)\\b`,
-  `\\b(?:can|may|should) ${WORD} (?:still )?${RELEASE}\\b`,
-].map((pattern) => new RegExp(pattern, 'iu'))
-
-/** An adverb, a version, or a pronoun such as "something". */
-const NO_NAME = /ly$|^v\d|^(?:any|some|every)/
-
-/** Whether a question about releases may name a service that has no SLO here. Any rare word may be one, so a reply mustn't claim that it is. */
 export function mayNameOtherService({ masked }: Message): boolean {
-  if (!SERVICE_PLACES.some((place) => place.test(masked))) return false
-  const text = withoutValues(masked).toLowerCase()
-  const found = SERVICE_PLACES.flatMap((place) => place.exec(text)?.[1] ?? [])
-  return found.some((word) => !isCommonWord(word) && !isStop(word) && !NO_NAME.test(word))
+  return masked.split(CLAUSE_END).some((clause) => {
+    if (!words(clause).some(isReleaseVerb)) return false
+    const said = words(withoutValues(clause))
+    const at = said.findIndex(isReleaseVerb)
+    const subject = OPENERS.includes(said[at - 2] ?? '') ? said[at - 1] : undefined
+    const object = said.slice(at + 1).find((word) => !['to', NAME, 'and'].includes(word))
+    return [subject, object, said[said.indexOf('service') - 1]].some(isRare)
+  })
 }

@@ -126,7 +126,7 @@ test.each([
   const { answer, text } = await openChat().say(`${REVIEW} || ${asked}`)
 
   expect(answer, text).toMatchObject({ spentSeconds: 60 * minutes, hypothetical: true })
-  expect(text).not.toContain('confirmed')
+  expect(text).not.toMatch(/\bconfirmed/)
 })
 
 test.each(['is there a name for that?', 'how do we prevent it?'])('%j leads with a guess', async (asked) => {

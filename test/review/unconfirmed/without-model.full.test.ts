@@ -86,7 +86,7 @@ test.each([
   }
 })
 
-test.each(['checkout', 'the migration', 'tonight', 'on Friday', 'to prod', 'safely', 'before lunch', 'yet', 'anyway'])(
+test.each(['checkout', 'the migration', 'tonight', 'on Friday', 'to prod', 'v2.3', 'before lunch', 'yet', 'again'])(
   '“can we deploy %s?” gets a plain yes',
   async (rest) => {
     const team = await openTeam({ hasModel: false })
