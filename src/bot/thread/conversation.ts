@@ -77,7 +77,8 @@ function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject):
     changedTo?.review &&
     stored?.review === changedTo.review &&
     (before?.review ?? changedTo.review) === changedTo.review
-  const subject = isSameReview && before ? mergeThreeWay(before, changedTo, stored) : changedTo
+  // If both began the review, the later one wins, but it mustn't drop the incident that the other has logged.
+  const subject = isSameReview ? mergeThreeWay(before ?? { ...stored, incidents: [] }, changedTo, stored) : changedTo
   // A review's outages are stored as rows, so the thread only keeps those of a plain calculation.
   return subject?.review === undefined ? subject : { ...subject, told: [], toldOfOthers: undefined }
 }

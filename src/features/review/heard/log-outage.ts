@@ -159,6 +159,10 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
   const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
   const incidents = unloggedIncidents(review).filter(isMeant)
   const { slo } = affectedService(review, incidents[0])
+  // Another press may log the outage between the two transactions. That one also adds the lines.
+  const isGone = saved.thread?.subject?.told[0] && !review.subject.told[0] && !unloggedIncidents(review)[0]
+  if (isGone && (!saved.changed || !review.incidents[0]))
+    throw new Refusal('changed-since', 'Somebody has just logged that.')
   if (!incidents[0]) {
     const reply = lacksEnd ? withEndQuestion(saved) : withParts(saved, !review.incidents[0] && caveat(NO_END))
     return { ...reply, nextCalls: compact([lines]) }
