@@ -5,12 +5,15 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'
+import type { BlockOf } from '../../src/declarations/reply.ts'
 import { openChat } from '../support/chat.ts'
 import { openBot, remembering } from '../support/world.ts'
 
 type Answer = { type: string; code?: string; doubts?: object[] }
 type Where = { workspace?: string; place?: string; placeName?: string; thread?: string }
-type Turn = Where & { now: string; answer: Answer; isYes?: boolean } & ({ say: string } | { press: string })
+/** `fill` sends the form of the turn before as it's filled in, but for these values. */
+type Act = { say: string } | { press: string } | { fill: Record<string, string> }
+type Turn = Where & Act & { now: string; answer: Answer; isYes?: boolean }
 
 const FOLDER = join(import.meta.dirname, '../stored/releases')
 const RELEASES = globSync('*.db', { cwd: FOLDER }).map((file) => basename(file, '.db'))
@@ -66,7 +69,7 @@ function inIncidentChannel(name: string): Partial<Asker> {
   return { incidentChannel, channelReader: { isTopLevel: true, describe: async () => incidentChannel, read } }
 }
 
-async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
+async function replay(chat: ReturnType<typeof openChat>, turn: Turn, form: BlockOf<'form'> | undefined) {
   const { workspace = 'W1', place = 'C1', placeName, thread = turn.now } = turn
   const who = {
     workspace,
@@ -74,6 +77,10 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
     now: Temporal.Instant.from(turn.now),
     conversation: { id: thread },
     ...(placeName && inIncidentChannel(placeName)),
+  }
+  if ('fill' in turn) {
+    const filledIn = Object.fromEntries(form?.fields.map(({ name, value = '' }) => [name, value]) ?? [])
+    return chat.send({ fill: form?.submit ?? '', values: { ...filledIn, ...turn.fill } }, who)
   }
   const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
   // A released button that deletes or replaces something may ask once more than it did.
@@ -87,9 +94,13 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
 
 async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
   const chat = await openRelease(release)
+  let form: BlockOf<'form'> | undefined
   for (const turn of turns) {
-    const { answer, text } = await replay(chat, turn)
-    expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
+    const { answer, text, ...reply } = await replay(chat, turn, form)
+    form = reply.form
+    expect
+      .soft(answer, 'say' in turn ? turn.say : 'press' in turn ? turn.press : 'the form')
+      .toMatchObject(expectedAnswer(turn))
     // A typed verdict's fields only have the logged figures, so they wouldn't show that an unconfirmed outage was lost.
     if (turn.isYes !== undefined) expect.soft(text.startsWith('Yes'), text).toBe(turn.isYes)
   }
