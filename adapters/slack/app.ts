@@ -9,10 +9,10 @@ import { type Adapter, Unreachable } from '../../src/declarations/adapter.ts'
 import type { HttpOptions } from '../../src/ops/http.ts'
 import { ConfigError } from '../../src/runtime/config.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
-import { createChannels, isShared } from './channels.ts'
+import { createChannels, isInChannel, isShared } from './channels.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
-import { reasonOf, tokenProblem } from './errors.ts'
+import { isRefused, reasonOf, tokenProblem } from './errors.ts'
 import { createFetch } from './fetch.ts'
 import { downloadFiles } from './files.ts'
 import { connectByHttp } from './http.ts'
@@ -138,6 +138,14 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
     names: (workspace, people) => about(workspace, '', ({ names }) => names(people)),
     isIn: (workspace, place, person) => about(workspace, person, ({ isIn }) => isIn(place)),
+    async hasOutsiders(workspace, place) {
+      if (!isInChannel({ place, person: '' })) return false
+      return about(workspace, '', (_, client) => client.conversations.info({ channel: place })).then(
+        ({ channel }) => channel && isShared(channel),
+        // Asking again wouldn't clear a channel that Slack refuses to describe.
+        (error: unknown) => isRefused(error) || undefined,
+      )
+    },
     member: (workspace, place, person) =>
       about(workspace, person, async ({ zone, names }, client) => {
         // A no ends the person's tokens for good, and `isIn` takes any refusal of Slack's for one.

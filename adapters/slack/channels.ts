@@ -99,15 +99,24 @@ export function createChannels(
     return found
   }
 
-  /** If Slack fails, the last answer stands, so that an incident's channel stays one conversation. */
-  async function describe({ client }: Delivery, { workspace, place }: Sender): Promise<ChannelFacts | undefined> {
-    const key = `${workspace}/${place}`
-    if (!described.has(key)) {
-      const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
-      if (channel?.name)
-        described.set(key, { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) })
+  /**
+   * Slack doesn't tell us when a channel turns private or gets another company, so each input asks again, once for each channel. If Slack
+   * fails, the last answer stands, so that an incident's channel stays one conversation.
+   */
+  function createDescribe({ client }: Delivery, sender: Sender): ChannelReader['describe'] {
+    const asked = new Map<string, Promise<ChannelFacts | undefined>>()
+    return async (place = sender.place, mayBeStale = false) => {
+      const key = `${sender.workspace}/${place}`
+      async function ask(): Promise<ChannelFacts | undefined> {
+        const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
+        if (!channel?.name) return undefined
+        const facts = { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) }
+        described.set(key, { ...facts, isStale: true })
+        return facts
+      }
+      if (!asked.has(place) && !(mayBeStale && described.has(key))) asked.set(place, ask())
+      return (await asked.get(place)) ?? described.get(key, { allowStale: true })
     }
-    return described.get(key, { allowStale: true })
   }
 
   return {
@@ -123,17 +132,20 @@ export function createChannels(
       const stored = workspace === undefined ? { readOnly: storeIsDown().message } : { workspace }
       const showWorking = () => showWaiting(delivery.client, sender, warnOfStatus)
       const lookups = {
-        ...threadReaders(delivery, { ...sender, direct }, limitOf(sender.workspace), (place = sender.place) =>
-          describe(delivery, { ...sender, place }),
-        ),
+        ...threadReaders(delivery, { ...sender, direct }, limitOf(sender.workspace), createDescribe(delivery, sender)),
         showWorking,
         isDirect: (place: string) => isDirect(delivery, sender, place),
-        hasOutsiders: async () => isOutside || (!direct && (await mayBeShared(delivery, sender.place))),
+        hasOutsiders: async () =>
+          isOutside || ((!direct || isInChannel(sender)) && (await mayBeShared(delivery, sender.place))),
       }
       return { ...sender, ...stored, direct, ...lookups, ...(isOutside && OUTSIDER) }
     },
   }
 }
+
+/** A form counts as direct wherever it was opened, but it has to reach its thread and its channel, and its reply may be posted there. */
+export const isInChannel = ({ place, person }: Pick<Sender, 'place' | 'person'>): boolean =>
+  !place.startsWith('D') && place !== person
 
 function threadReaders(
   delivery: Delivery,
@@ -149,13 +161,11 @@ function threadReaders(
       isOutsider({ ...delivery, body: { is_ext_shared_channel, event: { user_team } } }, { ...sender, person }),
   }
   const thread = threadOf(sender)
-  // A form counts as direct wherever it was opened, but it has to reach its thread and its channel.
-  const isInChannel = !sender.place.startsWith('D') && sender.place !== sender.person
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
-  const hasTalk = thread !== undefined && thread !== event?.ts && (isInChannel || !sender.direct)
+  const hasTalk = thread !== undefined && thread !== event?.ts && (isInChannel(sender) || !sender.direct)
   return {
     history: (after) => readThread(reader, sender, after),
-    ...(isInChannel && {
+    ...(isInChannel(sender) && {
       channelReader: {
         isTopLevel: !hasTalk,
         describe,

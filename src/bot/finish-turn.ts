@@ -4,6 +4,7 @@ import { isReview, type Thread } from '../declarations/thread.ts'
 import { layOut, layOutInReview } from '../replies/layout.ts'
 import { withPlacing } from './deliver/calm.ts'
 import type { Cards } from './deliver/cards.ts'
+import { keptFromOutsiders } from './deliver/outsiders.ts'
 import type { OpenTurn } from './open/turns.ts'
 import { meaningAfter } from './read/edits.ts'
 import { buttonsAfter } from './read/typed-buttons.ts'
@@ -20,12 +21,15 @@ interface Finished {
   readonly kept: Thread
 }
 
-/** Arranges a reply's parts into its final blocks, and stores any call that is too long for its button's token. */
-export async function withLayout(result: TurnResult, { loaded, context, buttons }: OpenTurn): Promise<TurnResult> {
+/** Arranges a reply's parts into its final blocks, stores any call that is too long for its button, and checks who may see it. */
+export async function withLayout(
+  result: TurnResult,
+  { input, loaded, context, buttons }: OpenTurn,
+): Promise<TurnResult> {
   const { outcome, changes } = result
   const isInReview = ('say' in loaded.input || outcome.to === 'place') && isReview({ ...context.thread, ...changes })
   const reply = await buttons.keep((isInReview ? layOutInReview : layOut)(outcome.reply))
-  return { ...result, outcome: { ...outcome, reply } }
+  return keptFromOutsiders({ ...result, outcome: { ...outcome, reply } }, input, context)
 }
 
 /**

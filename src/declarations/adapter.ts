@@ -1,5 +1,6 @@
 // The interface between an adapter and the rest of the program. Everything else about a platform stays inside its folder.
 
+import type { InPlace } from '../store/schema.ts'
 import type { Asker } from './asker.ts'
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
@@ -71,7 +72,13 @@ export interface Poster {
   /** Like `Asker.names` and `Asker.isIn`, for posts that nobody asked for. */
   names?(workspace: string, people: readonly string[]): Promise<ReadonlyMap<string, string>>
   isIn?(workspace: string, place: string, person: string): Promise<boolean | undefined>
+  /** Whether people of another company can read the place. Undefined if the platform doesn't answer. It's missing where none ever can. */
+  hasOutsiders?(workspace: string, place: string): Promise<boolean | undefined>
 }
+
+/** Like `Asker.hasOutsiders`, for posts that nobody asked for. */
+export const mayHaveOutsiders = async (poster: Poster, { workspace, place }: InPlace): Promise<boolean> =>
+  poster.hasOutsiders !== undefined && (await poster.hasOutsiders(workspace, place)) !== false
 
 /** An HTTP endpoint for an operator's tools. An adapter that listens on a port serves these beside its own. */
 export interface Page {
@@ -82,7 +89,7 @@ export interface Page {
 /** What a platform knows of somebody in a channel, when no message of theirs says it. */
 export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders'>
 
-export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
+export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'hasOutsiders'> {
   /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
   /** Stops taking requests, finishes those in flight, and disconnects. */
@@ -103,7 +110,7 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
 
 // Posting works the same on all platforms. The prefix of a workspace's id picks the adapter.
 
-export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn'>
+export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'hasOutsiders'>
 
 /** The result for a workspace whose adapter isn't running. */
 const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
@@ -129,6 +136,10 @@ export function createPoster(routes: Readonly<Record<string, Route>>): Poster {
       (await routeOf(workspace)?.edit(reference, await named(workspace, reply), workspace)) ?? ABSENT,
     names,
     isIn: async (workspace, place, person) => routeOf(workspace)?.isIn?.(workspace, place, person),
+    async hasOutsiders(workspace, place) {
+      const route = routeOf(workspace)
+      return route?.hasOutsiders ? route.hasOutsiders(workspace, place).catch(() => undefined) : false
+    },
     repeatable: (workspace) => routeOf(workspace)?.repeatableMs ?? 0,
   }
 }

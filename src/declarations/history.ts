@@ -62,6 +62,8 @@ export interface ChannelFacts {
   readonly isPrivate: boolean
   /** People of another company can read it. */
   readonly isShared?: boolean
+  /** This is an earlier answer of the platform's, so people may have changed it since. */
+  readonly isStale?: true
 }
 
 const INCIDENT_PREFIXES = ['inc', 'incident', 'outage', 'sev', 'sev0', 'sev1', 'sev2', 'sev3', 'sev4', 'sev5']
@@ -81,8 +83,11 @@ export type ChannelPart = { readonly from: number; readonly to: number } | 'whol
 export interface ChannelReader {
   /** The asker is in none of its threads. */
   readonly isTopLevel: boolean
-  /** Describes this channel, or another of the workspace. Undefined if the platform doesn't say. */
-  describe(place?: string): Promise<ChannelFacts | undefined>
+  /**
+   * Describes this channel, or another of the workspace, as it is now. Undefined if the platform doesn't say.
+   * @param mayBeStale only its name matters, so a recent answer saves a request
+   */
+  describe(place?: string, mayBeStale?: boolean): Promise<ChannelFacts | undefined>
   /** Whether the asker may write in another channel. Without this, being in it is enough. */
   mayWriteIn?(place: string): Promise<boolean>
   /** Reads the end of another thread, unless that's private or of another channel. Never rejects. */

@@ -4,7 +4,7 @@
 // and with a reason.
 
 import { z } from 'zod'
-import type { LogProblem, Poster, PostOutcome } from '../declarations/adapter.ts'
+import { type LogProblem, mayHaveOutsiders, type Poster, type PostOutcome } from '../declarations/adapter.ts'
 import type { Overwrite, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { AnswerType } from '../declarations/known-names.ts'
@@ -38,6 +38,7 @@ export interface WeeklyPost {
     schedule: WeeklyRow,
     now: Temporal.Instant,
     prometheus: Context['prometheus'],
+    hasOutsiders: () => Promise<boolean>,
   ): Promise<Reply | string>
 }
 
@@ -217,7 +218,7 @@ export async function sendWeeklyPosts(
     if (at > now) return updateIf(row, { nextAt, reason: "I couldn't post it in time" })
     if (!(await updateIf(row, { nextAt, sentAt: at, reason: 'I was interrupted while posting, and it may be there' })))
       return
-    const reply = await post.write(store, row, instant, prometheus)
+    const reply = await post.write(store, row, instant, prometheus, () => mayHaveOutsiders(poster, row))
     if (typeof reply === 'string') return updateIf({ ...row, nextAt }, { reason: reply })
     const posted = await poster.post(row.workspace, row.place, reply, `${row.kind}-${date}`)
     return updateIf({ ...row, nextAt }, afterSending(posted, row, now))

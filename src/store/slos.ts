@@ -18,7 +18,7 @@ import {
   type StoredIncident,
 } from './schema.ts'
 import { table } from './table.ts'
-import { forgetReads, readOnce } from './turn-reads.ts'
+import { forgetReads, readOnce, turnSources } from './turn-reads.ts'
 
 /** What answers need of an incident. Reading thousands of them takes time for each column. */
 export type Incident = Pick<
@@ -51,6 +51,9 @@ export function storedSlos(db: Db) {
   const trackers = table(db, 'trackers', 'place')
   const policies = table(db, 'policies', 'place')
 
+  const listed = readOnce(db, ['slos'], (workspace: string, place: string) =>
+    slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key'),
+  )
   const byNumber = readOnce(db, ['incidents'], (workspace: string, place: string, number: number) =>
     incidents.select({ workspace, place, number }),
   )
@@ -78,9 +81,11 @@ export function storedSlos(db: Db) {
   return {
     lastNumber,
     /** Those of a place and those that other places of the workspace share; removed ones too. */
-    list: readOnce(db, ['slos'], (workspace: string, place: string) =>
-      slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key'),
-    ),
+    async list(workspace: string, place: string): Promise<SloRow[]> {
+      const [rows, sources] = [await listed(workspace, place), turnSources()]
+      sources.slos = [...new Set([...sources.slos, ...rows])]
+      return rows
+    },
     /** Those of all channels, private ones too. */
     ofWorkspace: (workspace: string): Promise<SloRow[]> =>
       slos.select({ workspace, removed: 0 }).orderBy('key').execute(),
@@ -88,10 +93,12 @@ export function storedSlos(db: Db) {
     put: async (row: SloRow): Promise<boolean> => (row.revision === 1 ? (await slos.add(row)) > 0 : slos.revise(row)),
     /** Incidents of an SLO of a place, or of all of them, that touch the time from `from` to `to`, the earliest first. */
     async incidents(workspace: string, place: string, slo: string | undefined, from: Ms, to: Ms): Promise<Incident[]> {
+      turnSources().places.add(place)
       const rows = await byTime(workspace, place, from, to, ...(slo === undefined ? [] : [slo]))
       return rows.map(withParsedPhases).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
     },
     async incident(workspace: string, place: string, number: number): Promise<IncidentRow | undefined> {
+      turnSources().places.add(place)
       const [row] = await byNumber(workspace, place, number)
       return row && withParsedPhases(row)
     },
@@ -101,6 +108,7 @@ export function storedSlos(db: Db) {
     },
     /** The incident that was logged last, of the SLOs with these keys (at least one). */
     async lastLogged(workspace: string, place: string, keys: readonly string[]): Promise<IncidentRow | undefined> {
+      turnSources().places.add(place)
       const logged = incidents.select({ workspace, place, removed: 0 }).where('slo', 'in', keys)
       const row = await logged.orderBy('number', 'desc').limit(1).executeTakeFirst()
       return row && withParsedPhases(row)

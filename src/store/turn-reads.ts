@@ -5,7 +5,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { prepared, type QueryOf, type Values } from './prepared.ts'
-import type { Db } from './schema.ts'
+import type { Db, SloRow } from './schema.ts'
 
 /** As SQL names them. */
 type Table = 'slos' | 'incidents' | 'unlogged_incidents' | 'review_lines' | 'channel_reviews' | 'threads'
@@ -15,13 +15,31 @@ interface Read {
   readonly rows: Promise<readonly object[]>
 }
 
+/** What a turn's reply may rest on, which decides who may see it. */
+interface Sources {
+  /** The channels whose SLOs or incidents it has used. */
+  readonly places: Set<string>
+  /** The SLOs that it could choose from. */
+  slos: readonly SloRow[]
+}
+
+interface Scope {
+  reads?: Map<string, Read>
+  readonly sources: Sources
+}
+
+const noSources = (): Sources => ({ places: new Set(), slos: [] })
+
 /** `reads` goes when the turn ends, since a timer or a slow call may stay in its scope. */
-const running = new AsyncLocalStorage<{ reads?: Map<string, Read> }>()
+const running = new AsyncLocalStorage<Scope>()
 
 export function readingRowsOnce<T>(turn: () => Promise<T>): Promise<T> {
-  const scope: { reads?: Map<string, Read> } = { reads: new Map() }
+  const scope: Scope = { reads: new Map(), sources: noSources() }
   return running.run(scope, turn).finally(() => delete scope.reads)
 }
+
+/** The running turn's sources, to read or to add to. Outside a turn, nothing is noted. */
+export const turnSources = (): Sources => running.getStore()?.sources ?? noSources()
 
 let queries = 0
 

@@ -21,15 +21,27 @@ import { BOT, type Fields } from './slack/web-api.ts'
 
 export type Channel = 'team' | 'incident'
 type Failure = 'refused' | 'rate limit' | 'slow'
+type ChannelState = keyof typeof SLACK_INFO
+
+const SLACK_INFO = {
+  private: { is_private: true },
+  shared: { is_ext_shared: true },
+  invited: { is_pending_ext_shared: true },
+  unknown: undefined,
+}
 
 export interface Workspace extends AsyncDisposable {
   /** Somebody writes to the others, or "@Nines …" to the bot long ago. Resolves to the id of the thread that it may begin. */
   write(channel: Channel, at: number, text: string, thread?: string): Promise<string>
   ask(channel: Channel, text: string, thread?: string): Promise<Seen[]>
+  /** A slash command in the team's channel. */
+  command(line: string): Promise<Seen[]>
   press(on: Seen | undefined, label: string): Promise<Seen[]>
   fill(form: Seen | undefined, values: Readonly<Record<string, string>>): Promise<Seen[]>
   /** The next request for the channel's top level, or for this thread, meets that. Call the result to end a wait. */
   fail(how: Failure, channel: Channel, thread?: string): () => void
+  /** From now on the channel is so. Only on Slack can it have another company, or go undescribed. */
+  turn(channel: Channel, state: ChannelState): Promise<unknown>
   /** How many requests for messages came. */
   reads(): number
   /** What is seen after something that no person did. */
@@ -68,8 +80,15 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       : message
   }
   const failures = new Map<string, Failure | Promise<void>>()
+  const states = new Map<string | null, ChannelState>()
   const { answer } = api
   api.answer = async (method, token, form) => {
+    const state = method === 'conversations.info' && states.get(new URLSearchParams(form).get('channel'))
+    if (state) {
+      const { channel } = (await answer(method, token, form)).body as { channel: Fields }
+      const info = SLACK_INFO[state]
+      return { body: info ? { ok: true, channel: { ...channel, ...info } } : { ok: false, error: 'internal_error' } }
+    }
     if (method === 'conversations.members') return { body: { ok: true, members: Object.values(api.people) } }
     if (!['conversations.history', 'conversations.replies'].includes(method)) return answer(method, token, form)
     const {
@@ -107,6 +126,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       const ts = await workspace.write(channel, Date.now(), `@Nines ${text}`, thread_ts)
       return program.event('app-mention', { text: mentioned(text), channel: ids[channel], ts, thread_ts })
     },
+    command: program.command,
     press: (on, label) => program.press(on as Seen, label, api.people.ada),
     fill(form, changes) {
       const values = ((form as Seen).handle as Handle).blocks.flatMap(({ block_id, element }) =>
@@ -128,6 +148,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       failures.set(`${ids[channel]}${thread}`, how === 'slow' ? promise : how)
       return resolve
     },
+    turn: async (channel, state) => states.set(ids[channel], state),
     reads: () => calls('conversations.history').length + calls('conversations.replies').length,
     after: program.after,
     whereIs: (on) => on && (on.thread ?? channelOf(ids, (on.handle as Handle | undefined)?.origin.channel)),
@@ -181,6 +202,7 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
       discord.history.push(message)
       return send('MESSAGE_CREATE', { ...message, channel_type: thread ? 11 : 0 })
     },
+    command: (line) => interact(people.command(line)),
     press(on, label) {
       const [{ message }, button] = [on?.handle as DiscordHandle, on?.buttons.find((each) => each.label === label)]
       if (!message || !button) throw new Error(`there is no button ${label} on ${on?.text}`)
@@ -210,6 +232,12 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
       if (how === 'slow') discord.onRequest((request) => request.method === 'GET' && path.test(request.path) && promise)
       else discord.fail({ method: 'GET', path, answer })
       return resolve
+    },
+    turn(channel) {
+      const [hidden] = guild(GUILD, ids[channel], { closed: true }).channels as [Json]
+      const overwrites = [...(hidden.permission_overwrites as Json[]), allowsBot]
+      channels.set(ids[channel], { ...hidden, ...channels.get(ids[channel]), permission_overwrites: overwrites })
+      return send('CHANNEL_UPDATE', channels.get(ids[channel]) as Json)
     },
     reads: () => discord.requests.filter(({ method, path }) => method === 'GET' && pathOf('\\d+').test(path)).length,
     after,
@@ -277,6 +305,6 @@ export async function openWorkspace(
     openGate,
     /** The asker of the last input, as the adapter made it. */
     asker: () => last,
-    tick: () => workspace.after(() => parts.tick(Temporal.Now.instant())),
+    tick: (now = Temporal.Now.instant()) => workspace.after(() => parts.tick(now)),
   }
 }

@@ -23,6 +23,7 @@ import type { Outcome } from '../turn/outcome.ts'
 import type { TurnResult } from '../turn/turn.ts'
 import { cardFor, isInSight, isUnder, movesToThread, platformThreadId, shownByCard, wantedCard } from './card-place.ts'
 import { describeLastChange, withLastChange } from './last-change.ts'
+import { restsOnOtherChannels } from './outsiders.ts'
 import { callColumn, callOf, markStale, type TurnWrites } from './stale-cards.ts'
 
 export interface CardOptions {
@@ -71,6 +72,8 @@ const MOVED = 'moved '
 const dueTime = ({ now }: Asker): Ms => now.epochMilliseconds + OWN_MS
 
 const cardNotice = (words: string): Reply => ({ blocks: [text(words)], answer: { type: 'review-card' } })
+const HIDDEN =
+  "I don't show this card any more, because it's about another channel's SLO and another company can read this channel."
 const NO_REMINDER = "I can't post here by myself, so this won't update and there will be no reminder."
 
 interface Marking {
@@ -96,8 +99,8 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       return standIn
     }
 
-  /** Renders a card as it is now. Undefined if its thread has gone on to another review. */
-  async function renderCard(row: ReviewCard, now: Temporal.Instant): Promise<Reply | undefined> {
+  /** Renders a card as it is now. Undefined if its thread has gone on to another review, and `later` if we can't tell who would see it. */
+  async function renderCard(row: ReviewCard, now: Temporal.Instant): Promise<Reply | 'later' | undefined> {
     const { workspace, place, room, thread, zone } = row
     const nobody: Asker = {
       ...INSIDER,
@@ -109,8 +112,16 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     }
     try {
-      const reply = await render(callOf(row), nobody, (card, context) => withLastChange(card, row.lastChange, context))
-      return reply.card && cardNames(reply.card).some((name) => row.names.includes(`\n${name}\n`)) ? reply : undefined
+      let isInternal = false
+      const reply = await render(callOf(row), nobody, (card, context) => {
+        isInternal = restsOnOtherChannels(card.answer, context)
+        return withLastChange(card, row.lastChange, context)
+      })
+      if (!reply.card || !cardNames(reply.card).some((name) => row.names.includes(`\n${name}\n`))) return undefined
+      const isHidden = isInternal && poster.hasOutsiders ? await poster.hasOutsiders(workspace, place) : false
+      if (isHidden === undefined) return 'later'
+      if (!isHidden) return reply
+      return row.ref === null ? undefined : cardNotice(HIDDEN)
     } catch (error) {
       if (!(error instanceof Refusal) || ['not-now', 'no-data'].includes(error.code)) throw error
       return row.ref === null ? undefined : cardNotice('This review was removed, or it has expired.')
@@ -141,6 +152,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const reply = await trace.run(() => renderCard(row, now))
     // A review whose outage was logged elsewhere gives its lines to that incident, which may have a card too.
     await markStale(await store(), row, trace, now.epochMilliseconds, row)
+    if (reply === 'later') return { dueAt: now.epochMilliseconds + RETRY_MS }
     const next = reply?.card?.call ?? callOf(row)
     const call = reply?.card?.lacksFigures ? JSON.stringify(next) : callColumn(next, row, trace, now.epochMilliseconds)
     if (!reply) return { call }
@@ -254,7 +266,10 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
 
   async function describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly CardDescription[]> {
     const shown = await Promise.all(cards.map((card) => renderCard(card, now)))
-    return cards.flatMap((card, at) => (shown[at]?.card ? { card, title: shown[at].card.title } : []))
+    return cards.flatMap((card, at) => {
+      const reply = shown[at]
+      return reply !== 'later' && reply?.card ? { card, title: reply.card.title } : []
+    })
   }
 
   async function readableBy(asker: Asker): Promise<readonly CardDescription[]> {

@@ -72,7 +72,7 @@ export async function withOutageThread(
 export async function withChannelTalk(asker: Asker, loadThread: () => Promise<Thread>): Promise<Asker> {
   const { channelReader: channel, recent, now } = asker
   if (!channel || asker.isPrivateThread) return asker
-  const about = await channel.describe()
+  const about = await channel.describe(placeOf(asker), true)
   // A thread whose review began before the channel was read as a whole stays with that review.
   if (about && isIncidentChannel(about.name) && !isReview(await loadThread())) {
     const readers = readersOf((ms) => channel.read('whole', ms))

@@ -9,6 +9,7 @@ import { formOf, hasFile, type Reply } from '../../declarations/reply.ts'
 import { isTeamThread, loadTalk, opensConversation } from '../../declarations/team-thread.ts'
 import { asksYesOrNo } from '../../english/yes-or-no/question.ts'
 import { MODEL_FAILED, writerOf } from '../../replies/model-words.ts'
+import { isForMemberAlone } from '../deliver/outsiders.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 
@@ -88,6 +89,8 @@ async function needsWords(
   const hasDraft = made.some(({ request }) => hasTrait(context.commands, request?.call, 'drafts'))
   if (!canModelAnswer || hasDraft || FINAL.includes(last.event.code ?? '')) return false
   if (made.length + undone.length === 1 && isPlainSum(last, context) && (await opensConversation(context))) return false
+  // The model only gets what every reader may see, so its words would replace a figure that it doesn't know.
+  if (await isForMemberAlone(last, context)) return false
   const reads = made.filter((each) => onlyReads(each, context))
   // A Yes may carry the calls that depend on it.
   const asking = made.filter((each) => reads.includes(each) || each.event.code === 'confirm')

@@ -6,6 +6,7 @@ import { type Block, type Button, buttons } from '../../declarations/reply.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
+import { turnSources } from '../../store/turn-reads.ts'
 import { findName, nameKey, placeOf, readableBy } from '../../values/slo-names.ts'
 
 /** Platforms wait three seconds for an answer. */
@@ -51,7 +52,11 @@ export function usualSlos(slos: readonly SloRow[], place: string): readonly SloR
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */
 export async function slosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
   const slos = await loadSlos(context)
-  return name === undefined && slos.length > 0 ? usualSlos(slos, placeOf(context.asker)) : [chooseSlo(name, slos)]
+  const meant =
+    name === undefined && slos.length > 0 ? usualSlos(slos, placeOf(context.asker)) : [chooseSlo(name, slos)]
+  // An export shows an SLO without reading any of its incidents.
+  for (const { place } of meant) turnSources().places.add(place)
+  return meant
 }
 
 /** The SLO that is named, or the only one. */
@@ -109,13 +114,13 @@ export function writableSlo(slo: SloRow, asker: Asker): SloRow {
 
 /**
  * Names the SLO's channel, if a review's lines may go there without a press of their own. They never do from a private place, or to where
- * another company reads along.
+ * another company reads along, or if the platform doesn't say how things stand now.
  */
 export async function channelToShareWith(slo: SloRow, asker: Asker): Promise<string | undefined> {
   const { channelReader: reader, isPrivateThread } = asker
   if (!reader || isPrivateThread || slo.place === placeOf(asker) || !mayLog(slo, asker)) return undefined
   const [here, there] = await Promise.all([reader.describe(), reader.describe(slo.place)])
-  if (here?.isPrivate !== false || !there || there.isShared) return undefined
+  if (here?.isPrivate !== false || !there || there.isShared || here.isStale || there.isStale) return undefined
   // A private channel's name is only for its members.
   return there.isPrivate || !there.name ? `${slo.name}’s channel` : `#${there.name}`
 }

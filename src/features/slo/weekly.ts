@@ -55,9 +55,11 @@ export const weeklySlos: WeeklyPost = {
   subject: 'your error budgets',
   about: 'A weekly post on the SLOs of this channel: set, show, pause or end it',
   example: '/slo weekly mon 09:00 Europe/Berlin',
-  async write(store, { workspace, place, zone }, now, prometheus) {
+  async write(store, { workspace, place, zone }, now, prometheus, hasOutsiders) {
     const slos = usualSlos(readable(await store.slos.list(workspace, place), place), place)
     if (slos.length === 0) return 'there was no SLO here'
+    if (slos.some((slo) => slo.place !== place) && (await hasOutsiders()))
+      return "I only had other channels' SLOs, and another company may be reading along"
     const at = now.epochMilliseconds
     const pending = await readChannelList(store, { workspace, place }, at)
     const statuses = await Promise.all(

@@ -348,7 +348,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('the weekly post adds a line', async () => {
     const { parts } = await open()
     const channel = { workspace: 'W1', place: 'C1', zone: 'UTC' }
-    const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined)
+    const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined, async () => false)
     expect(JSON.stringify(post)).toMatch(/43 minutes left.*With it, shop is over budget by 7 minutes/)
   })
 

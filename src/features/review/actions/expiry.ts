@@ -50,7 +50,8 @@ async function expiringOutage(key: ReviewKey & { readonly at: Ms }, store: Store
     const ledger = { store: async () => store, prometheus: undefined }
     const status = await loadBudgetStatusForPeriod({ ...slo, indicator: null }, ledger, { now, zone: slo.zone })
     if ('problem' in status || !assessBudget(status, [outage]).counted[0]) continue
-    const loss = `Its outage still counts against ${slo.name}.`
+    // Another company may read this channel.
+    const loss = `Its outage still counts against ${slo.place === key.place ? slo.name : "another channel's SLO"}.`
     return { ...key, incidentPlace: null, incident: null, privateTo: null, setBy: '', loss }
   }
   return undefined

@@ -1,6 +1,6 @@
 // Asks a thread once, on the next weekday, about an outage that nobody has logged or dismissed.
 
-import type { Poster } from '../../../declarations/adapter.ts'
+import { mayHaveOutsiders, type Poster } from '../../../declarations/adapter.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -90,7 +90,8 @@ async function remind(row: ChannelReviewRow, store: Store, poster: Poster, now: 
   const { zone, origin = { room: '', thread: row.thread } }: Listing = JSON.parse(row.subject)
   const dueAt = row.remindAt ?? 0
   const outages = await loadOpen(row, store, { now, zone })
-  const reply = outages[0] && (await buildReminder(row, outages, store, { now, zone }))
+  const isHidden = outages.some(({ slo }) => slo?.place !== row.place) && (await mayHaveOutsiders(poster, row))
+  const reply = !isHidden && outages[0] && (await buildReminder(row, outages, store, { now, zone }))
   if (!(await store.channelReviews.moveReminder(row, dueAt, 0)) || !reply) return
   const posted = await postInThread(row, { ...origin, zone, at: 0 }, reply, `unconfirmed-${row.review}`, poster)
   if (posted.outcome === 'later') await store.channelReviews.moveReminder(row, 0, dueAt)

@@ -247,7 +247,7 @@ function moveToTwin(key: ReviewKey, twin: IncidentKey, { hasOthers, told }: Subj
 async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): Promise<SloRow | undefined> {
   const slo = findSubjectSlo(subject, slos, placeOf(asker))
   if (!slo || slo.place === placeOf(asker) || (subject.slo ?? subject.service)) return slo
-  const { name = '' } = (await asker.channelReader?.describe()) ?? {}
+  const { name = '' } = (await asker.channelReader?.describe(placeOf(asker), true)) ?? {}
   return asker.incidentChannel || (beginsAsIncident(name) && !namesWhole(name, slo.name)) ? undefined : slo
 }
 
