@@ -92,7 +92,7 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
     for (const row of [...incidents, ...logged, ...link])
       names.add(incidentName(row)).add(row.outage ?? incidentName(row))
     for (const { review } of unlogged) names.add(review)
-    noteLines(trace, [...lines, ...added])
+    noteLines(trace, [...lines, ...added, ...(writes.shared ?? [])])
     if (attach) names.add(attach.review.review)
     if (typeof attach?.to === 'object') names.add(incidentName(attach.to))
     for (const row of [...incidents, ...logged]) changed.push(spanOf(row))
@@ -119,7 +119,6 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
     reviews: {
       ...reviews,
       commit: noting(reviews.commit, noteWrites),
-      share: noting(reviews.share, noteLines),
       handOver: noting(reviews.handOver, ({ places }, { place }) => places.add(place)),
       // Drawing a card may attach its lines, and would never stop drawing it again if that counted each time.
       attach: noting(async (review, to) => {

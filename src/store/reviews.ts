@@ -37,6 +37,8 @@ export interface Writes {
   readonly attach?: { readonly review: ReviewKey; readonly to: IncidentKey | Ms } | undefined
   /** Incidents that become one outage, or get another channel's lines. */
   readonly link?: readonly Pick<IncidentRow, 'workspace' | 'place' | 'number' | 'outage' | 'linesFrom'>[]
+  /** Lines that another channel may now read, under their numbers there. Their earlier versions go, or Undo would show those. */
+  readonly shared?: readonly ReviewLine[]
   /** The thread that leads to these rows. */
   readonly thread?: ThreadWrite | undefined
 }
@@ -86,6 +88,10 @@ async function write(db: Db, writes: Writes): Promise<void> {
     await must(table(db, 'unloggedIncidents', 'place', 'review', 'number').put(row, row, isAsRead))
   }
   for (const line of lines) await must(changeLine(db, line))
+  for (const { sharedWith, number, revision, ...line } of writes.shared ?? []) {
+    const set = { sharedWith, number, revision, history: '[]' }
+    await must(table(db, 'reviewLines', 'id').revise({ ...line, ...set }, set))
+  }
   for (const { workspace, place, number, ...set } of link)
     await table(db, 'incidents').update({ workspace, place, number }, set)
   for (const row of incidents) if (row.removed && row.outage) await handOver(db, row)
@@ -201,14 +207,6 @@ export function storedReviews(db: Db, engine: Engine) {
     /** The review's incidents that aren't logged, in the order in which they were told. Removed ones too. */
     unlogged: ({ workspace, place, review }: ReviewKey): Promise<UnloggedRow[]> =>
       unloggedRows(workspace, place, review),
-    /** Lets a channel read these lines too, under their numbers there. Their earlier versions go, or Undo would show those. */
-    share: (lines: readonly ReviewLine[], sharedWith: string): Promise<boolean> =>
-      allOrNothing(db, async (step) => {
-        for (const line of lines) {
-          const shared = { sharedWith, number: line.number, history: '[]', revision: line.revision + 1 }
-          if (!(await table(step, 'reviewLines', 'id').revise({ ...line, ...shared }, shared))) throw new Conflict()
-        }
-      }),
     /** See `Writes.attach`. */
     attach: (review: ReviewKey, to: IncidentKey | Ms): Promise<number> => attach(db, review, to),
     /** Call it before an SLO is forgotten. */

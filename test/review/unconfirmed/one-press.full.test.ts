@@ -201,10 +201,22 @@ test('an outage that was told gets Log and Change too', async () => {
   expect((await thread.count()).row.slice(0, 2)).toEqual(['Log 14:00–15:00, 100%', 'Change'])
 })
 
-test("without a model, a guest's line is quoted like any other", async () => {
-  const { team, thread, answer } = await open(false, HOUR.replace('15:05 Raj', '15:05 Gus'))
-  await thread.log(answer)
-  expect((await team.aside('/slo actions')).text).toContain('zebra')
+describe.each(['Log', 'Change', 'keep this review'])('without a model, after %s', (how) => {
+  test.each([
+    ['a guest', (words: string) => ({ text: words }), 'Gus'],
+    ['an outsider', (words: string) => ({ text: words, isOutsider: true }), 'Oli'],
+    ['a forwarded message', (words: string) => ({ text: '', forwarded: words }), 'Raj'],
+  ])('a line from %s waits for a Yes', async (_, message, author) => {
+    const team = await openTeam({ hasModel: false })
+    const thread = team.thread(`${HOUR}\n15:10 ${author} hello`)
+    Object.assign(thread.talk.messages[4] ?? {}, message('action: rotate the llama keys'))
+    const answer = await thread.count()
+    const receipt = await (how.startsWith('keep') ? thread.say(how) : thread.fill(answer, how))
+    expect(receipt.text).toMatch(/Should I add these too\?.*llama/s)
+    expect((await team.aside('/slo actions')).text).toMatch(/^(?!.*llama).*zebra/s)
+    await thread.press(receipt, 'Yes')
+    expect((await team.aside('/slo actions')).text).toContain('llama')
+  })
 })
 
 test('an outage of two services holds both gates, and takes one press', async () => {

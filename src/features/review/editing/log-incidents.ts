@@ -139,8 +139,11 @@ export function leftOutText(review: Review | undefined, context: Context): strin
   return left[0] ? `I can't log ${names} without an SLO in this channel. Save one, and say “log it” again.` : ''
 }
 
-/** Writes a call's outages to the ledger, and replies with the budgets, a receipt and Undo. It checks all before it stores any. */
-export async function logIncidents(values: Raw, context: Context): Promise<Reply> {
+/**
+ * Writes a call's outages to the ledger, and replies with the budgets, a receipt and Undo. It checks all before it stores any.
+ * @param sharesWith the SLO whose channel gets the review's lines
+ */
+export async function logIncidents(values: Raw, context: Context, sharesWith?: SloRow): Promise<Reply> {
   const { subject: before = NO_SUBJECT } = context.thread
   const existingReview = hasOutage(before) || before.review ? await loadReview(before, context) : undefined
   const parts = await timesToLog(values, existingReview, context)
@@ -154,27 +157,66 @@ export async function logIncidents(values: Raw, context: Context): Promise<Reply
   const wasTimed =
     before.told.some(({ from }) => from !== undefined) || entries.some(({ was }) => was && before.hasOthers)
   const after = values.after === undefined ? (wasTimed ? Number(WHOLE_LEDGER) : undefined) : Number(values.after)
+  return logEntries({ entries, after, clock, existingReview, belongs, sharesWith, name: values.name }, context)
+}
+
+/** Says that these incidents of the thread's review are logged already, and shares its lines if that's still to do. */
+export function confirmLogged(
+  incidents: readonly ReviewedIncident[],
+  review: Review,
+  context: Context,
+  sharesWith?: SloRow,
+): Promise<Reply> {
+  const entries = incidents.map((each) => ({
+    slo: affectedService(review, each).slo as SloRow,
+    // Without a revision, the reply has no Undo.
+    incident: { ...each, revision: undefined },
+  }))
+  return logEntries({ entries, clock: review.clock, existingReview: review, belongs: true, sharesWith }, context)
+}
+
+interface Logging {
+  readonly entries: readonly LedgerEntry[]
+  readonly after?: number | undefined
+  readonly clock: Clock
+  readonly existingReview: Review | undefined
+  /** Whether the entries join that review. */
+  readonly belongs: boolean
+  readonly sharesWith: SloRow | undefined
+  /** The SLO's name as it was typed. */
+  readonly name?: string | undefined
+}
+
+async function logEntries(logging: Logging, context: Context): Promise<Reply> {
+  const { entries, after, clock, existingReview, belongs, sharesWith, name } = logging
+  const { subject: before = NO_SUBJECT } = context.thread
+  const slos = [...new Set(entries.map(({ slo }) => slo))]
   // A thread that has only calculated a budget has no stored review, so there are no rows to move.
   const review = belongs && before.review ? existingReview : undefined
   const subjectAfter = (logged: readonly LedgerEntry[]): Subject =>
     belongs ? subjectAfterLogging(logged, before, existingReview) : before
-  const moved = await addToLedger({ entries, after, zone: clock.zone, review, subjectAfter }, context)
+  const moved = await addToLedger({ entries, after, zone: clock.zone, review, sharesWith, subjectAfter }, context)
 
   // All is stored, and the rest builds the reply. If outages have left the review for the ledger, Undo moves them back.
   const subject = subjectAfter(moved.logged)
   const isMove = review && moved.added.length > 0 && moved.unlogged.length > 0
   const saved = isMove && {
     before: { ...review, subject: { ...subject, incidents: review.subject.incidents } },
-    review: { ...review, subject, slo: hasSeveralServices(review) ? review.slo : parts[0]?.slo },
+    review: { ...review, subject, slo: hasSeveralServices(review) ? review.slo : slos[0] },
   }
   const undo = saved
     ? undoCall({ ...saved, incidents: moved.added, unlogged: moved.unlogged, lines: [] }, context)
     : undefined
   const isNew = moved.added.length > 0
   const changes = await Promise.all(
-    parts.map(({ slo }) => {
+    slos.map(async (slo) => {
       const logged = moved.logged.flatMap((each) => (each.slo === slo ? each.incident : []))
-      return ledgerChange('Logged', logged, slo, context, { undo, name: values.name })
+      const change = await ledgerChange('Logged', logged, slo, context, { undo, name })
+      // Only whoever has really logged it tells the SLO's channel, and is named on the card.
+      const { notices, changed, ...untold } = change.reply
+      return moved.added.some((row) => row.place === slo.place && row.slo === slo.key)
+        ? change
+        : { ...change, reply: untold }
     }),
   )
   const reply = combinedReply(changes, undo, context)
@@ -184,7 +226,7 @@ export async function logIncidents(values: Raw, context: Context): Promise<Reply
   }
   // A receipt compares two records. Incidents that add nothing to the review are compared with an empty one.
   const key = { ...placeKey(context.asker), review: '' }
-  const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
+  const empty = { key, subject: NO_SUBJECT, slo: slos[0], incidents: [], lines: [], clock }
   const addsToReview = belongs && existingReview && (isNew || hasSeveralServices(existingReview))
   const record = addsToReview ? existingReview : empty
   const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }

@@ -33,6 +33,7 @@ import { inDays, promiseText, readWindow, set } from '../../slo/set.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
+import { withMovedIncidents } from '../record/move.ts'
 import {
   byService,
   hasOutage,
@@ -254,7 +255,8 @@ export const logReview = subcommand({
   changes: true,
   options: { ...CARRIED, share: VALUES.share },
   async run(args, context): Promise<Reply> {
-    const review = await carriedReview(args, context)
+    const carried = await carriedReview(args, context)
+    const review = carried.incidents[0] ? carried : await withMovedIncidents(carried, context)
     const { subject } = review
     if (unloggedIncidents(review).length === 0)
       throw new Refusal(

@@ -3,71 +3,29 @@
 // This, and a Log button that says so, are the only ways that a line becomes visible outside the channel where it was written.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
-import type { Asker, Context } from '../../../declarations/context.ts'
+import type { Asker } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { cut } from '../../../format/text.ts'
-import { mayRead } from '../../../store/audience.ts'
-import type { ReviewLine, SloRow } from '../../../store/schema.ts'
-import { channelToShareWith, mayLog, withStore, writableSlo } from '../../slo/command-context.ts'
+import { mayLog, withStore, writableSlo } from '../../slo/command-context.ts'
 import { changedSince } from '../record/edits.ts'
 import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { isShown } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { incidentKeys, type Review } from '../record/review.ts'
+import { asShared, isShareable } from '../record/sharing.ts'
 import { threadAfter } from '../record/thread.ts'
 import { linesReply } from './save-and-reply.ts'
-
-/** Only the channel that wrote a line may share it. */
-const isShareable = (line: ReviewLine, { workspace, place }: SloRow, { key }: Review): boolean =>
-  line.kind !== 'unsorted' &&
-  line.kind !== 'facts' &&
-  line.place === key.place &&
-  line.incident !== null &&
-  !mayRead({ workspace, place }, line)
 
 /** Builds the card's "Share lines" button, if the review has lines that its SLO's channel can't read. */
 export function shareChoice(review: Review, asker: Asker): Choice | undefined {
   const { slo, lines } = review
-  if (!slo || !mayLog(slo, asker) || !lines.some((line) => isShareable(line, slo, review))) return undefined
+  if (!slo || !mayLog(slo, asker) || !lines.some((line) => line.incident !== null && isShareable(line, slo, review)))
+    return undefined
   return { label: 'Share lines', call: sloCall('share-lines', pointerTo(review)) }
-}
-
-/** Gives a line the next free number of its kind if the channel already has one with its number. */
-function renumberLines(lines: readonly ReviewLine[], others: readonly ReviewLine[]): ReviewLine[] {
-  const all = [...others, ...lines]
-  return lines.map((line) => {
-    if (!others.some(({ kind, number }) => kind === line.kind && number === line.number)) return line
-    const number = Math.max(...all.map((each) => (each.kind === line.kind ? each.number : 0))) + 1
-    all.push({ ...line, number })
-    return { ...line, number }
-  })
-}
-
-/** Shares a review that has just been logged, with the lines that are still to come. Returns the channel's name, unless that may not be done. */
-export async function shareFromNowOn(review: Review, context: Context): Promise<string | undefined> {
-  const { slo, key } = review
-  const channel = slo && (await channelToShareWith(slo, context.asker))
-  if (!slo || !channel) return undefined
-  const incidents = incidentKeys(review).filter(({ place }) => place === slo.place)
-  await withStore(context, async ({ reviews }) => {
-    await reviews.commit({
-      link: incidents.map((each) => ({ ...each, workspace: key.workspace, linesFrom: key.place })),
-    })
-    const rows = await reviews.lines(key, incidents)
-    const lines = rows.filter((line) => !line.removed && !line.privateTo && isShareable(line, slo, review))
-    await reviews.share(
-      renumberLines(
-        lines,
-        rows.filter((line) => mayRead(slo, line)),
-      ),
-      slo.place,
-    )
-  })
-  return channel
 }
 
 export const shareLines = subcommand({
@@ -81,7 +39,9 @@ export const shareLines = subcommand({
     if (!review.slo) throw changedSince()
     const slo = writableSlo(review.slo, asker)
     const rows = await withStore(context, ({ reviews }) => reviews.lines(review.key, incidentKeys(review)))
-    const hidden = rows.filter((line) => isShown(line, asker) && isShareable(line, slo, review))
+    const hidden = rows.filter(
+      (line) => line.incident !== null && isShown(line, asker) && isShareable(line, slo, review),
+    )
     const lines = hidden.filter(({ id }) => last === undefined || id <= Number(last))
     const channel = `the channel of ${slo.name}`
     if (lines.length === 0) throw new Refusal('changed-since', `There's nothing new to show in ${channel}.`)
@@ -91,8 +51,7 @@ export const shareLines = subcommand({
       const call = sloCall('share-lines', { ...raw, last: String(lines.at(-1)?.id) })
       throw new Refusal('confirm', question).offering([{ label: `Show to ${cut(slo.name, 40)}’s channel`, call }])
     }
-    const others = rows.filter((line) => mayRead(slo, line))
-    if (!(await withStore(context, ({ reviews }) => reviews.share(renumberLines(lines, others), slo.place))))
+    if (!(await withStore(context, ({ reviews }) => reviews.commit({ shared: asShared(lines, rows, slo) }))))
       throw changedSince()
     const message = `Everybody in ${channel} can now read ${count} of this review. New lines stay in here.`
     return linesReply(message, 'none', [], threadAfter(review, context), context)

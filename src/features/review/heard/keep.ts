@@ -19,15 +19,26 @@ import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { checkMember } from '../channel/rows.ts'
+import { tagText } from '../editing/figure-lines.ts'
 import { recordFormSubcommand } from '../editing/record-form.ts'
 import { RUNNING, type SlotTexts, UNKNOWN_TIME } from '../facts/slots.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
-import { heldOffer, holdOffer, type ImportPreview, keepOffer, reviewHere } from '../imports/preview.ts'
+import {
+  findOffer,
+  holdOffer,
+  type ImportPreview,
+  keepOffer,
+  keepUnseen,
+  linesCall,
+  offerGone,
+  reviewHere,
+} from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import { MILESTONES } from '../record/instants.ts'
+import { withMovedIncidents } from '../record/move.ts'
 import { freeText } from '../record/options.ts'
-import type { Review } from '../record/review.ts'
+import { type Review, unloggedIncidents } from '../record/review.ts'
 import type { Copy } from './copy.ts'
 import { destinationOf, findLoggable, logLabel } from './log-buttons.ts'
 import { isOutdated, LOGS, logSaved, objectiveField, SHARING, SHARING_TEXT, writtenSinceText } from './log-outage.ts'
@@ -86,7 +97,11 @@ const OTHER: Field = {
 /** Holds what was heard for a day, and returns the calls that save it, log it and open its form. */
 export async function keepingCalls(copy: Copy, context: Context): Promise<{ keep: Call; log: Choice; change: Call }> {
   const fields = compact([...menusFor(copy), OTHER, await objectiveField(copy.review, context)])
-  const offer = await holdOffer({ ...copy.offer, fields }, copy.record, context)
+  const offer = await holdOffer(
+    { ...copy.offer, fields, isFirstOutage: !copy.record.incidents[0] },
+    copy.record,
+    context,
+  )
   const { suffix, sharing } = await destinationOf(copy.review, context)
   const logging = { offer, logs: 'yes', sharing }
   const label = logLabel(findLoggable(copy.review, copy.record), suffix)
@@ -138,9 +153,8 @@ export const changeHeard = subcommand({
   options: OFFER,
   async run({ offer: id, logs, sharing }, context, raw): Promise<Reply> {
     const review = await reviewHere(context)
-    const offer = await heldOffer(id, review, context).catch((error: unknown) => {
-      if (!(error instanceof Refusal && review.incidents[0])) throw error
-    })
+    const offer = await findOffer(id, review, context)
+    if (!offer && !review.incidents[0]) throw offerGone()
     // The button stays under the answer after the review is kept.
     if (!offer) return recordFormSubcommand.call({}, context)
     const { fields = [] } = offer
@@ -165,13 +179,18 @@ async function logOffer(
   asked: Context,
 ): Promise<Reply> {
   const context = { ...asked, mayReport: false }
-  const { facts = [], proposals } = await heldOffer(id, review, context)
-  const numbers = proposals.flatMap(({ isTicked }, at) => (isTicked ? facts.length + at + 1 : []))
   // The offer is held until its lines are saved, so that a second press can finish what a failure has left.
-  const saved = await keepOffer('', { ...offer, proposals: [] }, review, context)
-  const lines = numbers[0] !== undefined && sloCall('keep-quotes', { offer: id, first: numbers.join(';') })
-  const logged = await logSaved(saved, { isMeant: (incident) => !isShareOpen(incident), sharing, lines }, context)
-  return { ...logged, nextCalls: [...new Set(compact([lines, ...(logged.nextCalls ?? [])]))] }
+  const saved = await keepOffer(undefined, { ...offer, proposals: [] }, review, context)
+  const lines = offer.proposals[0] && linesCall(id)
+  return logSaved(saved, { isMeant: (incident) => !isShareOpen(incident), sharing, lines }, context)
+}
+
+/** An offer is only released once all of it is stored, so a later press has nothing to finish. */
+async function usedOffer(here: Review, context: Context): Promise<Refusal> {
+  const review = await withMovedIncidents(here, context)
+  if (!review.incidents[0] || unloggedIncidents(review)[0]) return offerGone()
+  const message = `This thread's outage is already logged as${tagText(review.incidents, review)}, so I've changed nothing. Ask me again to see where things stand.`
+  return new Refusal('changed-since', message)
 }
 
 export const keepHeard = subcommand({
@@ -190,7 +209,8 @@ export const keepHeard = subcommand({
   async run({ offer: id, other = '', name, target, logs, sharing, ...picked }, context): Promise<Reply> {
     if (logs) await checkMember(context)
     const review = await reviewHere(context)
-    const offer = await heldOffer(id, review, context)
+    const offer = await findOffer(id, review, context)
+    if (!offer) throw logs ? await usedOffer(review, context) : offerGone()
     const skipsMenus = offer.fields?.some((field) => field.name in picked) && !Object.values(picked).some(Boolean)
     if (logs && skipsMenus && offer.until && (await isOutdated(offer.until, context)))
       throw new Refusal('changed-since', `${writtenSinceText('it')} Check them first.`).offering([
@@ -209,13 +229,8 @@ export const keepHeard = subcommand({
     const outage: IncidentFact = { ...(read?.what === 'heard' && !hasRanges && read), what: 'heard', slots, told }
     const slo = findName(name ?? '', await loadSlos(context))?.name
     const scope = { ...offer.scope, ...(slo && { slo }), ...(target && { target: Number(targetToPercent(target)) }) }
-    const whole = {
-      ...offer,
-      scope,
-      facts: [outage, ...others],
-      proposals: offer.proposals.filter(({ isTicked }) => isTicked),
-    }
-    return (logs ? logOffer(id, whole, review, sharing, context) : keepOffer(id, whole, review, context)).catch(
+    const whole = { ...offer, scope, facts: [outage, ...others] }
+    return (logs ? logOffer(id, whole, review, sharing, context) : keepUnseen(id, whole, review, context)).catch(
       (error: unknown) => {
         throw error instanceof Refusal && hasExample(error) ? unsettled(error.message).offering(error.choices) : error
       },

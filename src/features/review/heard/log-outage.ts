@@ -13,7 +13,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
+import { channelToShareWith, loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
@@ -24,11 +24,12 @@ import { overlap } from '../../slo/same-outage.ts'
 import { dropRecounted } from '../channel/counted.ts'
 import { listReview } from '../channel/remember.ts'
 import { checkMember } from '../channel/rows.ts'
-import { logOnce } from '../editing/log-review.ts'
+import { confirmLogged, logIncidents } from '../editing/log-incidents.ts'
 import { describeOverwrite, editReply } from '../editing/save-and-reply.ts'
-import { shareFromNowOn } from '../editing/share-lines.ts'
 import { reviewHere } from '../imports/preview.ts'
+import { changesBetween } from '../record/changes.ts'
 import { loadReview, threadReview } from '../record/load.ts'
+import { withMovedIncidents } from '../record/move.ts'
 import { freeText } from '../record/options.ts'
 import { affectedService, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
 import {
@@ -149,40 +150,48 @@ function withEndQuestion(saved: Reply): Reply {
   return { ...saved, receipts: [{ ...receipt, slots: { news: NO_END, cost: '', question: '' } }] }
 }
 
+/** Whether the first transaction has corrected a logged incident, as **Update** does. */
+const isUpdate = ({ receipts = [] }: Reply): boolean =>
+  receipts.some(({ before, after }) => before.incidents.some(isLogged) && changesBetween(before, after)[0])
+
+/** An update keeps its receipt. Otherwise the words say that it's logged, and the JSON that nothing has changed. */
+const alreadyLogged = (saved: Reply, confirmed: Reply): Reply =>
+  isUpdate(saved) ? saved : { ...confirmed, answer: saved.answer }
+
 /**
- * The second transaction of **Log**: moves the saved outage to the ledger. Undo only takes back this step, which leaves
- * the outage unconfirmed.
+ * The second transaction of **Log**: moves the saved outage to the ledger, and shares its lines. Undo only takes back
+ * this step, which leaves the outage unconfirmed. If it's logged already, this says so and finishes the rest.
  */
 export async function logSaved(saved: Reply, logging: Logging, asked: Context): Promise<Reply> {
   const { isMeant, sharing, lines, lacksEnd, hasMore } = logging
-  const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
+  const loaded = await loadReview(saved.thread?.subject ?? NO_SUBJECT, asked)
+  const review = loaded.incidents.some(isMeant) ? loaded : await withMovedIncidents(loaded, asked)
   const context = { ...asked, thread: { ...asked.thread, ...saved.thread, subject: review.subject } }
-  const incidents = unloggedIncidents(review).filter(isMeant)
-  const { slo } = affectedService(review, incidents[0])
-  // Another press may log the outage between the two transactions. That one also adds the lines.
-  const isGone = saved.thread?.subject?.told[0] && !review.subject.told[0] && !unloggedIncidents(review)[0]
-  if (isGone && (!saved.changed || !review.incidents[0]))
-    throw new Refusal('changed-since', 'Somebody has just logged that.')
-  if (!incidents[0]) {
+  const meant = review.incidents.filter(isMeant)
+  const incidents = unloggedIncidents({ incidents: meant })
+  const { slo } = affectedService(review, incidents[0] ?? meant[0])
+  if (!incidents[0] && (!meant[0] || lacksEnd || (isUpdate(saved) && !sharing))) {
     const reply = lacksEnd ? withEndQuestion(saved) : withParts(saved, !review.incidents[0] && caveat(NO_END))
     return { ...reply, nextCalls: compact([lines]) }
   }
-  if (!context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
+  if (incidents[0] && !context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
   // `log-review` asks for the SLO, or says why this channel can't log on it.
   if (!slo || !mayLog(slo, context.asker))
     return { ...saved, nextCalls: compact([lines, sloCall('log-review', { review: review.key.review })]) }
+  const sharedWith = sharing && slo.key === review.slo?.key && (await channelToShareWith(slo, context.asker))
+  const sharesWith = sharedWith ? slo : undefined
   const when = printOutages(incidents.flatMap(({ reported = [] }) => reported))
-  const logged = await logOnce.call({ name: slo.name, when, after: WHOLE_LEDGER }, context)
-  const thread = { ...saved.thread, ...logged.thread }
+  const logged = incidents[0]
+    ? await logIncidents({ name: slo.name, when, after: WHOLE_LEDGER }, context, sharesWith)
+    : alreadyLogged(saved, await confirmLogged(meant, review, context, sharesWith))
   // Loading another thread's review of the same outage gives its lines to the logged incident.
   for (const { kind, incident, subject, isPartial, review: key } of await loadUnloggedOutages(context))
-    if (kind === 'review' && !isPartial && incident && incidents.some((each) => overlap(each, incident)))
+    if (kind === 'review' && !isPartial && incident && meant.some((each) => overlap(each, incident)))
       await loadReview({ ...subject, review: key }, { ...context, thread: {} })
-  const sharedWith = sharing && (await shareFromNowOn(await loadReview(thread.subject ?? NO_SUBJECT, context), context))
   const notice = sharedWith && `Everybody in ${sharedWith} can read this review's lines and actions, later ones too.`
   const receipt = {
     ...withParts(logged, caveat(notice)),
-    thread,
+    thread: { ...saved.thread, ...logged.thread },
     nextCalls: compact([lines]),
     saysWhoSees: Boolean(notice),
   }

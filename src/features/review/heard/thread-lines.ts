@@ -1,25 +1,21 @@
 // Reads a thread for its causes, actions and events, and adds them to its review or offers to.
 
 import { sloCall } from '../../../declarations/call.ts'
-import type { Asker, Context } from '../../../declarations/context.ts'
-import { note, type Part, ranked, withParts } from '../../../declarations/parts.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { bold, compact, list, type Maybe, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { lastChange } from '../../../declarations/team-thread.ts'
-import { personOf } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
-import { shortened } from '../../../format/text.ts'
 import { partsOfReply } from '../../../replies/layout.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { lineTitle } from '../../../values/review/kinds.ts'
 import { checkMember } from '../channel/rows.ts'
 import { addedReply, linesReply } from '../editing/save-and-reply.ts'
-import type { SuggestedLine } from '../imports/message-quotes.ts'
-import type { ImportPreview } from '../imports/preview.ts'
 import {
+  askAbout,
   buildOfferAnswer,
-  holdOffer,
+  byAuthor,
   inScope,
   MOST_TICKS,
   newProposals,
@@ -72,26 +68,6 @@ export const offerLines = subcommand({
   },
 })
 
-/** Forwarded words have no author. */
-async function isByMember({ author, isOutsider }: SuggestedLine, asker: Asker): Promise<boolean> {
-  const person = personOf(author)
-  return author !== '' && !isOutsider && !(person && (await asker.isRestricted(person)))
-}
-
-/** Asks about the lines that come from a guest, another company or a forwarded message. */
-async function askAbout(proposals: readonly SuggestedLine[], review: Review, context: Context): Promise<Maybe<Part>[]> {
-  const offer: ImportPreview = { proposals: proposals.slice(0, 10).map((each) => ({ ...each, isTicked: true })) }
-  const yes = sloCall('keep-quotes', { offer: await holdOffer(offer, review, context), first: 'ticked' })
-  const lines = offer.proposals.map(({ kind, text: words }) =>
-    spans(bold(`${lineTitle(kind)}: `), shortened(words, 300)),
-  )
-  const ask = text("Should I add these too? They're from a guest, another company or a forwarded message.")
-  return [
-    { role: 'question', blocks: [ask, list(lines)] },
-    { ...ranked('extra', context.answerButton('Yes', yes)), isKept: true },
-  ]
-}
-
 export const addLines = subcommand({
   about: 'Read the thread, and add its lines to the review',
   hidden: 'plumbing',
@@ -106,9 +82,7 @@ export const addLines = subcommand({
       const retry = ranked('extra', context.answerButton(ADD_LINES, sloCall('add-lines')))
       return withParts(nothing("I couldn't read the thread for its cause and actions."), { ...retry, isKept: true })
     }
-    const all = withinLimit(offer, review).proposals
-    const areOwn = await Promise.all(all.map((each) => isByMember(each, context.asker)))
-    const { own = [], others = [] } = Object.groupBy(all, (_, at) => (areOwn[at] ? 'own' : 'others'))
+    const { own, others } = await byAuthor(withinLimit(offer, review).proposals, context.asker)
     // It only fills gaps, so the pressed figures and people's corrections stay.
     const facts = offer.facts.filter(
       (fact) =>
@@ -128,7 +102,7 @@ export const addLines = subcommand({
     return withParts(
       reply,
       isQuoted && note('A language model picked these lines.'),
-      ...(others[0] ? await askAbout(others, review, context) : []),
+      ...(await askAbout(others, review, context)),
     )
   },
 })

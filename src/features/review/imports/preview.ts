@@ -2,11 +2,11 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { sloCall } from '../../../declarations/call.ts'
-import type { Context } from '../../../declarations/context.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Asker, Context } from '../../../declarations/context.ts'
 import { cannotRead } from '../../../declarations/history.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { caveat, type Part, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import {
   type Block,
@@ -80,6 +80,8 @@ export interface ImportPreview {
   /** The stored document that it's from, so that it's deleted with it. */
   readonly kept?: string | undefined
   readonly scope?: Scope
+  /** The review had no outage yet. A press that is interrupted may save one without the scope. */
+  readonly isFirstOutage?: boolean
   /** The fields of the form behind **Change**. */
   readonly fields?: readonly Field[]
 }
@@ -158,12 +160,13 @@ function proposalEdits(proposal: SuggestedLine, review: Review): Edit[] {
 /** The thread's review on the offer's SLO, or with the logged incident that the offer is about. What the review has by now stays. */
 export async function inScope(
   review: Review,
-  { scope = {} }: Pick<ImportPreview, 'scope'>,
+  { scope = {}, isFirstOutage }: Pick<ImportPreview, 'scope' | 'isFirstOutage'>,
   context: Context,
 ): Promise<Review> {
   const { subject } = review
   const { slo, incidents = [], target, window } = scope
-  if (review.incidents[0] || (subject.slo ?? slo) !== slo || subject.service) return review
+  const isSettled = review.incidents[0] && !(isFirstOutage && (subject.slo ?? subject.target) === undefined)
+  if (isSettled || (subject.slo ?? slo) !== slo || subject.service) return review
   const objective = slo ? { slo, incidents } : { target: subject.target ?? target, window: subject.window ?? window }
   return (slo ?? target) ? loadReview({ ...subject, ...objective }, context) : review
 }
@@ -280,21 +283,22 @@ export async function previewBlocks(
 
 const offerId = needed(freeText, 'The offer')
 
-/** Throws a Refusal if the offer is gone. */
-export async function heldOffer(id: string, review: Review, context: Context): Promise<ImportPreview> {
-  const { workspace, place } = review.key
-  const storedOffer = await withStore(context, ({ imports }) =>
+/** Undefined once somebody has answered it, or it has expired. */
+export async function findOffer(id: string, { key }: Review, context: Context): Promise<ImportPreview | undefined> {
+  const { workspace, place, review } = key
+  const stored = await withStore(context, ({ imports }) =>
     imports.held({ workspace, place, id }, context.asker.now.epochMilliseconds),
   )
-  const offer =
-    storedOffer === undefined ? undefined : (JSON.parse(storedOffer) as ImportPreview & { readonly review: string })
-  if (offer?.review === review.key.review) return offer
-  throw new Refusal(
+  const offer: (ImportPreview & { readonly review: string }) | undefined = stored && JSON.parse(stored)
+  return offer?.review === review ? offer : undefined
+}
+
+export const offerGone = (): Refusal =>
+  new Refusal(
     'unknown-button',
     'Somebody has answered that offer already, or it has expired. Ask me again to see where things stand.',
     EXAMPLE,
   )
-}
 
 export const chooseQuotes = subcommand({
   about: 'A form to tick the quotes to keep',
@@ -302,7 +306,8 @@ export const chooseQuotes = subcommand({
   options: { offer: offerId },
   async run({ offer: id }, context, raw): Promise<Reply> {
     const here = await reviewHere(context)
-    const offer = await heldOffer(id, here, context)
+    const offer = await findOffer(id, here, context)
+    if (!offer) throw offerGone()
     const review = await inScope(here, offer, context)
     const options = [
       ...factTexts(offer, review).map((label) => ({ label })),
@@ -335,28 +340,49 @@ export const chooseQuotes = subcommand({
 })
 
 /** If timeline lines were added to a review without an incident, the reply offers to work out the start and the end. */
-async function saveAndReply(edits: readonly Edit[], review: Review, context: Context): Promise<Reply> {
-  if (edits.length === 0)
-    return linesReply("I haven't kept any of them.", 'none', [], threadAfter(review, context), context)
-  if (edits.some(({ op }) => !op.endsWith('-line'))) return editReply(review, edits, context)
-  const saved = await saveEdits(review, edits, context)
+async function saveAndReply(
+  edits: readonly Edit[],
+  { proposals }: ImportPreview,
+  review: Review,
+  context: Context,
+): Promise<Reply> {
+  function check(stored: Review): void {
+    if (offerEdits({ proposals }, stored).length < offerEdits({ proposals }, review).length)
+      throw new Refusal('changed-since', 'Somebody has just added those lines.')
+  }
+  if (edits.some(({ op }) => !op.endsWith('-line'))) return editReply(review, edits, context, { check })
+  const saved = await saveEdits(review, edits, context, check)
   if (review.incidents.length > 0 || !saved.lines.some(({ kind }) => kind === 'timeline'))
     return addedReply(saved, context)
   const times = context.answerButton('Work them out', timesCall(review))
   return addedReply(saved, context, { remark: "The review doesn't have a start and an end yet.", next: times })
 }
 
-/** Saves what is left of a held offer, and forgets the rest. */
-export async function keepOffer(id: string, offer: ImportPreview, here: Review, context: Context): Promise<Reply> {
+const ALREADY_SAVED = "I've already saved that."
+
+/**
+ * Saves what is left of a held offer, and forgets the rest.
+ * @param ifNothing the reply if that changes nothing
+ */
+export async function keepOffer(
+  id: string | undefined,
+  offer: ImportPreview,
+  here: Review,
+  context: Context,
+  ifNothing = ALREADY_SAVED,
+): Promise<Reply> {
   const { until, hasMore } = offer
   const review = await inScope(here, offer, context)
   const edits = offerEdits(offer, review)
   const { facts, incident } = toldOutageOf(applyEdits(review, edits))
   const lacksEnd =
     !incident && facts.start && offer.facts?.[0] && `${knownFactsText(facts, review.clock)}. I have no end for it yet.`
-  const reply = withParts(await saveAndReply(edits, review, context), lacksEnd && caveat(lacksEnd))
+  const saved = edits[0]
+    ? await saveAndReply(edits, offer, review, context)
+    : linesReply(ifNothing, 'none', [], threadAfter(review, context), context)
+  const reply = withParts(saved, lacksEnd && caveat(lacksEnd))
   const { workspace, place } = review.key
-  await withStore(context, ({ imports }) => imports.release({ workspace, place, id }))
+  if (id) await withStore(context, ({ imports }) => imports.release({ workspace, place, id }))
   // Keep the later time, because an earlier offer may be answered after a later one.
   const { caughtUp: before = 0, settledAt = before } = context.thread
   // Keeping further lines doesn't say that a relapse among them is of no account.
@@ -369,6 +395,45 @@ export async function keepOffer(id: string, offer: ImportPreview, here: Review, 
   return hasMore ? withParts(whole, ranked('first', context.button('Read on', sloCall('catch-up')))) : whole
 }
 
+/** Forwarded words have no author. */
+async function isByMember({ author, isOutsider }: SuggestedLine, asker: Asker): Promise<boolean> {
+  const person = personOf(author)
+  return author !== '' && !isOutsider && !(person && (await asker.isRestricted(person)))
+}
+
+/** Splits lines into members' own, and those from a guest, another company or a forwarded message. */
+export async function byAuthor(lines: readonly SuggestedLine[], asker: Asker) {
+  const areOwn = await Promise.all(lines.map((each) => isByMember(each, asker)))
+  return { own: lines.filter((_, at) => areOwn[at]), others: lines.filter((_, at) => !areOwn[at]) }
+}
+
+/** Asks about the lines that aren't members' own, if there are any. */
+export async function askAbout(proposals: readonly SuggestedLine[], review: Review, context: Context): Promise<Part[]> {
+  if (!proposals[0]) return []
+  const offer: ImportPreview = { proposals: proposals.slice(0, 10).map((each) => ({ ...each, isTicked: true })) }
+  const yes = sloCall('keep-quotes', { offer: await holdOffer(offer, review, context), first: 'ticked' })
+  const lines = offer.proposals.map(({ kind, text: words }) =>
+    spans(bold(`${lineTitle(kind)}: `), shortened(words, LONGEST_SHOWN)),
+  )
+  const ask = text("Should I add these too? They're from a guest, another company or a forwarded message.")
+  return [
+    { role: 'question', blocks: [ask, list(lines)] },
+    { ...ranked('extra', context.answerButton('Yes', yes)), isKept: true },
+  ]
+}
+
+/** Keeps an offer whose lines nobody has seen in a preview, so those that aren't members' own wait for a Yes. */
+export async function keepUnseen(id: string, offer: ImportPreview, review: Review, context: Context): Promise<Reply> {
+  const { own, others } = await byAuthor(offer.proposals, context.asker)
+  const question = await askAbout(newProposals(review, { proposals: others }).proposals, review, context)
+  // Lines without facts follow the receipt of Log, which has said enough.
+  const ifNothing = question[0] || !offer.facts?.[0] ? '' : ALREADY_SAVED
+  return withParts(await keepOffer(id, { ...offer, proposals: own }, review, context, ifNothing), ...question)
+}
+
+/** The call that adds an offer's lines once its outage is logged. */
+export const linesCall = (offer: string): Call => sloCall('keep-quotes', { offer, first: 'lines' })
+
 const ticks = optional(freeText, 'Their numbers')
 
 export const keepQuotes = subcommand({
@@ -378,7 +443,11 @@ export const keepQuotes = subcommand({
   options: { offer: offerId, first: ticks, second: ticks, third: ticks, fourth: ticks, fifth: ticks },
   async run({ offer: id }, context, raw): Promise<Reply> {
     const review = await reviewHere(context)
-    const offer = await heldOffer(id, review, context)
+    const offer = await findOffer(id, review, context)
+    // Another press of Log may have added them by now.
+    if (raw.first === 'lines')
+      return offer ? keepUnseen(id, { ...offer, facts: [] }, review, context) : linesReply('', 'none', [], {}, context)
+    if (!offer) throw offerGone()
     const { facts = [], proposals } = offer
     const numbers =
       raw.first === 'ticked' ? tickedNumbers(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
@@ -388,6 +457,6 @@ export const keepQuotes = subcommand({
       proposals: proposals.map((each, at) => ({ ...each, isTicked: numbers.includes(facts.length + at + 1) })),
       ...(numbers.length === 0 && { scope: {} }),
     }
-    return keepOffer(id, ticked, review, context)
+    return keepOffer(id, ticked, review, context, numbers[0] ? ALREADY_SAVED : "I haven't kept any of them.")
   },
 })

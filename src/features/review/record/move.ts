@@ -1,21 +1,26 @@
-// Logs incidents in one transaction. An unlogged incident of a review moves to the ledger, and takes its lines and its thread along.
+// Logs incidents in one transaction. An unlogged incident of a review moves to the ledger, with its lines, their sharing and its thread.
 
 import type { Context } from '../../../declarations/context.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
+import { forgetReads } from '../../../store/turn-reads.ts'
 import { revisedUnlogged, type UnloggedIncident, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
 import type { LoggedIncident } from '../../slo/edit.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
-import { readRows } from './load.ts'
-import { affectedService, hasSeveralServices, loggedIncidents, type Review } from './review.ts'
+import { loadReview, loadUnplannedIncidents, readRows, readUnlogged } from './load.ts'
+import { affectedService, hasSeveralServices, incidentKeys, loggedIncidents, type Review } from './review.ts'
+import { asShared, isShareable } from './sharing.ts'
 
 export interface LedgerEntry {
   readonly slo: SloRow
+  /** One that has a number is logged already. */
   readonly incident: Incident
   /** The incident's id in the review, if it was one of the review's unlogged incidents. */
   readonly was?: number | undefined
@@ -28,6 +33,8 @@ interface Plan {
   readonly zone: string
   /** The review that the entries belong to. */
   readonly review: Review | undefined
+  /** The SLO whose channel gets the review's lines, later ones too. */
+  readonly sharesWith: SloRow | undefined
   /** The thread's subject once the entries have their numbers. */
   subjectAfter(logged: readonly LedgerEntry[]): Subject
 }
@@ -47,6 +54,7 @@ async function findLoggedDuplicate(
   now: number,
   store: Store,
 ) {
+  if (isLogged(incident)) return incident
   // An incident that has ended is only checked for duplicates if the plan sets `after`.
   if (incident.endsAt !== null && after === undefined) return undefined
   const [from, to] = [incident.startsAt - DAY_MS, (incident.endsAt ?? now) + DAY_MS]
@@ -94,6 +102,17 @@ function links(review: Review, logged: readonly LedgerEntry[], { asker }: Contex
   )
 }
 
+/** The writes that show the review's lines to the channel of `sharesWith`, and mark its incidents there so that later lines follow. */
+async function sharing({ review, sharesWith: slo }: Plan, logged: readonly LedgerEntry[], store: Store) {
+  if (!review || !slo) return { link: [], shared: [] }
+  const keys = logged.map(({ slo: { place }, incident: { number } }) => ({ place, number }))
+  const incidents = [...incidentKeys(review), ...keys].filter(({ place }) => place === slo.place)
+  const rows = await store.reviews.lines(review.key, incidents)
+  const lines = rows.filter((line) => !line.removed && !line.privateTo && isShareable(line, slo, review))
+  const link = incidents.map((each) => ({ ...each, workspace: slo.workspace, linesFrom: review.key.place }))
+  return { link, shared: asShared(lines, rows, slo) }
+}
+
 /** Logs the plan's incidents and moves the review's lines to them. Retries if somebody else writes first. */
 export async function addToLedger(plan: Plan, context: Context): Promise<LoggingResult> {
   const { review } = plan
@@ -105,15 +124,36 @@ export async function addToLedger(plan: Plan, context: Context): Promise<Logging
       const isMoved = (row: UnloggedIncident): boolean => !row.removed && logged.some(({ was }) => was === row.number)
       const next = rows.map((row) => (isMoved(row) ? revisedUnlogged(row, { removed: 1 }) : row))
       const [{ slo, incident }] = logged as [LedgerEntry]
+      const { link, shared } = await sharing(plan, logged, store)
       const writes = {
         logged: added,
         unlogged: unloggedWrites(next, context.asker.now),
         attach: review && { review: review.key, to: { place: slo.place, number: incident.number } },
-        link: review && hasSeveralServices(review) ? links(review, logged, context) : [],
+        link: [...(review && hasSeveralServices(review) ? links(review, logged, context) : []), ...link],
+        shared,
         thread: context.subjectWrite(plan.subjectAfter(logged)),
       }
       if (await store.reviews.commit(writes))
         return { logged, added, unlogged: next.filter((row) => !rows.includes(row)) }
     }
   })
+}
+
+/**
+ * Adds the incidents that somebody else has logged from this review. A slower press, or one in another thread, has the
+ * subject from before that, and only finds that their rows are gone.
+ */
+export async function withMovedIncidents(review: Review, context: Context): Promise<Review> {
+  const { key, subject, clock } = review
+  forgetReads(['unlogged_incidents', 'incidents'])
+  const rows = await withStore(context, (store) => readUnlogged(store, key, subject, clock.now))
+  const slos = review.slo ? [review.slo] : await loadSlos(context)
+  let whole = subject
+  for (const gone of rows.flatMap(({ removed, outages }) => (removed ? incidentsOfOutages(outages, clock) : []))) {
+    const near = await loadUnplannedIncidents(slos, gone.startsAt - DAY_MS, gone.startsAt + DAY_MS, context)
+    const { slo, incident } = near.find((each) => isAlike(each.incident, gone, clock.zone)) ?? {}
+    if (slo && incident && slo.name === (whole.slo ?? slo.name))
+      whole = { ...whole, slo: slo.name, incidents: [...new Set([...whole.incidents, incident.number])] }
+  }
+  return whole === subject ? review : loadReview(whole, context)
 }
