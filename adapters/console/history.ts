@@ -10,6 +10,8 @@ import {
   readInTime,
   type ThreadMessage,
 } from '../../src/declarations/history.ts'
+import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
+import type { InPlace } from '../../src/store/schema.ts'
 import { DAY_MS } from '../../src/values/time.ts'
 
 /** In characters. Past a limit the oldest messages go, except a thread's first, and the threads that were used longest ago. */
@@ -18,12 +20,16 @@ const LIMITS = { message: 40_000, thread: 1_000_000, all: 10_000_000, perMessage
 export interface Overheard {
   add(asker: Asker, message: ThreadMessage): void
   name(asker: Asker, name: string): void
+  /** The asker's channel, if it's new or has been renamed since the last call. */
+  announce(asker: Asker): FoundChannel | undefined
+  readonly channels: ChannelSource
   /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
   readers(asker: Asker, readsChannels?: boolean): Partial<Asker>
 }
 
 interface Channel {
   name?: string
+  announced?: InPlace & FoundChannel
   /** The threads that have talk. */
   readonly threads: Set<string>
   /** When the conversation at its top level began. */
@@ -33,7 +39,7 @@ interface Channel {
 const sizeOfAll = (messages: readonly ThreadMessage[]): number =>
   messages.reduce((sum, { text }) => sum + text.length + LIMITS.perMessage, 0)
 
-const keyOf = ({ workspace, place }: Asker, thread?: string): string => JSON.stringify([workspace, place, thread])
+const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
 
 export function createOverheard(): Overheard {
   const threads = new LRUCache<string, Recent>({
@@ -83,7 +89,47 @@ export function createOverheard(): Overheard {
     return { ...reader, conversation: { id: `top level/${channel.askedAt}` } }
   }
 
+  const nameOf = (where: InPlace): string => channels.get(keyOf(where))?.name ?? where.place
+  const messagesIn = (where: InPlace, thread: string): readonly ThreadMessage[] =>
+    threads.get(keyOf(where, thread || undefined))?.messages.toSorted((a, b) => a.at - b.at) ?? []
+
+  // Every place counts as a public channel, because a watch in the store outlasts the lines that named it.
+  const source: ChannelSource = {
+    describe: async (workspace, place) => ({ name: nameOf({ workspace, place }), isPrivate: false }),
+    async lookUp(workspace, given) {
+      const place = /^<?#?([^\s#<>]+)>?$/.exec(given.trim())?.[1]
+      return place === undefined ? undefined : { place, name: nameOf({ workspace, place }), isIn: true }
+    },
+    find: async (workspace, prefix) =>
+      [...channels.values()].flatMap(({ announced: each }) =>
+        each?.workspace === workspace && each.name.toLowerCase().startsWith(prefix.toLowerCase())
+          ? { place: each.place, name: each.name, isIn: true }
+          : [],
+      ),
+    read: async (workspace, place, thread, from) => ({
+      messages: messagesIn({ workspace, place }, thread).filter(({ at }) => at >= from),
+    }),
+    activity: async (workspace, place, from) =>
+      ['', ...(channels.get(keyOf({ workspace, place }))?.threads ?? [])].flatMap((thread) => {
+        const times = messagesIn({ workspace, place }, thread).map(({ at }) => at)
+        const [firstAt = -1, lastAt = -1] = [times[0], times.at(-1)]
+        return (thread ? firstAt : lastAt) >= from ? { thread, lastAt } : []
+      }),
+    isGuest: async () => false,
+    conversationOf: (_, thread) => thread,
+  }
+
   return {
+    channels: source,
+
+    announce({ workspace, place }) {
+      const channel = channels.memo(keyOf({ workspace, place }))
+      const found = { place, name: channel.name ?? place, isIn: true }
+      if (channel.announced?.name === found.name) return undefined
+      channel.announced = { workspace, ...found }
+      return found
+    },
+
     add(asker, message) {
       const key = keyOf(asker, asker.thread)
       const before = threads.get(key)

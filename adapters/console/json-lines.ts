@@ -4,9 +4,10 @@ import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
+import type { Watching } from '../../src/declarations/watching.ts'
 import { replaceMentions } from '../../src/format/mentions.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
-import { createOverheard, type Overheard } from './history.ts'
+import type { Overheard } from './history.ts'
 import { type JsonLine, NAMELESS, readJsonLine } from './receive.ts'
 import type { Outbox } from './send.ts'
 
@@ -18,12 +19,11 @@ interface Quiz {
 
 /** Answers the lines in their order until the input ends. */
 export async function answerJsonLines(bot: Bot, input: Readable, output: Writable, quiz: Quiz): Promise<void> {
-  const overheard = createOverheard()
   for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
     if (line.trim() === '') continue
     const started = performance.now()
     const read = readJsonLine(line, Temporal.Now.instant(), bot.commands)
-    const result = 'error' in read ? read : await answerLine(bot, read, started, quiz, overheard)
+    const result = 'error' in read ? read : await answerLine(bot, read, started, quiz)
     if (!output.write(`${JSON.stringify(result)}\n`)) await new Promise((resolve) => output.once('drain', resolve))
   }
 }
@@ -33,7 +33,6 @@ async function answerLine(
   line: Exclude<JsonLine, { error: unknown }>,
   started: number,
   { outbox, tick }: Quiz,
-  overheard: Overheard,
 ): Promise<object> {
   const ms = (): number => Math.round((performance.now() - started) * 1000) / 1000
   if ('tick' in line) {
@@ -47,11 +46,11 @@ async function answerLine(
   }
   const { asker, echo } = line
   if (asker.name !== NAMELESS) outbox.met(asker.person, asker.name)
+  const { overheard } = outbox
   if (line.placeName) overheard.name(asker, line.placeName)
-  if ('overheard' in line) {
-    overheard.add(asker, line.overheard)
-    return { ...echo, ms: ms() }
-  }
+  if ('overheard' in line) overheard.add(asker, line.overheard)
+  if (bot.watching) await tellWatching(bot.watching, line, overheard)
+  if ('overheard' in line) return { ...echo, ms: ms() }
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
   const { reply, updateCards } = await bot.answer(line.input, {
     ...asker,
@@ -68,6 +67,17 @@ async function answerLine(
     ...(posts.length > 0 && { posts: posts.map(toJson) }),
     ...(edits.length > 0 && { edits: edits.map(toJson) }),
   }
+}
+
+/** Sends the events that a platform would send for this line. */
+async function tellWatching(watching: Watching, line: Extract<JsonLine, { asker: unknown }>, overheard: Overheard) {
+  const { workspace, place, thread = '', now, direct, isDirect } = line.asker
+  // Lines are direct by default, but people overhear each other in a channel.
+  if ('overheard' in line ? await isDirect?.(place) : direct) return
+  const channel = overheard.announce(line.asker)
+  if (channel) await watching.noteChannel(workspace, channel, now)
+  if ('overheard' in line && watching.isWatched(workspace, place))
+    await watching.noteTalk({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
 }
 
 function toJson<T extends { readonly reply: Reply }>({ reply, ...more }: T) {

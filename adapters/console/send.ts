@@ -3,6 +3,7 @@
 import type { Poster } from '../../src/declarations/adapter.ts'
 import { withNames } from '../../src/declarations/names.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
+import { createOverheard, type Overheard } from './history.ts'
 
 interface Edit {
   readonly workspace: string
@@ -17,6 +18,8 @@ interface Post extends Edit {
 
 export interface Outbox {
   readonly poster: Required<Pick<Poster, 'names'>> & Poster
+  /** The talk that the poster's `channels` read. */
+  readonly overheard: Overheard
   /** Remembers what somebody has called themselves. */
   met(person: string, name: string): void
   /** What was posted and edited since the last call. */
@@ -32,11 +35,14 @@ export function createOutbox(): Outbox {
   const known = new Map<string, string>()
   const names = async (people: readonly string[]) =>
     new Map(known.entries().filter(([person]) => people.includes(person)))
+  const overheard = createOverheard()
   return {
+    overheard,
     met: (person, name) => known.set(person, name),
     poster: {
       names: (_, people) => names(people),
       isIn: async () => true,
+      channels: () => overheard.channels,
       async post(workspace, place, reply, key, within) {
         const ref = `${place}/${key}`
         const thread = within?.thread && { thread: within.thread }

@@ -7,6 +7,7 @@ import { heldMessageKey } from '../declarations/failed-message.ts'
 import { withNames } from '../declarations/names.ts'
 import { loadMentionReplacer, namesOf } from '../declarations/people.ts'
 import type { Reply } from '../declarations/reply.ts'
+import type { Watching } from '../declarations/watching.ts'
 import { readTyped } from '../english/typed-line.ts'
 import { clean, LONGEST_PASTE } from '../format/text.ts'
 import { createStoreBreaker } from '../store/lazy-store.ts'
@@ -43,6 +44,8 @@ export interface Bot extends Autocomplete {
   readonly commands: Commands
   readonly readsThreads: boolean
   readonly readsChannels: boolean
+  /** Undefined unless NINES_READ_THREADS is `watch`. */
+  readonly watching?: Watching | undefined
   /** Writes a command line such as "/concept cap" the way it has to be typed on this platform. */
   typed(line: string): string
   /** Answers an input. It never throws, because an error becomes a reply too. */
@@ -112,6 +115,7 @@ export function createBot(options: BotOptions): Bot {
     commands,
     readsThreads,
     readsChannels,
+    watching: core.watching,
     typed: (line) => typed(line),
 
     async explain(say, asker) {

@@ -4,6 +4,7 @@ import type { InPlace } from '../store/schema.ts'
 import type { Asker } from './asker.ts'
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
+import type { ChannelSource } from './watching.ts'
 
 /** Where the person at the terminal asks. */
 export const TERMINAL = { workspace: 'console', place: 'console', direct: true }
@@ -74,6 +75,8 @@ export interface Poster {
   isIn?(workspace: string, place: string, person: string): Promise<boolean | undefined>
   /** Whether people of another company can read the place. Undefined if the platform doesn't answer. It's missing where none ever can. */
   hasOutsiders?(workspace: string, place: string): Promise<boolean | undefined>
+  /** Undefined if the workspace's adapter isn't running, or can't read channels. */
+  channels?(workspace: string): ChannelSource | undefined
 }
 
 /** Like `Asker.hasOutsiders`, for posts that nobody asked for. */
@@ -106,11 +109,12 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'hasOutsiders'>
   member?(workspace: string, place: string, person: string): Promise<Member | undefined>
   /** See `Poster.repeatable`. It's 0 by default. */
   readonly repeatableMs?: number
+  readonly channels?: ChannelSource
 }
 
 // Posting works the same on all platforms. The prefix of a workspace's id picks the adapter.
 
-export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'hasOutsiders'>
+export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'hasOutsiders' | 'channels'>
 
 /** The result for a workspace whose adapter isn't running. */
 const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
@@ -141,6 +145,7 @@ export function createPoster(routes: Readonly<Record<string, Route>>): Poster {
       return route?.hasOutsiders ? route.hasOutsiders(workspace, place).catch(() => undefined) : false
     },
     repeatable: (workspace) => routeOf(workspace)?.repeatableMs ?? 0,
+    channels: (workspace) => routeOf(workspace)?.channels,
   }
 }
 

@@ -140,8 +140,10 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `channels`, it also reads the channel. With `1`, it only reads a thread when somebody asks it to catch up',
-      read: z.enum(['0', '1', 'questions', 'channels'], 'must be 0, 1, questions or channels').default('0'),
+        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `channels`, it also reads the channel. With `watch`, a team can also have it read unasked, with `/slo watch`. With `1`, it only reads a thread when somebody asks it to catch up',
+      read: z
+        .enum(['0', '1', 'questions', 'channels', 'watch'], 'must be 0, 1, questions, channels or watch')
+        .default('0'),
       fallback: '0',
     },
   },
@@ -153,8 +155,9 @@ export const coreConfig = part(
     caches: NINES_CACHE_DIR === undefined ? CACHES : [...CACHES, NINES_CACHE_DIR],
     prefix: COMMAND_PREFIX,
     readsThreads: NINES_READ_THREADS !== '0',
-    overhears: NINES_READ_THREADS === 'questions' || NINES_READ_THREADS === 'channels',
-    readsChannels: NINES_READ_THREADS === 'channels',
+    overhears: NINES_READ_THREADS !== '0' && NINES_READ_THREADS !== '1',
+    readsChannels: NINES_READ_THREADS === 'channels' || NINES_READ_THREADS === 'watch',
+    watches: NINES_READ_THREADS === 'watch',
   }),
 )
 

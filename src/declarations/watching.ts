@@ -1,0 +1,76 @@
+// What adapters and `/slo watch` need from each other: events that say where people have talked, and a way to read it later.
+
+import type { ChannelFacts, History } from './history.ts'
+
+export interface FoundChannel {
+  readonly place: string
+  readonly name: string
+  /** The bot is a member, or can see it if channels have no members. */
+  readonly isIn: boolean
+}
+
+export interface WatchedChannel extends ChannelFacts {
+  readonly hasGuests?: boolean
+}
+
+export interface ThreadActivity {
+  /** Empty for the top level. */
+  readonly thread: string
+  /** When its last message was written, in epoch milliseconds. */
+  readonly lastAt: number
+}
+
+/**
+ * Reads a workspace's channels without an event. Every method rejects if the platform fails, refuses or is rate limited, because a
+ * failure must never look like an empty channel. Times are in epoch milliseconds.
+ */
+export interface ChannelSource {
+  /**
+   * Describes a channel as it is now, never from a cache. Undefined if it's gone or archived, if it's a direct chat or a thread, or if
+   * the bot can't read its history. It's private if some members of the workspace can't read it.
+   * @param withGuests also works out `hasGuests`, which costs more requests
+   */
+  describe(workspace: string, place: string, withGuests?: boolean): Promise<WatchedChannel | undefined>
+  /** The channel that somebody has given in a command, as "#incidents", a mention or an id. A name only finds a public channel. */
+  lookUp(workspace: string, given: string): Promise<FoundChannel | undefined>
+  /** The public, unarchived channels whose name begins with this. */
+  find(workspace: string, prefix: string): Promise<readonly FoundChannel[]>
+  /** Joins a public channel. It's missing if the platform needs no joining. */
+  join?(workspace: string, place: string): Promise<void>
+  /**
+   * The messages written at or after `from` in a public thread, counting its first one, or at the top level if `thread` is empty.
+   * If there are more than `MOST_MESSAGES`, it gives the oldest and `cutAt`. A deleted thread has none, and a private one rejects.
+   */
+  read(workspace: string, place: string, thread: string, from: number): Promise<History>
+  /** The top level and the public threads that began at or after `from`, to find talk whose events were lost. */
+  activity(workspace: string, place: string, from: number): Promise<readonly ThreadActivity[]>
+  /** Like `Asker.isRestricted`. True if the platform doesn't know the person. */
+  isGuest(workspace: string, person: string): Promise<boolean>
+  /** The `conversation.id` of an asker in this thread, so that a card posted there belongs to it. */
+  conversationOf(place: string, thread: string): string
+}
+
+/** Says where somebody has talked, but not what they said. */
+export interface TalkEvent {
+  readonly workspace: string
+  /** The channel, even if the thread is a channel of its own. */
+  readonly place: string
+  /** Like `Within.thread`. Empty at the top level. */
+  readonly thread: string
+  /** When the message was first written, exactly as `ChannelSource.read` gives it. */
+  readonly at: number
+  readonly change: 'new' | 'edited' | 'deleted'
+}
+
+/** Takes the adapters' events. */
+export interface Watching {
+  /** Answers from memory. Adapters ask before any query or request, and drop the event if it's false. */
+  isWatched(workspace: string, place: string): boolean
+  /**
+   * Never rejects. It isn't called for direct chats, private threads, system messages, the bot's own messages and those addressed to
+   * it, or changes that only add a link preview or a reply count.
+   */
+  noteTalk(event: TalkEvent, now: Temporal.Instant): Promise<void>
+  /** A public channel was created or renamed, or the bot was added to it. Never rejects. */
+  noteChannel(workspace: string, channel: FoundChannel, now: Temporal.Instant): Promise<void>
+}
