@@ -271,7 +271,7 @@ const REVIEW_FIELDS = [
   '|---|---|',
   "| `facts` | What's known while it makes no incident yet: `{ day?, part?, from?, to?, share?, detected?, missing }`. `part` is the part of the day, times are ISO instants, and `share` is from 0 to 1. `missing` lists what a figure still needs, such as `start`, `end` or `share`. |",
   '| `doubts` | [What may still change its figures](reviews.md#doubts), as `{ slot, text, seconds? }[]`. `seconds` is what the outage would count if the doubt is right, weighted by its share. The field is left out if there are none. The slot is `thread` if the figure [rests on what people said to each other](reviews.md#answers-from-the-thread), or leaves that out. |',
-  "| `unconfirmed` | In any budget that [something unconfirmed](counting.md#a-verdict) affects: how many such things, and what's likely left with them, and at worst (null without a bound). A typed command's other figures are the logged ones. A sentence has those in `without`. |",
+  "| `unconfirmed` | In any budget that [something unconfirmed](counting.md#a-verdict) affects: how many such things, and what's likely left with them, and at worst (null without a bound). A typed command's other fields, and a list's, are the logged ones. A sentence has those in `without`. |",
   "| `heard` | Only in `catch-up`: the outage's likeliest `starts`, `ends` and `shares`, up to five of each and the best first. Times are ISO instants, and shares are from 0 to 1. It's left out if Nines found no outage, or only read a part of the thread. |",
 ]
 

@@ -91,8 +91,10 @@ export interface KnownCalls {
     'keep-unsorted': Words<'text kinds'>
     line: Words<'line to text time kind owner due ticket incident name'>
     log: Words<'name when share planned note phases severity lead failed'>
+    'log-corrected': Words<'review when share name was'>
     'log-document': Words<'version name target when share'>
     'log-first': Words<'name target window when share planned note phases severity lead failed'>
+    'log-form': Words<'review'>
     'log-listed': Words<'review share name target'>
     'log-outage': Words<'phases failed name target window another sharing until review was more'>
     'log-review': Words<'review told incident name share'>

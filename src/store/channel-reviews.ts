@@ -1,6 +1,7 @@
 // The list of what a channel hasn't confirmed. Another thread only finds a review through this list, so one without a row stays private.
 
 import { sql } from 'kysely'
+import { readableIn } from './audience.ts'
 import { isLasting } from './expiring.ts'
 import type { ReviewKey } from './reviews.ts'
 import type { ChannelReviewRow, Db, InPlace, Ms, ReviewLine } from './schema.ts'
@@ -64,10 +65,11 @@ export function storedChannelReviews(db: Db) {
     /** The channel's own rows and those that count in it, the last changed first. Every budget reads this, so it's one query. */
     outages: ({ workspace, place }: InPlace, now: Ms): Promise<ListedOutage[]> =>
       listed(workspace, place, now - THREAD_RETENTION_MS),
-    /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
+    /** The lines of these reviews (at least one) that the whole channel may read, as its own or as shared with it, the oldest first. */
     lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')
-        .select({ workspace, place })
+        .select({ workspace })
+        .where(readableIn({ workspace, place }))
         .where('review', 'in', keys)
         .where(isPublicLine)
         .orderBy('id')

@@ -163,7 +163,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         'Undo',
       )
 
-      expect(textOf(await team.ask('team', '/slo incidents'))).toMatch(/^Unconfirmed.*28 minutes.*No incidents logged/s)
+      expect(textOf(await team.ask('team', '/slo incidents'))).toMatch(/^One incident.*\nUnconfirmed.*28 minutes[^–]*$/)
       expect(textOf(await team.ask('team', '/slo similar db pool'))).not.toContain('v412')
     })
 

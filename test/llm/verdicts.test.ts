@@ -22,7 +22,7 @@ test.each([
   const { text } = await chat.tell(message, written)
 
   expect(text).toMatch(lead)
-  expect(text).toContain('That counts an unconfirmed outage')
+  expect(text).toMatch(/(That counts an|Without the) unconfirmed outage/)
 })
 
 test.each([

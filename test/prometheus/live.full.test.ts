@@ -58,7 +58,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const next = { conversation: { id: 'next' } }
     const { answer, text } = await say("what's left for checkout?", next)
     expect(Math.sign(Number(answer.spentRatio) - measured)).toBe(Number(counts))
-    expect(text.includes('an unconfirmed outage')).toBe(counts)
+    expect(text.includes('counting one unconfirmed outage')).toBe(counts)
     expect((await say('/slo incidents', next)).text).toContain('Unconfirmed')
   })
 

@@ -8,6 +8,7 @@ import { storedAnswer } from '../documents/stored.ts'
 import { slo } from '../slo/command.ts'
 import { isDocumentFile } from '../slo/import/recognise.ts'
 import { imported } from '../slo/import/subcommands.ts'
+import { logCorrected, logForm } from '../slo/pending/log-form.ts'
 import { actionsAnswer, actionsSubcommand, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
@@ -171,6 +172,8 @@ export const sloWithReviews = command({
     suggestion,
     'log-review': logReview,
     'log-listed': logListed,
+    'log-form': logForm,
+    'log-corrected': logCorrected,
     'count-listed': countListed,
     continue: continueIncident,
     separate,

@@ -22,7 +22,9 @@ import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './
 import { type BudgetStatus, exclusiveEnd } from './ledger.ts'
 import { impactText } from './measured-text.ts'
 import { incidentNumber, sloName } from './options.ts'
+import { likelyStatus, loadOtherOutages } from './pending/load.ts'
 import { sortedPhases, splitIntoPhases } from './phases.ts'
+import { isSameDay } from './same-outage.ts'
 import { promiseText } from './set.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from './status.ts'
 
@@ -136,6 +138,11 @@ export async function ledgerChange(
   const { revision, removed, ...incident } = all.at(-1) as LoggedIncident
   const clock = more.clock ?? (await clockOf(context))
   const status = await loadBudgetStatusForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
+  // A count of the incident that has just changed is only dropped after this.
+  const others = (await loadOtherOutages(context, context.thread.subject?.review)).filter(
+    ({ kind, startsAt }) => kind !== 'counted' || revision === 1 || !isSameDay(startsAt, incident.startsAt, clock),
+  )
+  const likely = likelyStatus(status, others)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.
@@ -148,13 +155,14 @@ export async function ledgerChange(
   const earlier = revision === 1 && subject?.slo === slo.name ? subject.incidents : []
   const remarks = removed ? [] : ledgerRemarks(incident, earlier, status)
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
+  // The SLO's channel may not see what this one has unconfirmed.
   const notice = [
     text(`${headline} `, ...balanceText(status, promiseText(slo), remarks, context)),
     ...buttons([ofLedger && context.button('Undo', ofLedger), working]),
   ]
   const reply: LedgerChange['reply'] = {
     public: true,
-    budgets: [status],
+    budgets: [likely],
     notices: [{ place: slo.place, blocks: notice }],
     changed: { by: context.asker.person, what: numbers, isMajor: true, undo },
     blocks: buttons([undo && context.button('Undo', undo), working]),
@@ -175,7 +183,7 @@ export async function ledgerChange(
     },
   }
   const balance = balanceText(
-    status,
+    likely,
     promiseText(slo),
     [...remarks, correctedNameText(more.name, slo), measured],
     context,

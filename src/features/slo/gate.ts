@@ -15,8 +15,8 @@ import { correctedNameText, placeKey, sloMeant, withStore } from './command-cont
 import { isMeasured } from './measured.ts'
 import { gapsText, unloggedGaps } from './measured-text.ts'
 import { sloName } from './options.ts'
-import { assessed, loadPendingImpacts } from './pending/load.ts'
-import { pendingText } from './pending/text.ts'
+import { likelyStatus, loadPendingImpacts } from './pending/load.ts'
+import { pendingText, statusForJson } from './pending/text.ts'
 import { type Assessment, assessmentOf, currentTrouble, type Decision, decideDeploy } from './pending/verdict.ts'
 import { balanceInSeconds, secondsAnswer, statusLine } from './status.ts'
 
@@ -78,11 +78,16 @@ export const gate = subcommand({
         EXAMPLE,
       )
     if (min === undefined) await checkNoPolicy(context)
-    const status = assessed(await loadStatus(slo, context, await clockOf(context)), await loadPendingImpacts(context))
+    const status = likelyStatus(
+      await loadStatus(slo, context, await clockOf(context)),
+      await loadPendingImpacts(context),
+    )
     const reason = decideDeploy(assessmentOf(status), min)
     const verdict = decisionText(reason, assessmentOf(status), min)
     const gaps = isMeasured(status) && gapsText(unloggedGaps(status), status)
-    const message = compact([verdict, plainBlock(text(...statusLine(status))), gaps, pendingText([status])]).join(' ')
+    const lead = plainBlock(text(...statusLine(status)))
+    const message = compact([verdict, lead, gaps, pendingText([status], undefined, lead)]).join(' ')
+    const { left, budget } = statusForJson(status)
     return {
       blocks: [text(message)],
       answer: {
@@ -92,7 +97,7 @@ export const gate = subcommand({
         message,
         name: slo.name,
         ...balanceInSeconds(status),
-        remainingRatio: sign(status.budget) === 0 ? null : toNumber(div(status.left, status.budget)),
+        remainingRatio: sign(budget) === 0 ? null : toNumber(div(left, budget)),
         minRatio: min === undefined ? null : min / 100,
       },
     }

@@ -26,7 +26,7 @@ import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, gapsText, impactText, periodText, unloggedGaps } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
 import { assessWithPending } from './pending/load.ts'
-import { atRiskText, pendingText, reasonText, withFigures } from './pending/text.ts'
+import { atRiskText, countingText, pendingText, reasonText, statusForJson, withFigures } from './pending/text.ts'
 import { assessmentOf, currentTrouble, decideDeploy, hasEnough, holdsEitherWay } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, ownPolicyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
@@ -94,7 +94,7 @@ export function overviewLine(status: BudgetStatus): Text {
   const trouble = currentTrouble(status)
   return spans(
     bold(slo.name),
-    `: ${leftText(status).toLowerCase()}${of} (${target}% ${periodText(status)}${source})${trouble ? `, and ${trouble.what}` : ''}`,
+    `: ${leftText(status).toLowerCase()}${of}${countingText(status)} (${target}% ${periodText(status)}${source})${trouble ? `, and ${trouble.what}` : ''}`,
   )
 }
 
@@ -103,23 +103,27 @@ export function overviewLead(all: readonly BudgetStatus[]): string {
   const [first, ...others] = all.filter((each) => isMissed(each) && !atRiskText(each))
   const unknown = all.filter((each) => 'problem' in each || isUntracked(each))
   const missed = others[0] ? `${others.length + 1} of ${all.length} SLOs are` : `${first?.slo.name} is`
-  const trouble = compact([first && `${missed} over budget`, ...all.map((each) => atRiskText(each))])
+  const trouble = compact([
+    first && `${missed} over budget`,
+    ...all.map((each) => atRiskText(each, { omitsFigure: true })),
+  ])
   if (trouble[0]) return `${trouble.slice(0, 3).join('; ')}.`
   return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
 }
 
-/** Builds the reply for several SLOs: `lead`, then a line for each. */
+/** Builds the reply for several SLOs: `lead`, then a line for each. The text and the JSON each have the worst first, by their own figures. */
 function overviewReply(
   lead: readonly (Span | string)[],
-  all: readonly BudgetStatus[],
+  loaded: readonly BudgetStatus[],
 ): Reply<z.infer<typeof slosAnswer>> {
+  const all = worstFirst(loaded)
   return {
     blocks: [text(...lead), list(all.map(overviewLine))],
     budgets: all,
     restsOn: { incidents: all.flatMap(({ incidents }) => incidents), needsNoShare: true },
     answer: {
       type: 'slos',
-      slos: all.map((status) => ({
+      slos: worstFirst(loaded.map(statusForJson)).map((status) => ({
         name: status.slo.name,
         target: toNumber(targetAsRatio(status.target)),
         windowSeconds: (status.period.to - status.period.from) / 1000,
@@ -160,7 +164,8 @@ export const show = subcommand({
     // The overview also includes the SLOs that other channels share.
     const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
-    const all = worstFirst(await Promise.all(slos.map((slo) => loadAssessedStatus(slo, period, context))))
+    const loaded = await Promise.all(slos.map((slo) => loadAssessedStatus(slo, period, context)))
+    const all = worstFirst(loaded)
     const one = name === undefined ? undefined : all.map(requireData)[0]
     const reply = one
       ? statusReply(one, context, [
@@ -171,7 +176,7 @@ export const show = subcommand({
           reviewedText(one, context),
           outlook(one),
         ])
-      : overviewReply([bold(overviewLead(all))], all)
+      : overviewReply([bold(overviewLead(all))], loaded)
     const about = threadAboutSlo(one?.slo, sloCall('show', { name: one?.slo.name, period }), one?.incidents.at(-1))
     return { ...reply, thread: { ...about, listed: one ? undefined : all.map(({ slo }) => ({ name: slo.name })) } }
   },
@@ -269,9 +274,9 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
     options: VERDICT_OPTIONS,
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {
-      const all = worstFirst(
-        await Promise.all((await slosMeant(name, context)).map((slo) => loadAssessedStatus(slo, undefined, context))),
-      )
+      const slos = await slosMeant(name, context)
+      const loaded = await Promise.all(slos.map((slo) => loadAssessedStatus(slo, undefined, context)))
+      const all = worstFirst(loaded)
       const one = all.length === 1 ? all.map(requireData)[0] : undefined
       const lead = await withVerdict(
         all,
@@ -279,7 +284,7 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
         context,
         isFreeze,
       )
-      const reply = one ? statusReply(one, context, lead) : overviewReply(lead, all)
+      const reply = one ? statusReply(one, context, lead) : overviewReply(lead, loaded)
       return { ...reply, thread: threadAboutSlo(one?.slo, sloCall('deploy', { name: one?.slo.name })) }
     },
   })

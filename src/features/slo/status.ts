@@ -55,7 +55,7 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { WHOLE_LEDGER } from './options.ts'
-import { unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
+import { countingText, statusForJson, unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
 /** Set if an incident counts as a full outage because nobody has given its share, so that less may have been spent. */
@@ -104,14 +104,15 @@ type Seconds<T> = Record<'budgetSeconds' | 'spentSeconds' | 'remainingSeconds', 
 
 export function balanceInSeconds(status: Spending): Seconds<number>
 export function balanceInSeconds(status: Spending | BudgetStatus): Seconds<number | null>
-export function balanceInSeconds(status: Spending | BudgetStatus): Seconds<number | null> {
+export function balanceInSeconds(shown: Spending | BudgetStatus): Seconds<number | null> {
+  const status = 'slo' in shown ? statusForJson(shown) : shown
   const seconds = (part: 'budget' | 'spent' | 'left') => ('problem' in status ? null : toNumber(status[part]))
   return {
     budgetSeconds: seconds('budget'),
     spentSeconds: seconds('spent'),
     remainingSeconds: seconds('left'),
     ...eventFields(status),
-    ...('slo' in status && 'spent' in status && isUpperBound(status) && { upperBound: true }),
+    ...('slo' in status && !('problem' in status) && isUpperBound(status) && { upperBound: true }),
     ...('met' in status && unconfirmedFields(status)),
   }
 }
@@ -161,7 +162,9 @@ export function statusLine(status: SloStatus): Span[] {
   const source = isMeasured(status) ? ` ${sourceText(status)}` : ''
   return [
     bold(leftText(status)),
-    plain(`: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${since}${source}${lateStartText(status)}`),
+    plain(
+      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${since}${source}${lateStartText(status)}`,
+    ),
   ]
 }
 
@@ -227,11 +230,11 @@ export function outlook(status: SloStatus): string {
   }
   const currentWindow = periodAt(slo, clock.now)
   if (currentWindow.from !== period.from || currentWindow.to !== period.to) return ''
-  if (incidents.some(isUnlogged)) return runsOutText(status)
   const counted = incidents.filter(({ planned }) => !planned)
-  const running = counted.find(({ endsAt }) => endsAt === null)
-  if (running)
+  const running = counted.find((each) => each.endsAt === null && isLogged(each))
+  if (running && statusForJson(status).incidents.every(isLogged))
     return `\n#${running.number} has been running since ${timeText(running.startsAt, clock)}.${runsOutText(status)} If it's over, tell me when ${slo.name} was back.`
+  if (incidents.some(isUnlogged)) return runsOutText(status)
   const [first] = counted
   if (!first || sign(spent) === 0) return ''
   const at = leavesAt(first, period) ?? period.to
@@ -299,11 +302,12 @@ export function logButton(
  * @param first a button to lead with, in place of the one that logs a gap in Prometheus' data
  */
 export function statusReply(
-  status: SloStatus,
+  shown: SloStatus,
   context: Context,
   lead: readonly (Span | string)[],
   first?: Button,
 ): Reply {
+  const status = statusForJson(shown)
   const { slo, target, period, incidents, budget, clock, measured } = status
   const share = (part: Ratio): number | null => (sign(budget) === 0 ? null : toNumber(div(part, budget)))
   // The answer only gives a start and an end if the period isn't a rolling window that ends now.
@@ -338,5 +342,6 @@ export function statusReply(
     measured && context.button('What spent it?', sloCall('burns', { name: slo.name })),
     logged.length > 0 ? context.button('Incidents', sloCall('incidents', { name: slo.name })) : undefined,
   ]
-  return { blocks: [text(...lead), ...details(status), ...buttons(offered)], answer, restsOn: { incidents, status } }
+  const restsOn = { incidents: shown.incidents, status: shown }
+  return { blocks: [text(...lead), ...details(shown), ...buttons(offered)], answer, restsOn }
 }

@@ -14,10 +14,12 @@ import { readable } from '../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { usualSlos } from './command-context.ts'
+import { inOrder } from './cost.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
-import { incidentLength } from './ledger.ts'
+import { incidentLength, isUnlogged, periodAt } from './ledger.ts'
 import { readChannelList } from './pending/channel-list.ts'
-import { assessed } from './pending/load.ts'
+import { countedAmong } from './pending/history.ts'
+import { likelyStatus } from './pending/load.ts'
 import { pendingText } from './pending/text.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
@@ -39,6 +41,7 @@ function weekText(incidents: readonly Incident[], { now, zone }: Clock): string 
         !isFullOutage(each) && extentText(each),
         each.failed && failedEventsText(each.failed),
         cut(each.note, 60),
+        isUnlogged(each) && 'unconfirmed',
       ]
         .filter(Boolean)
         .join(', ')
@@ -65,10 +68,13 @@ export const weeklySlos: WeeklyPost = {
     const statuses = await Promise.all(
       slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
     )
-    const all = worstFirst(statuses.map((status) => assessed(status, pending)))
+    const all = worstFirst(statuses.map((status) => likelyStatus(status, pending)))
     const lines = await Promise.all(
       all.map(async (status) => {
-        const week = await store.slos.incidents(workspace, status.slo.place, status.slo.key, at - 7 * DAY_MS, at)
+        const period = periodAt({ window: '7d', zone }, now)
+        const logged = await store.slos.incidents(workspace, status.slo.place, status.slo.key, period.from, at)
+        const unconfirmed = countedAmong(pending, logged, status.slo, period, status.clock)
+        const week = inOrder([...logged, ...unconfirmed.map(({ incident }) => incident)])
         const back = backText(status, at + 7 * DAY_MS)
         const recovery =
           'problem' in status || status.met || week.some(({ endsAt }) => endsAt === null)

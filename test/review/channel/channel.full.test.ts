@@ -51,7 +51,9 @@ describe('a budget', () => {
     '“%s” gets both figures, and no plain yes',
     async (question) => {
       const { text, answer } = await (await reviewed()).say(`^${question}`)
-      expect(text).toMatch(/^That depends.*Over budget by 7 minutes.*Without it, shop has 43 minutes left/s)
+      expect(text).toMatch(
+        /^That depends.*Over budget by 7 minutes.*Without the unconfirmed outage.*shop has 43 minutes left/s,
+      )
       expect(answer).toMatchObject({ spentSeconds: 3000, without: { spentSeconds: 0 } })
     },
   )
@@ -96,7 +98,7 @@ describe('a budget', () => {
   })
 
   test.each(['/slo', '/slo show shop', '/slo deploy', '/slo report'])(
-    '%s keeps its JSON, and adds a line',
+    '%s keeps its JSON, and leads with the likely figure',
     async (line) => {
       const [{ text, answer }, plain] = [
         await (await reviewed()).say(`^${line}`),
@@ -104,8 +106,8 @@ describe('a budget', () => {
       ]
       expect({ ...answer, markdown: '' }).toMatchObject({ ...plain.answer, markdown: '' })
       expect(JSON.stringify(answer)).toContain('"unconfirmed":{"count":1,"remainingSeconds":-408,')
-      expect(text).toMatch(/leaves out an unconfirmed outage.*50 minutes/)
-      expect(text).toContain('shop is over budget by 7 minutes')
+      expect(text).toMatch(/Without the unconfirmed outage.*50 minutes.*43 minutes left/)
+      expect(text).toMatch(/^\D*(2026\D*)?over budget by 7 minutes, counting one unconfirmed outage/i)
       expect(text).not.toMatch(/^Yes/)
     },
   )
@@ -345,11 +347,13 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await chat.say(BUDGET)).text).not.toContain('unconfirmed outage')
   })
 
-  test('the weekly post adds a line', async () => {
+  test('the weekly post counts it', async () => {
     const { parts } = await open()
     const channel = { workspace: 'W1', place: 'C1', zone: 'UTC' }
     const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined, async () => false)
-    expect(JSON.stringify(post)).toMatch(/43 minutes left.*With it, shop is over budget by 7 minutes/)
+    expect(JSON.stringify(post)).toMatch(
+      /over budget by 7 minutes.*50 minutes on Thursday \(unconfirmed\).*43 minutes left/,
+    )
   })
 
   test('one of 1.8 without lines is warned of while it counts, and is then gone', async () => {

@@ -68,7 +68,7 @@ test("an incident's channel says that Log shares its lines, and counts without a
   const answer = await chat.count(`phases="${PHASES}" name=checkout`, inc)
 
   expect(answer.labels[0]).toContain('and share with')
-  expect(await chat.verdict()).toMatch(/an unconfirmed outage from another channel.*36 minutes/s)
+  expect(await chat.verdict()).toMatch(/unconfirmed outage from another channel.*36 minutes/s)
 })
 
 test("the receipt of Log names what an incident's channel has had counted", async () => {
@@ -82,6 +82,6 @@ test("the receipt of Log names what an incident's channel has had counted", asyn
   model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
 
   expect((await chat.press(tokenOf(labels[0] ?? ''))).text).toMatch(
-    /leaves out an unconfirmed outage from another channel.*20 min/s,
+    /counts an unconfirmed outage from another channel.*20 min/s,
   )
 })

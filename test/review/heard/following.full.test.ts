@@ -317,7 +317,7 @@ describe("an incident's channel", () => {
     const verdict = await team.verdict()
 
     expect(answer.text).toContain('26% of the budget')
-    expect(verdict.text).toMatch(/11\.2 spent.*an unconfirmed outage from another channel/s)
+    expect(verdict.text).toMatch(/11\.2 spent.*unconfirmed outage from another channel/s)
     for (const question of ['what was the root cause?', '/slo incidents', 'has the db pool failed before?'])
       expect((await team.ask('team/other', '30/12:00', question)).text).not.toContain('v412')
     await team.ask('inc-7/side', '30/12:10', '/slo log')
@@ -384,7 +384,7 @@ describe("an SLO's own channel and those of its incidents", () => {
       /leaves out an unconfirmed outage from another channel.*20 minutes.*With it, checkout has at least 12 minutes left/s
 
     expect(answer.text).toMatch(/12 minutes left.*counts an unconfirmed outage from another channel/s)
-    expect((await answer.keep()).text).toMatch(leftOut)
+    expect((await answer.keep()).text).toMatch(/12 minutes left.*counts an unconfirmed outage from another channel/s)
     expect((await team.ask(second, '14:50', 'write the postmortem')).text).toMatch(leftOut)
   })
 
@@ -416,7 +416,7 @@ describe("an SLO's own channel and those of its incidents", () => {
     await team.keep('inc-7')
     const list = await team.ask('team/list', '15:00', '/slo incidents')
 
-    expect(list.text).toMatch(/Unconfirmed, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected\n/)
+    expect(list.text).toMatch(/Unconfirmed, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected$/)
     expect(list.labels).toEqual(['This month', 'This year'])
     await team.ask('inc-7', '15:10', '/slo log')
     expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toContain('Unconfirmed')

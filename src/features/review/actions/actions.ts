@@ -37,7 +37,7 @@ import { rowsToCsv } from '../../slo/csv.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { askForTracker, loadTracker } from '../../slo/tracker.ts'
-import { referenceTo } from '../record/channel.ts'
+import { loadUnloggedHistory, referenceTo } from '../record/channel.ts'
 import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
@@ -147,10 +147,11 @@ function ownersText(open: readonly ReviewLine[]): Block {
 /** The channel's open actions, or those of one SLO. */
 export async function openHere(name: string | undefined, context: Context): Promise<readonly ReviewLine[]> {
   const audience = audienceOf(context.asker)
-  const slos = name === undefined ? undefined : await slosMeant(name, context)
-  return withStore(context, ({ actions, reviews }) =>
-    slos ? reviews.openActions({ ...audience, slos }) : actions.open(audience),
-  )
+  if (name === undefined) return withStore(context, ({ actions }) => actions.open(audience))
+  const slos = await slosMeant(name, context)
+  const unlogged = (await loadUnloggedHistory(context, name, true)).flatMap(({ slo, lines }) => (slo ? lines : []))
+  const logged = await withStore(context, ({ reviews }) => reviews.openActions({ ...audience, slos }))
+  return [...logged, ...new Set(unlogged.filter(({ kind, done }) => kind === 'action' && !done))]
 }
 
 /** A typed name also finds an owner who was mentioned. */

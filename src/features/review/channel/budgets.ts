@@ -11,10 +11,10 @@ import { withoutProposals } from '../../slo/assumptions.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../../slo/ledger.ts'
-import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, isListed, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { assessed } from '../../slo/pending/load.ts'
-import { countsPending, doubtedDuplicates, pendingText, withFigures } from '../../slo/pending/text.ts'
+import { assessed, loadOtherOutages } from '../../slo/pending/load.ts'
+import { logFormCall, mayLogByForm } from '../../slo/pending/log-form.ts'
+import { countsPending, doubtedDuplicates, pendingText, statusForJson, withFigures } from '../../slo/pending/text.ts'
 import { type Assessment, assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { settlingButtons } from '../record/channel.ts'
@@ -37,7 +37,7 @@ const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
  * can be logged or dismissed. "Log it" would be ambiguous for several, or beside the thread's own, so those get a
  * button to their list.
  */
-function pendingButtons(all: readonly Assessment[], call: Call, context: Context) {
+function settlingRow(all: readonly Assessment[], call: Call, context: Context) {
   const isHere = ({ isElsewhere, slo }: UnloggedOutage): boolean =>
     !isElsewhere || slo?.place === placeOf(context.asker)
   const { key: review } = all.flatMap(doubtedDuplicates).find(({ isElsewhere }) => !isElsewhere) ?? {}
@@ -69,6 +69,14 @@ function pendingButtons(all: readonly Assessment[], call: Call, context: Context
   const [log, dismiss] = settlingButtons(first, context)
   // People press the first button, so that's never the one that drops an outage.
   return isSeveral || hasOwnOutage ? list : ranked(log ? 'first' : 'last', log, dismiss)
+}
+
+/** Puts **Log…** for the outage that a verdict depends on first, unless one press logs it, or it may be a duplicate. */
+function pendingButtons(all: readonly Assessment[], toLog: UnloggedOutage | undefined, call: Call, context: Context) {
+  const row = settlingRow(all, call, context)
+  const isAsked = toLog && all.flatMap(doubtedDuplicates).some(({ key }) => key === toLog.key)
+  if (!toLog || isAsked || row?.buttons[0]?.label === 'Log it') return [row]
+  return [ranked('first', context.button('Log…', logFormCall(toLog))), row]
 }
 
 const OF_A_GUEST = "The deploy gate and other threads won't know of this until a member logs it."
@@ -111,12 +119,7 @@ async function budgetsShownBy({ budgets, restsOn, receipts, thread }: Reply, con
   const hasBalance = receipts?.some(({ balances, slots }) => balances.size > 0 && !slots) ?? true
   const stated = withFigures(lastOfEachSlo(hasBalance ? (budgets ?? compact([restsOn?.status])) : []))
   if (stated.every(({ assessment }) => assessment)) return stated
-  // A change is stored by now, so a failure here mustn't hide its reply.
-  const listed = await loadChannelList(context).catch(() => [])
-  const { review } = thread?.subject ?? context.thread.subject ?? {}
-  const others = listed.filter(
-    (each) => each.key !== review && (hasReview(each) || each.thread !== context.asker.conversation?.id),
-  )
+  const others = await loadOtherOutages(context, (thread?.subject ?? context.thread.subject)?.review)
   return stated.map((status) => (status.assessment ? status : assessed(status, others)))
 }
 
@@ -132,21 +135,25 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
   if (!stated[0]) return reply
   const all = stated.map(assessmentOf)
   const sentence = pendingText(stated, context.asker.conversation?.id, reply.blocks[0] && plainBlock(reply.blocks[0]))
-  const { link: address } =
-    all
-      .flatMap(({ counted, uncounted }) => [...uncounted, ...counted].filter(isListed))
-      .find((each) => each.link && each.thread !== context.asker.conversation?.id) ?? {}
+  const isOfOtherThread = ({ thread }: UnloggedOutage): boolean => thread !== context.asker.conversation?.id
+  // What the verdict depends on comes first.
+  const reasons = all.filter((each) => decideDeploy(each) === 'unconfirmed').flatMap((each) => each.reasons)
+  const deciding = reasons.filter((each) => 'startsAt' in each).filter(isListed)
+  const listed = [...deciding, ...all.flatMap(({ counted, uncounted }) => [...uncounted, ...counted]).filter(isListed)]
+  const { link: address } = listed.find((each) => each.link && isOfOtherThread(each)) ?? {}
+  // A sentence in the outage's own thread gets that thread's Log.
+  const toLog = deciding.find((each) => mayLogByForm(each, context) && (isOfOtherThread(each) || !context.isInWords))
   const parts = compact([
     ...(isVerdict(call) ? await verdictParts(all, context) : []),
     caveat(sentence),
     ...(sentence && !isChange
-      ? [note(address && link('That thread', address)), pendingButtons(all, call, context)]
+      ? [note(address && link('That thread', address)), ...pendingButtons(all, toLog, call, context)]
       : []),
   ])
   for (const part of parts) added.add(part)
   // If the figures count unconfirmed outages, the JSON answer also gives them without those.
   const status = reply.restsOn?.status
-  const ledger = status && countsPending(status) && withoutProposals(status)
+  const ledger = status && countsPending(statusForJson(status)) && withoutProposals(status)
   const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}
   const answer = { ...reply.answer, ...(ledger && { without: { spentSeconds, remainingSeconds } }) }
   const own = reply.parts?.filter((part) => !added.has(part))

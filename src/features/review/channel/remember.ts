@@ -155,7 +155,7 @@ export async function listReview(
   const listing: Listing = {
     ...listingOf(review),
     origin: old.origin ?? originOf(asker),
-    link: countsIn ? await linkOf(old, asker) : undefined,
+    link: asker.direct ? undefined : await linkOf(old, asker),
     namesake,
     isDirect: isOutsideChannels(asker),
     dismissed: isDismissed ? old.dismissed : undefined,

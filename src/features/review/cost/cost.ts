@@ -241,7 +241,7 @@ export function budgetLeftCall(
   return target === undefined ? undefined : sloCall('balance', { target, window, outages, ...asks })
 }
 
-/** The context for a receipt or a summary, whose balance has this review but no other unconfirmed outage. */
+/** The context for a receipt or a summary, whose JSON has this review but no other unconfirmed outage. */
 export const asStored = ({ subject }: Review, context: Context): Context => ({
   ...context,
   isInWords: false,

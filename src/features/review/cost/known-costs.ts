@@ -5,7 +5,7 @@ import { requireData } from '../../slo/budget-status.ts'
 import { type Cost, inOrder } from '../../slo/cost.ts'
 import { isUnlogged, type SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
-import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
+import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
 import type { Review } from '../record/review.ts'
 import { costsOfReview, type RequestedObjective } from './cost.ts'
 
@@ -34,14 +34,14 @@ export async function loadKnownCosts(
 ): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
   const pending = await loadPendingImpacts(context, false)
-  const options = { counts: context.isInWords, isApart: review.subject.isApart }
+  const options = { isInWords: context.isInWords ?? false, isApart: review.subject.isApart }
   return costs
     .map((cost) => withEarlierOutages(requireData(cost), review, whole))
     .map((cost) => ({
       ...cost,
       // A calendar window also has the reviews that came later.
-      end: cost.period.kind === 'rolling' ? assessed(cost.end, pending, options) : cost.end,
-      window: assessed(cost.window, pending, options),
+      end: cost.period.kind === 'rolling' ? likelyStatus(cost.end, pending, options) : cost.end,
+      window: likelyStatus(cost.window, pending, options),
     }))
     .map((cost) => ({ ...cost, start: balanceBefore(cost) }))
 }

@@ -4,17 +4,19 @@ import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
+import { caveat, withParts } from '../../../declarations/parts.ts'
 import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import type { ListedItem } from '../../../declarations/thread.ts'
+import type { ListedItem, Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
-import { listText, shortened } from '../../../format/text.ts'
+import { listText, uncapitalized } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
+import { findName } from '../../../values/slo-names.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { correctedNameText, loadSlos, slosMeant } from '../../slo/command-context.ts'
 import {
@@ -26,9 +28,18 @@ import {
   threadAboutSlo,
   tookText,
 } from '../../slo/incident.ts'
-import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped, windowDays } from '../../slo/ledger.ts'
+import {
+  incidentLength,
+  isCalendar,
+  isLogged,
+  meanShare,
+  periodAt,
+  windowAsTyped,
+  windowDays,
+} from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
-import { loadUnloggedHistory } from '../record/channel.ts'
+import { countingText } from '../../slo/pending/text.ts'
+import { loadUnloggedHistory, type PastOutage, pastOutageLine, reasonsText, referenceTo } from '../record/channel.ts'
 import { oneOf } from '../record/options.ts'
 import {
   comparedText,
@@ -46,7 +57,7 @@ import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } fr
 import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load-period.ts'
 import { periodBefore, soFarText } from './periods.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
-import { listWithoutSlo, unloggedAmong, withUnloggedList } from './unlogged-rows.ts'
+import { uncountedAmong, withUnloggedButtons } from './unlogged-rows.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
   type: z.literal('incident-list'),
@@ -101,16 +112,16 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
  * deploy".
  */
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
+  if (incident.unlogged) return pastOutageLine(incident.unlogged, clock)
   const line = incidentLine({ ...incident, note: '' }, clock, name)
-  const reasons = new Set(compact([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)]))
-  const reasonsText = [...reasons].map((each) => shortened(each.replace(/\.$/, ''), 140)).join('; ')
-  return `${line}${incident.severity ? ` (${incident.severity})` : ''}${reasonsText && ` – ${reasonsText}`}`
+  const reasons = reasonsText([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)])
+  return `${line}${incident.severity ? ` (${incident.severity})` : ''}${reasons}`
 }
 
 /** Like `pastLine`, for an outage of several services. It gives each service's times, and the cause only once. */
 export function outageLine([first, ...others]: Outage, clock: Clock): string {
   const rest = others.map((each) => incidentLine({ ...each, note: '' }, clock, each.owner.name))
-  return `${pastLine(first, clock, first.owner.name)}. The same outage was ${rest.join('; ')}`
+  return `${pastLine(first, clock, first.owner.name)}. The same outage was ${rest.map(uncapitalized).join('; ')}`
 }
 
 /**
@@ -132,7 +143,9 @@ function timeText(time: ResponseMetric, figures: PeriodStats): string {
 }
 
 function numbersText(incidents: readonly PastIncident[]): string {
-  const numbers = listText(incidents.slice(-MOST_NUMBERED).map(({ number }) => `#${number}`))
+  const numbers = listText(
+    incidents.slice(-MOST_NUMBERED).map(({ number }) => (number ? `#${number}` : 'an unconfirmed one')),
+  )
   return `${incidents.length > MOST_NUMBERED ? 'The latest are' : "They're"} ${numbers}.`
 }
 
@@ -175,9 +188,14 @@ interface Listing {
   readonly figures: PeriodStats
   /** The figures for the period before, if a comparison was asked for. */
   readonly before: PeriodStats | undefined
+  /** The rows and the unlogged outages that no figure counts, the earliest first. */
+  readonly entries: readonly Entry[]
 }
 
-async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promise<Listing> {
+type Entry = PastIncident | PastOutage
+
+/** Returns the listing for the text, and the one for the JSON, which only has what's logged. */
+async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonly PastOutage[], context: Context) {
   const { name, period: asked, compare, figure: leading, ...filter } = args
   const slos = await slosMeant(name, context)
   const first = slos[0] as SloRow
@@ -192,41 +210,55 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
   const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
   const passing = (incidents: readonly PastIncident[]) => incidents.filter((each) => passes(each, filter))
   const all = await loadHistory(slos, period, context)
-  const rows = passing(all)
-  return {
-    slos,
-    only: slos.length === 1 ? first : undefined,
-    clock,
-    periodName,
-    filter,
-    filtered: filterText(filter),
-    mainTime: isStandout(leading) ? undefined : leading,
-    standout: isStandout(leading) ? leading : undefined,
-    rows,
-    among: countedOnce(all.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)),
-    figures: periodFigures(rows, period, now),
-    before: earlier && periodFigures(passing(await loadHistory(slos, earlier, context)), earlier, now),
+  const allBefore = earlier ? await loadHistory(slos, earlier, context) : []
+  const uncounted = uncountedAmong(unlogged, all, period, filter)
+  function listingOf(isMeant: (incident: PastIncident) => boolean): Listing {
+    const rows = passing(all.filter(isMeant))
+    return {
+      slos,
+      only: slos.length === 1 ? first : undefined,
+      clock,
+      periodName,
+      filter,
+      filtered: filterText(filter),
+      mainTime: isStandout(leading) ? undefined : leading,
+      standout: isStandout(leading) ? leading : undefined,
+      rows,
+      among: countedOnce(all.filter((each) => isMeant(each) && each.startsAt >= period.from && !each.planned)),
+      figures: periodFigures(rows, period, now),
+      before: earlier && periodFigures(passing(allBefore.filter(isMeant)), earlier, now),
+      entries: [...rows, ...uncounted].sort((a, b) => a.startsAt - b.startsAt),
+    }
   }
+  return [listingOf(() => true), listingOf(isLogged)] as const
 }
 
-const listedLine = (incident: PastIncident, { clock, only }: Listing): string =>
-  pastLine(incident, clock, only ? undefined : incident.owner.name)
+const unloggedOf = (entry: Entry): PastOutage | undefined => ('owner' in entry ? entry.unlogged : entry)
+
+const listedLine = (entry: Entry, { clock, only }: Pick<Listing, 'clock' | 'only'>): string =>
+  'owner' in entry ? pastLine(entry, clock, only ? undefined : entry.owner.name) : pastOutageLine(entry, clock)
 
 /** Words the answer's headline, as in "Three incidents logged for api in November 2026". */
 function headline({ figures: { began, period }, before, filtered, only, clock }: Listing): string {
   const when = before ? soFarText(period, clock.now.epochMilliseconds) : period.text
-  return `${incidentsText(began.length)} ${filtered || 'logged'}${only ? ` for ${only.name}` : ''} ${when}`
+  return compact([
+    incidentsText(began.length),
+    filtered || (began.every(isLogged) && 'logged'),
+    only && `for ${only.name}`,
+    when,
+  ]).join(' ')
 }
 
 /** Words the comparison with the period before, as in ", against 4 (2 hours down) in October 2026". */
 const againstText = ({ began, downtime, period }: PeriodStats): string =>
-  `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${tookText(downtime)} down)` : ''} ${period.text}`
+  `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${tookText(downtime)} down)` : ''} ${period.text}${countingText({ incidents: began })}`
 
 /** The rest of the headline's sentence, such as ", 47 minutes down in total." */
-function totalsText({ figures: { downtime }, before, filtered, among, rows }: Listing): string {
+function totalsText({ figures: { downtime, began }, before, filtered, among, rows }: Listing): string {
   const planned = rows.filter((each) => each.planned).length
   return compact([
-    filtered && `, of ${countText(among.length)} logged`,
+    filtered && `, of ${countText(among.length)}${among.every(isLogged) ? ' logged' : ''}`,
+    countingText({ incidents: began }),
     downtime > 0 && `, ${tookText(downtime)} down in total`,
     planned > 0 && `, not counting ${planned} planned`,
     before && againstText(before),
@@ -234,7 +266,9 @@ function totalsText({ figures: { downtime }, before, filtered, among, rows }: Li
   ]).join('')
 }
 
-const areAllNamed = ({ filtered, rows }: Listing): boolean => filtered !== '' && rows.length <= MOST_NAMED
+/** A reply to a sentence leaves its list behind a button, where a few unconfirmed outages would go unnoticed. */
+const areAllNamed = ({ filtered, entries, standout }: Listing): boolean =>
+  entries.length <= MOST_NAMED && (filtered !== '' || (!standout && entries.some(unloggedOf)))
 
 function standoutIncident({ standout, figures: { impacts }, clock }: Listing): PastIncident | undefined {
   const now = clock.now.epochMilliseconds
@@ -243,35 +277,41 @@ function standoutIncident({ standout, figures: { impacts }, clock }: Listing): P
   return impacts.toSorted((a, b) => incidentLength(a, now) - incidentLength(b, now)).at(standout === 'longest' ? -1 : 0)
 }
 
-const listedItem = ({ owner, number }: PastIncident): ListedItem => ({ name: owner.name, incident: `${number}` })
+const listedItem = (entry: Entry): ListedItem =>
+  'owner' in entry && !entry.unlogged
+    ? { name: entry.owner.name, incident: `${entry.number}` }
+    : { incident: referenceTo(unloggedOf(entry) as PastOutage) }
 
 /** The incidents that the answer itself names: those that a filter picked, or else the worst and the latest. */
-function namedLines(listing: Listing, which: string): string[] {
+function namedLines(listing: Listing): string[] {
   const { filtered, rows, figures, before, mainTime, clock } = listing
   const asked = standoutIncident(listing)
-  if (areAllNamed(listing) && !asked) return rows.map((each) => listedLine(each, listing))
-  if (filtered && !asked) return [numbersText(rows)]
+  if (areAllNamed(listing) && !asked) return listing.entries.map((each) => listedLine(each, listing))
+  if (filtered && !asked) return rows[0] ? [numbersText(rows)] : []
   const { began, impacts } = figures
   const [worst, latest] = [worstIncidents(impacts, clock.now.epochMilliseconds)[0], began.at(-1)]
   if (before || mainTime || !worst || !latest) return []
   const withOtherServices = (first: PastIncident): string => {
     const others = impacts.filter((each) => each !== first && each.outage && each.outage === first.outage)
-    return others[0] ? outageLine([first, ...others], clock) : listedLine(first, listing)
+    return uncapitalized(others[0] ? outageLine([first, ...others], clock) : listedLine(first, listing))
   }
   if (began.length === 1) return [`It was ${withOtherServices(latest)}`]
-  if (asked) return [`The ${listing.standout}${which} was ${withOtherServices(asked)}`]
+  if (asked) return [`The ${listing.standout} was ${withOtherServices(asked)}`]
   const isLatestWorst = (latest.outage ?? latest) === (worst.outage ?? worst)
   return compact([
-    `The worst${which} was ${withOtherServices(worst)}`,
-    !isLatestWorst && `The latest${which} was ${withOtherServices(latest)}`,
+    `The worst was ${withOtherServices(worst)}`,
+    !isLatestWorst && `The latest was ${withOtherServices(latest)}`,
   ])
 }
 
 function summaryBlock(listing: Listing, named: readonly string[], typedName: string | undefined): Block {
-  const { slos, figures, before, filter, mainTime, among } = listing
+  const { slos, figures, before, filter, mainTime, among, entries } = listing
+  const uncounted = entries.filter((each) => !('owner' in each || each.isDismissed)).length
   const remarks = compact([
     correctedNameText(typedName, slos[0] as SloRow).trim(),
-    slos.some(({ indicator }) => indicator) && "That's only what was logged.",
+    slos.some(({ indicator }) => indicator) &&
+      `That's only what was ${entries.some(unloggedOf) ? 'reported' : 'logged'}.`,
+    uncounted > 0 && `I can't count ${plural(uncounted, 'unconfirmed outage')} in that.`,
     outagesText(figures),
     ...unjudgedText(among, filter),
     mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),
@@ -297,12 +337,43 @@ function summaryBlock(listing: Listing, named: readonly string[], typedName: str
  * incident that a filter picked.
  */
 function listBlocks(listing: Listing, named: readonly string[]): Block[] {
-  const { rows, figures } = listing
-  const alreadyShown = named.length > 0 ? Math.min(figures.began.length, 1) : 0
-  if (areAllNamed(listing) || rows.length <= alreadyShown) return []
-  const earlier = rows.length > MOST_SHOWN ? [`${countText(rows.length - MOST_SHOWN)} earlier`] : []
-  const items = [...earlier, ...rows.slice(-MOST_SHOWN).map((each) => listedLine(each, listing))]
-  return [list(items.map((each) => spans(each)))]
+  const alreadyShown = named.length > 0 ? Math.min(listing.figures.began.length, 1) : 0
+  if (areAllNamed(listing) || listing.entries.length <= alreadyShown) return []
+  return [list(latestLines(listing).map((each) => spans(each)))]
+}
+
+function latestLines(listing: Pick<Listing, 'entries' | 'clock' | 'only'>): string[] {
+  const { entries } = listing
+  const earlier = entries.length > MOST_SHOWN && `${countText(entries.length - MOST_SHOWN)} earlier`
+  return compact([earlier, ...entries.slice(-MOST_SHOWN).map((each) => listedLine(each, listing))])
+}
+
+/** The list for a service or a channel that has reviews but no SLO. For any other, it's just `ofDocuments`. */
+async function listWithoutSlo(
+  all: readonly PastOutage[],
+  { name, period: asked = 'all', ...filter }: Args<typeof OPTIONS>,
+  ofDocuments: Reply | undefined,
+  context: Context,
+): Promise<Reply | undefined> {
+  if (all.length === 0) return ofDocuments
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+  const isUnsaved = name !== undefined && !findName(name, slos) && all.some((each) => each.name !== '')
+  if (slos[0] && !isUnsaved) return ofDocuments
+  const period = await readPeriod(asked, context, clock.zone)
+  const entries = uncountedAmong(all, [], period, filter)
+  const lines = latestLines({ entries, clock, only: undefined }).join('\n')
+  if (ofDocuments) return withUnloggedButtons(withParts(ofDocuments, caveat(lines)), entries, clock, context)
+  const figures = figureFields(periodFigures([], period, clock.now.epochMilliseconds))
+  const answer = { type: 'incident-list' as const, ...figures, incidents: [] }
+  const blocks = [text(lines || `I know of no such incident ${period.text}.`)]
+  return withUnloggedButtons({ blocks, answer, thread: threadAfterList(entries) }, entries, clock, context)
+}
+
+/** "It" is the one that was asked for, or else an unlogged outage that stands alone. */
+function threadAfterList(entries: readonly Entry[], standout?: PastIncident): Thread {
+  const own = entries.filter((each) => !unloggedOf(each)?.isElsewhere)
+  const shown = standout ?? (entries[1] ? undefined : own.find(unloggedOf))
+  return { listed: entries.slice(-MOST_SHOWN).map(listedItem), shown: shown && listedItem(shown) }
 }
 
 function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
@@ -356,14 +427,12 @@ export const incidents = subcommand({
     const ofDocuments = lacksSlo && (await postmortemsReply(asked ?? 'all', context))
     const withoutSlo = await listWithoutSlo(reviewed, args, ofDocuments || undefined, context)
     if (withoutSlo) return withoutSlo
-    const listing = await loadListing(args, context)
-    const { slos, only, periodName, figures, rows, clock } = listing
-    const others = unloggedAmong(reviewed, figures.period, listing.filter)
-    const named = namedLines(listing, others[0] ? ' logged one' : '')
+    const [listing, logged] = await loadListings(args, reviewed, context)
+    const { slos, only, periodName, figures, entries, clock } = listing
+    const named = namedLines(listing)
     const connected = slos.find(({ indicator }) => indicator)
     const same = { ...raw, name: only?.name }
-    const standout = standoutIncident(listing)
-    const ofLedger: Reply = {
+    const listed: Reply = {
       blocks: [
         summaryBlock(listing, named, args.name),
         ...listBlocks(listing, named),
@@ -375,21 +444,20 @@ export const incidents = subcommand({
             .map(([label, each]) => context.button(label, sloCall('incidents', { ...same, period: each }))),
         ]),
       ],
-      answer: listingAnswer(listing),
+      answer: listingAnswer(logged),
       thread: {
         ...threadAboutSlo(only, sloCall('incidents', same)),
-        listed: rows.slice(-MOST_SHOWN).map(listedItem),
-        shown: standout && listedItem(standout),
+        ...threadAfterList(entries, standoutIncident(listing)),
       },
     }
-    const reply = withUnloggedList(ofLedger, others, { clock, leads: rows.length === 0 }, context)
+    const reply = withUnloggedButtons(listed, compact(entries.map(unloggedOf)), clock, context)
     if (!isByPeriod) return reply
     const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
     return withPostmortems(
       reply,
       within(unlogged, figures.period, clock.zone),
       figures.period.text,
-      rows.length + others.length > 0,
+      entries.length > 0,
       context,
     )
   },

@@ -1,16 +1,20 @@
-// Loads the incidents of a period, each with the review lines that the channel may read.
+// Loads the incidents of a period, logged or unconfirmed, each with the review lines that the channel may read.
 
 import type { Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import { incidentName } from '../../../store/review-cards.ts'
 import type { PastLine } from '../../../store/reviews.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
 import type { Period } from '../../../values/period.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { exclusiveEnd } from '../../slo/ledger.ts'
+import { countedAmong } from '../../slo/pending/history.ts'
+import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { detectedAt } from '../record/detection.ts'
 import { assembleRecord, isShown } from '../record/load.ts'
 import type { ReviewedIncident } from '../record/review.ts'
@@ -23,6 +27,8 @@ export interface PastIncident extends Incident {
   readonly isHidden: boolean
   /** Undefined if nobody recorded the detection, or if the start is only known from the detection. */
   readonly timeToDetect: Ms | undefined
+  /** Set if it isn't logged. */
+  readonly unlogged?: PastOutage
 }
 
 /** Incidents are loaded this far beyond the period on each side, to find others that share a review. */
@@ -90,6 +96,16 @@ export const touches =
     startsAt < exclusiveEnd(period) &&
     (startsAt >= period.from || (clocked === 1 && (endsAt === null || endsAt > period.from)))
 
+function unconfirmedIncident(unlogged: PastOutage, owner: SloRow, all: readonly PastOutage[]): PastIncident {
+  const { review, lines, isElsewhere = false } = unlogged
+  const others = all.filter((each) => each.review === review && each.startsAt !== unlogged.startsAt)
+  const record = assembleRecord(compact([unlogged, ...others].map((each) => each.incident)), lines)
+  const incident = record.incidents.find(({ startsAt }) => startsAt === unlogged.incident?.startsAt) as ReviewedIncident
+  const outage = all.some((each) => each.review === review && each.name !== unlogged.name) ? review : undefined
+  const isHidden = isElsewhere && !lines[0]
+  return { ...incident, outage, owner, lines, isHidden, timeToDetect: timeToDetect(record, incident), unlogged }
+}
+
 /** Loads the incidents that touch the period, the earliest first. */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
@@ -119,7 +135,12 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
   // queries would count towards that limit.
   const all: PastIncident[][] = []
   for (const slo of slos) all.push(await load(slo))
-  return (await withSharedReviews(all.flat(), context)).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
+  const [unlogged, clock] = [await loadUnloggedHistory(context, undefined, true), await clockOf(context)]
+  const unconfirmed = slos.flatMap((slo, at) =>
+    countedAmong(unlogged, all[at] ?? [], slo, period, clock).map((each) => unconfirmedIncident(each, slo, unlogged)),
+  )
+  const logged = await withSharedReviews(all.flat(), context)
+  return [...logged, ...unconfirmed].sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
 }
 
 export const lineTexts = ({ lines }: PastIncident, kinds: readonly LineKind[]): string[] =>

@@ -25,10 +25,11 @@ import {
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
 import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
-import { atRiskText, countsPending } from '../../slo/pending/text.ts'
+import { atRiskText, countingText, countsPending } from '../../slo/pending/text.ts'
 import { assessmentOf } from '../../slo/pending/verdict.ts'
 import { overviewLine } from '../../slo/remaining.ts'
 import { leftText } from '../../slo/status.ts'
+import { type PastOutage, pastOutageLine } from '../record/channel.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
 import { comparedText, compareSpreads, outagesText, type PeriodStats, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
@@ -55,6 +56,8 @@ export interface ReliabilityReport {
   /** Empty for a month or a quarter. */
   readonly months: readonly ReportMonth[]
   readonly planned: number
+  /** The unconfirmed outages that no figure counts. */
+  readonly uncounted: readonly PastOutage[]
   readonly recurring: readonly RecurringCause[]
   /** The actions that are open today, whichever period the report is for. */
   readonly open: readonly ReviewLine[]
@@ -109,7 +112,7 @@ export function headline(report: ReliabilityReport): string {
     (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
   const parts = compact([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
-    ...budgetStatuses.map((each) => atRiskText(each, !isRunning(report))),
+    ...budgetStatuses.map((each) => atRiskText(each, { isPast: !isRunning(report) })),
     met.length > 0 &&
       `${met.length > 1 && met.length === budgetStatuses.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
@@ -128,10 +131,10 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
     return ` ${current.count > 1 ? 'Mean time' : 'Time'} to ${time}: ${tookText(current.mean)} (${plural(current.count, 'incident')})${change}.`
   })
   const [count, earlier] = [figures.began.length, before.began.length]
-  const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'} logged${down(figures)}`
+  const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'}${countingText({ incidents: figures.began }) || ' logged'}${down(figures)}`
   const compared =
     earlier > 0
-      ? `against ${countText(earlier)}${down(before)} in ${isRunning(report) ? 'all of ' : ''}${periodName(before)}`
+      ? `against ${countText(earlier)}${down(before)} in ${isRunning(report) ? 'all of ' : ''}${periodName(before)}${countingText({ incidents: before.began })}`
       : `and none in ${periodName(before)}${count > 0 ? '' : ' either'}`
   const causes = recurring.filter(({ isOfNotes, isAlike }) => isAlike || !isOfNotes)
   const owed = compact([
@@ -184,10 +187,10 @@ function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, rea
   const { tracked = [], untracked = [] } = Object.groupBy(budgetStatuses, (each) =>
     isUntracked(each) ? 'untracked' : 'tracked',
   )
-  const withLikely = tracked.flatMap((each) =>
-    'met' in each && assessmentOf(each).counted[0] ? [each, assessmentOf(each).likely] : each,
+  const withLogged = tracked.flatMap((each) =>
+    'met' in each && assessmentOf(each).counted[0] ? [each, assessmentOf(each).logged] : each,
   )
-  const rows = withLikely.map((each) => {
+  const rows = withLogged.map((each) => {
     const { slo, target } = each
     if ('problem' in each) return [slo.name, `${target}%`, 'unknown', 'unknown', 'No data', 'Prometheus']
     const used = sign(each.budget) === 0 ? 'No budget' : aboutShare(div(each.spent, each.budget))
@@ -238,7 +241,11 @@ function monthBlocks(report: ReliabilityReport): Maybe<Block>[] {
     return [name, countText(began.length), downtime > 0 ? tookText(downtime) : 'none', mean ?? '', longest ?? '']
   })
   return [
-    table('Logged incidents', ['Month', 'Incidents', 'Downtime', 'Mean time to repair', 'Longest'], rows),
+    table(
+      countingText({ incidents: report.figures.began }) ? 'Logged and unconfirmed incidents' : 'Logged incidents',
+      ['Month', 'Incidents', 'Downtime', 'Mean time to repair', 'Longest'],
+      rows,
+    ),
     text(
       `An incident counts in the month in which it began (${zoneLabel(clock.zone)}), and its downtime where it fell.`,
     ),
@@ -246,7 +253,7 @@ function monthBlocks(report: ReliabilityReport): Maybe<Block>[] {
 }
 
 function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
-  const { figures, before, planned } = report
+  const { figures, before, planned, uncounted, clock } = report
   const { began } = figures
   const earlier = Map.groupBy(before.began, ({ severity }) => severity?.toLowerCase())
   const current = Map.groupBy(began, ({ severity }) => severity?.toLowerCase())
@@ -282,6 +289,9 @@ function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[]
     remarks.length > 0 && text(remarks.join(' ')),
     worst.length > 1 && text(worst.length > MOST.worst ? 'These cost the most:' : 'The costliest come first:'),
     worst.length > 0 && outageList(worst.slice(0, MOST.worst), report, named),
+    uncounted[0] && text("I can't count these:"),
+    uncounted[0] && list(uncounted.slice(-MOST.unreviewed).map((each) => spans(named(pastOutageLine(each, clock))))),
+    more(uncounted.length, MOST.unreviewed, ''),
   ]
 }
 
@@ -334,7 +344,7 @@ function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const item = ({ name, isAlike, incidents, earlier }: RecurringCause) => {
     const examples = [...earlier.slice(-1), ...incidents].slice(-MOST.examples).map((each) => {
       const cause = isAlike ? ` “${shortened(named(causesOrNote(each).join(' ')), 80)}”` : ''
-      return `#${each.number} on ${dateText(each.startsAt, clock.zone)}${cause}`
+      return `${each.number ? `#${each.number}` : 'an unconfirmed outage'} on ${dateText(each.startsAt, clock.zone)}${cause}`
     })
     const counts = `${timesText(incidents.length)}${earlier.length > 0 ? `, and ${timesText(earlier.length)} in ${periodName(before)}` : ''}`
     const isAll = examples.length === incidents.length + earlier.length

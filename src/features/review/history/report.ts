@@ -21,13 +21,14 @@ import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { budgetChart } from '../../slo/chart.ts'
 import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
-import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
+import { isCalendar, isLogged, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
-import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
-import { pendingText } from '../../slo/pending/text.ts'
+import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
+import { pendingText, statusForJson } from '../../slo/pending/text.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
+import { loadUnloggedHistory } from '../record/channel.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
 import { loadHistory, type PastIncident, touches } from './load-period.ts'
@@ -42,6 +43,7 @@ import {
   reportPage,
   summaryLines,
 } from './report-page.ts'
+import { uncountedAmong } from './unlogged-rows.ts'
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
@@ -87,7 +89,8 @@ function monthsOf(period: Period, incidents: readonly PastIncident[], { now, zon
   )
 }
 
-async function gather(name: string | undefined, asked: string, context: Context): Promise<ReliabilityReport> {
+/** Returns the report for the text, and the one for the JSON, which only has what's logged. */
+async function gather(name: string | undefined, asked: string, context: Context) {
   const slos = await slosMeant(name, context)
   const askerClock = await clockOf(context)
   const first = slos[0] as SloRow
@@ -120,27 +123,35 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const pending = await loadPendingImpacts(context)
   const budgetStatuses = await Promise.all(
     slos.map(async (slo) =>
-      assessed(await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo)), pending),
+      likelyStatus(await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo)), pending),
     ),
   )
-  const incidents = await loadHistory(slos, period, context)
-  const incidentsBefore = await loadHistory(slos, earlier, context)
+  const all = await loadHistory(slos, period, context)
+  const allBefore = await loadHistory(slos, earlier, context)
   const open = await openHere(name, context)
-  const [figures, before] = [periodFigures(incidents, period, now), periodFigures(incidentsBefore, earlier, now)]
-  return {
-    id,
-    unit,
-    clock,
-    budgetStatuses: worstFirst(budgetStatuses),
-    figures,
-    before,
-    months: unit === 'half' || unit === 'year' ? monthsOf(period, incidents, clock) : [],
-    planned: incidents.filter(({ planned }) => planned).length,
-    recurring: await recurringCauses(figures.began, before.began, context),
-    open,
-    overdue: open.filter((action) => isOverdue(action, clock)).sort(byDueDay),
-    unreviewed: figures.began.filter((each) => lacks(each, 'review')),
+  const unlogged = await loadUnloggedHistory(context, name, true)
+  const reportOn = async (incidents: PastIncident[], incidentsBefore: PastIncident[]): Promise<ReliabilityReport> => {
+    const [figures, before] = [periodFigures(incidents, period, now), periodFigures(incidentsBefore, earlier, now)]
+    return {
+      id,
+      unit,
+      clock,
+      budgetStatuses: worstFirst(budgetStatuses),
+      figures,
+      before,
+      months: unit === 'half' || unit === 'year' ? monthsOf(period, incidents, clock) : [],
+      planned: incidents.filter(({ planned }) => planned).length,
+      uncounted: uncountedAmong(unlogged, all, period).filter((each) => !each.isDismissed && !each.isUnrelated),
+      recurring: await recurringCauses(figures.began, before.began, context),
+      open,
+      overdue: open.filter((action) => isOverdue(action, clock)).sort(byDueDay),
+      unreviewed: figures.began.filter((each) => lacks(each, 'review')),
+    }
   }
+  const shown = await reportOn(all, allBefore)
+  const isAllLogged = [...all, ...allBefore].every(isLogged)
+  const logged = isAllLogged ? shown : await reportOn(all.filter(isLogged), allBefore.filter(isLogged))
+  return [shown, { ...logged, budgetStatuses: worstFirst(budgetStatuses.map(statusForJson)) }] as const
 }
 
 function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof reportAnswer> {
@@ -188,7 +199,7 @@ export const report = subcommand({
   example: EXAMPLE,
   waits: true,
   async run({ name, period = 'this month' }, context): Promise<Reply> {
-    const gathered = await gather(name, period, context)
+    const [gathered, logged] = await gather(name, period, context)
     const { id, unit, budgetStatuses, overdue, before } = gathered
     const charts = new Map(
       budgetStatuses
@@ -226,7 +237,7 @@ export const report = subcommand({
             .map(([slo]) => context.button(slo.name, sloCall('report', { name: slo.name, period: id }))),
         ),
       ],
-      answer: reportJson(gathered, markdown),
+      answer: reportJson(logged, markdown),
       budgets: budgetStatuses,
     }
   },

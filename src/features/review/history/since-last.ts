@@ -14,10 +14,10 @@ import { answerButton } from '../../documents/show.ts'
 import { loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { sloName } from '../../slo/options.ts'
-import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
+import { loadUnloggedHistory, type PastOutage, pastOutageLine } from '../record/channel.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { dayOf, loadPostmortems } from './postmortems.ts'
-import { withUnloggedList } from './unlogged-rows.ts'
+import { withUnloggedButtons } from './unlogged-rows.ts'
 
 export const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
 
@@ -25,8 +25,8 @@ function sinceUnlogged(outage: PastOutage, clock: Clock, context: Context): Repl
   const endsAt = outage.incident?.endsAt ?? outage.startsAt
   const days = Math.max(0, Math.floor((clock.now.epochMilliseconds - endsAt) / DAY_MS))
   const lead = `${days > 0 ? plural(days, 'day') : 'Less than a day'} since the last incident${outage.incident?.endsAt ? '' : ' began'}.`
-  const reply = { blocks: [text(bold(lead))], answer: { type: 'since-last-incident' as const, days } }
-  return withUnloggedList(reply, [outage], { clock, leads: false }, context)
+  const blocks = [text(bold(lead), `\n${pastOutageLine(outage, clock)}`)]
+  return withUnloggedButtons({ blocks, answer: { type: 'since-last-incident', days } }, [outage], clock, context)
 }
 
 export const sinceLast = subcommand({

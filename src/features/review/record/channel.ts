@@ -11,7 +11,7 @@ import { cut, shortened } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { printOutages } from '../../../values/outage/print.ts'
-import { CAUSES, FIELDS } from '../../../values/review/kinds.ts'
+import { CAUSES } from '../../../values/review/kinds.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
@@ -19,14 +19,25 @@ import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
-import { hasReview, isAccountedFor, isOnSlo, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import {
+  hasReview,
+  isAccountedFor,
+  isOnSlo,
+  outageText,
+  referenceTo,
+  referredKey,
+  type UnloggedOutage,
+} from '../../slo/pending/impact.ts'
 import { remainderOf } from '../../slo/pending/verdict.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import type { Review } from './review.ts'
 
+export { referenceTo, referredKey }
+
 export interface PastOutage extends UnloggedOutage {
+  /** Those that this channel may read, with the title and the detection. */
   readonly lines: readonly ReviewLine[]
 }
 
@@ -58,12 +69,12 @@ export async function loadUnloggedHistory(
   const keys = all.map(({ review }) => review)
   const rows = await withStore(context, ({ channelReviews }) => channelReviews.lines(placeKey(context.asker), keys))
   const lines = Map.groupBy(
-    rows.filter(({ kind }) => kind === 'title' || !FIELDS.includes(kind)),
+    rows.filter(({ kind }) => kind !== 'zone' && kind !== 'facts'),
     ({ review }) => review,
   )
   return all
     .filter((each) => (!wanted || each.name === '' || nameKey(each.name) === wanted) && !isRepeat(each))
-    .map((each) => ({ ...each, lines: (!each.isElsewhere && lines.get(each.review)) || [] }))
+    .map((each) => ({ ...each, lines: lines.get(each.review) ?? [] }))
     .sort((a, b) => b.startsAt - a.startsAt)
 }
 
@@ -87,24 +98,23 @@ export function loadListed(outage: Pick<UnloggedOutage, 'subject' | 'review'>, c
   return loadReview(subject, { ...context, thread: { subject } })
 }
 
-const PREFIX = 'review:'
+const isTitle = ({ kind }: ReviewLine): boolean => kind === 'title'
 
-/** The value of an `incident` option that means this review. */
-export const referenceTo = ({ review }: { readonly review: string }): string => `${PREFIX}${review}`
-
-export const referredKey = (incident: string | undefined): string | undefined =>
-  incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
+/** What follows an incident in a list, such as " – the disk filled up; no alert". */
+export const reasonsText = (all: readonly (string | undefined)[]): string =>
+  [...new Set(compact(all))].map((each, at) => `${at ? ';' : ' –'} ${shortened(each.replace(/\.$/, ''), 140)}`).join('')
 
 /** Such as "Unconfirmed: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
 export function pastOutageLine(outage: PastOutage, clock: Clock, quote?: string): string {
-  const why = quote ?? outage.lines.find(({ kind }) => CAUSES.includes(kind))?.text
+  const causes = CAUSES.flatMap((kind) => outage.lines.filter((line) => line.kind === kind)).map(({ text }) => text)
+  const why = reasonsText([quote, ...causes.slice(0, 2)]) || reasonsText([outage.lines.find(isTitle)?.text])
   const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
-  return `${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
+  return `${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${outageText(outage, clock)}${why}`
 }
 
-/** An outage that was only overheard has no record to open. */
+/** An outage that was only overheard, or is another channel's, has no record to open. */
 export const openButton = (outage: UnloggedOutage, label: string, context: Context): Button | undefined =>
-  !hasReview(outage)
+  !hasReview(outage) || outage.isElsewhere
     ? undefined
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 

@@ -27,12 +27,17 @@ export interface UnloggedMatch {
 }
 
 const MOST_FOUND = 3
-const UNSEARCHED = ['action', ...SUSPECTS]
+const UNSEARCHED = ['action', 'detected', ...SUSPECTS]
 
-/** The close ones if there are any, the latest first. */
-export async function searchUnlogged(words: string, scope: Scope, context: Context): Promise<UnloggedMatch[]> {
+/** The close ones if there are any, the latest first. `hasShared` adds other channels' reviews, by the lines that they've shared. */
+export async function searchUnlogged(
+  words: string,
+  scope: Scope,
+  context: Context,
+  hasShared = false,
+): Promise<UnloggedMatch[]> {
   const { slos, except, within } = scope
-  const others = (await loadUnloggedHistory(context)).filter(
+  const others = (await loadUnloggedHistory(context, undefined, hasShared)).filter(
     (each) => each.review !== (except?.key ?? context.thread.subject)?.review && (!within || isInPeriod(each, within)),
   )
   if (others.length === 0) return []
@@ -47,7 +52,7 @@ export async function searchUnlogged(words: string, scope: Scope, context: Conte
 
 /** Those of other threads that have one of an alert's names, each with its cause. */
 export async function unloggedNaming(names: readonly string[], context: Context): Promise<UnloggedMatch[]> {
-  return onePerReview(await loadUnloggedHistory(context))
+  return onePerReview(await loadUnloggedHistory(context, undefined, true))
     .filter(({ review }) => review !== context.thread.subject?.review)
     .filter(({ lines }) => lines.some((line) => names.some((name) => hasName(line.text, name))))
     .slice(0, MOST_FOUND)

@@ -9,7 +9,7 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { loadTalk } from '../../../declarations/team-thread.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { listText } from '../../../format/text.ts'
+import { listText, uncapitalized, withStop } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { passage } from '../../../values/literals.ts'
@@ -25,6 +25,7 @@ import { showAnswer } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
+import { loadUnloggedHistory, pastOutageLine } from '../record/channel.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
@@ -103,10 +104,16 @@ async function previousIncidentText(
   const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : compact([review.slo])
   const until = incident?.startsAt ?? clock.now.epochMilliseconds
   const last = (await loadUnplannedIncidents(affected[0] ? affected : slos, 0, until, context)).at(-1)
+  const unlogged = (await loadUnloggedHistory(context, affected[1] ? undefined : affected[0]?.name)).find(
+    (each) => each.review !== review.key.review && !each.isDismissed && each.startsAt < until,
+  )
+  const lead =
+    "I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was"
+  if (unlogged && unlogged.startsAt > (last?.incident.startsAt ?? 0))
+    return `${lead} ${withStop(uncapitalized(pastOutageLine(unlogged, clock)))}`
   if (!last)
     return `No earlier incident is logged${affected[0] ? ` on ${listText(affected.map(({ name }) => name))}` : ''}.`
-  const previous = similarText({ ...last, text: last.incident.note, open: [] }, clock)
-  return `I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was ${previous}`
+  return `${lead} ${similarText({ ...last, text: last.incident.note, open: [] }, clock)}`
 }
 
 const hasCloseMatch = ({ matches }: HistoryMatches): boolean => matches.some(({ isClose }) => isClose)
@@ -219,11 +226,12 @@ export const searchSubcommand = subcommand({
     const hasSameCause = hasCause && hasCloseMatch(byCause)
     const ofAlert =
       alert && !span && !hasSameCause && (await pastOfAlert(alert, hasCause || byCause.incidents.length > 0, context))
-    const unlogged = await searchUnlogged(`${asked} ${cause}`, scope, context)
+    const unlogged = await searchUnlogged(`${asked} ${cause}`, scope, context, true)
     if (ofAlert) return withUnloggedMatches(ofAlert, unlogged, context)
     const { incidents, documents } = foundToJson(found, clock)
     const answer = { type: 'similar-incidents' as const, incidents, ...(found.documents.length > 0 && { documents }) }
-    const [best] = found.matches
+    // A weak match mustn't turn the yes of an unconfirmed outage into a maybe.
+    const best = found.matches.slice(0, 1).find(({ isClose }) => isClose || !unlogged[0]?.isClose)
     const shown = best && {
       // The same symptom with another cause is no plain yes.
       ...(await bestMatchReply(best, found, clock, context, found === bySymptom ? undefined : 'verdict')),
@@ -287,7 +295,7 @@ export async function searchReply(words: string, shows: 'best' | 'all', context:
   const { incidents, documents } = foundToJson(found, clock)
   const answer = { type: 'documents' as const, documents, ...(hasIncidents && { incidents }) }
   const [best] = found.matches
-  const unlogged = found.corpus.gap === STORE_IS_DOWN ? [] : await searchUnlogged(words, { slos: [] }, context)
+  const unlogged = found.corpus.gap === STORE_IS_DOWN ? [] : await searchUnlogged(words, { slos: [] }, context, true)
   if (!best && !unlogged[0]) return { blocks: [text(await nothingFoundText(found, context))], answer }
   const shown =
     best &&

@@ -40,6 +40,14 @@ export const isListed = (impact: PendingImpact): impact is UnloggedOutage => 'ke
 export const hasReview = ({ kind }: Pick<PendingImpact, 'kind'>): boolean =>
   kind === 'review' || kind === 'sum' || kind === 'counted'
 
+const PREFIX = 'review:'
+
+/** The value of an `incident` option that means this review. */
+export const referenceTo = ({ review }: { readonly review: string }): string => `${PREFIX}${review}`
+
+export const referredKey = (incident: string | undefined): string | undefined =>
+  incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
+
 export const isOnSlo = ({ slo }: Pick<PendingImpact, 'slo'>, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key
 

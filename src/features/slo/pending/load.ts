@@ -46,26 +46,39 @@ export async function loadPendingImpacts(context: Context, isOfLedger = true): P
   return [...listed, ...inThread]
 }
 
-/** Attaches the best, likely and worst case to a budget's status. With `counts`, its own figures become the likely ones. */
-export function assessed<T extends BudgetStatus>(
-  status: T,
-  pending: readonly PendingImpact[],
-  { counts, ...options }: AssessOptions & { readonly counts?: boolean | undefined } = {},
-): T {
-  if ('problem' in status) return status
-  const assessment = assessBudget(status, pending, options)
-  return { ...(counts ? assessment.likely : status), assessment } as T
-}
+/** Attaches the best, likely and worst case to a budget's status, whose own figures stay as they are. */
+export const assessed = <T extends BudgetStatus>(status: T, pending: readonly PendingImpact[]): T =>
+  'problem' in status ? status : { ...status, assessment: assessBudget(status, pending) }
 
 /**
- * Loads what is unconfirmed, and weighs a budget's status against it. The figures for a sentence or a button then count
- * the unconfirmed outages, and a typed command's don't.
+ * The status that a reply shows: the likely one, with its assessment.
+ * @param isInWords it answers a sentence or a button, whose JSON has the likely figures too
  */
+export function likelyStatus<T extends BudgetStatus>(
+  status: T,
+  pending: readonly PendingImpact[],
+  { isInWords, ...options }: AssessOptions & Pick<Context, 'isInWords'> = {},
+): T {
+  if ('problem' in status) return status
+  const assessment = { ...assessBudget(status, pending, options), isTyped: !isInWords }
+  return { ...status, ...assessment.likely, assessment }
+}
+
+/** Loads what is unconfirmed, and counts it in a budget's status. */
 export async function assessWithPending<T extends BudgetStatus>(
   status: T,
   context: Context,
   { real = [], isOfLedger = false }: Pick<AssessOptions, 'real'> & { readonly isOfLedger?: boolean } = {},
 ): Promise<T> {
+  const { thread, isInWords = false } = context
   const pending = await loadPendingImpacts(context, isOfLedger)
-  return assessed(status, pending, { real, isApart: context.thread.subject?.isApart, counts: context.isInWords })
+  return likelyStatus(status, pending, { real, isApart: thread.subject?.isApart, isInWords })
+}
+
+/** What the channel has unconfirmed apart from one review. A change may be stored by now, so a failure mustn't hide its reply. */
+export async function loadOtherOutages(context: Context, review: string | undefined): Promise<UnloggedOutage[]> {
+  const listed = await loadChannelList(context).catch(() => [])
+  return listed.filter(
+    (each) => each.key !== review && (hasReview(each) || each.thread !== context.asker.conversation?.id),
+  )
 }

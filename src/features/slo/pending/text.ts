@@ -5,6 +5,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { toNumber } from '../../../math/rational.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { leftText } from '../amounts.ts'
 import { tookText } from '../incident.ts'
 import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
@@ -32,15 +33,32 @@ export function dependsText(status: SloStatus): string {
 /**
  * What a first line says of an SLO that is only met by its logged incidents, as in "login is over budget by 15 minutes, counting one
  * unconfirmed outage". Empty for any other.
+ * @param omitsFigure the next line has it
  */
-export function atRiskText(status: Assessed | UnmeasuredStatus, isPast = false): string {
+export function atRiskText(status: Assessed | UnmeasuredStatus, { isPast = false, omitsFigure = false } = {}): string {
   const assessment = 'met' in status ? status.assessment : undefined
   if (!assessment?.logged.met || holdsEitherWay(assessment)) return ''
-  const { likely, counted, reasons } = assessment
+  const { likely, reasons } = assessment
   if (likely.met || reasons[0]?.kind === 'share')
     return `${status.slo.name} may ${isPast ? 'have been' : 'be'} over budget, depending on ${reasonText(assessment)}`
-  const outages = counted[1] ? `${counted.length} unconfirmed outages` : 'one unconfirmed outage'
-  return `${status.slo.name} ${isPast ? 'was' : 'is'} ${leftText(likely).toLowerCase()}, counting ${outages}`
+  return `${status.slo.name} ${isPast ? 'was' : 'is'} ${omitsFigure ? 'over budget' : leftText(likely).toLowerCase()}${countingText(likely)}`
+}
+
+const isUnconfirmed = ({ proposed }: Incident): boolean => proposed?.isOfChannel === true
+
+/** Whether a status has the likely figures, and not only the logged ones. */
+export const countsPending = ({ incidents }: SloStatus): boolean => incidents.some(isUnconfirmed)
+
+/** What follows a figure that isn't only of logged incidents, as in ", counting one unconfirmed outage". Empty for any other. */
+export function countingText({ incidents }: { readonly incidents: readonly Incident[] }): string {
+  const count = incidents.filter(isUnconfirmed).length
+  return count > 0 ? `, counting ${count > 1 ? `${count} unconfirmed outages` : 'one unconfirmed outage'}` : ''
+}
+
+/** The status that a JSON answer describes. */
+export function statusForJson<T extends BudgetStatus>(status: T): T {
+  const { assessment } = status as Assessed
+  return assessment?.isTyped ? { ...status, ...assessment.logged, assessment } : status
 }
 
 const MOST_NAMED = 2
@@ -55,10 +73,6 @@ function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
 const standingText = (status: SloStatus): string =>
   `${status.slo.name} ${status.met ? 'has' : 'is'} ${leftText(status).toLowerCase()}`
 
-/** Whether a status has the likely figures, and not only the logged ones. */
-export const countsPending = ({ incidents }: SloStatus): boolean =>
-  incidents.some(({ proposed }) => proposed?.isOfChannel)
-
 function countedText(status: SloStatus, lead: string): string {
   const { logged, likely, counted: all } = assessmentOf(status)
   const counted = all.filter(isListed)
@@ -69,8 +83,8 @@ function countedText(status: SloStatus, lead: string): string {
   const partial = counted.some(({ isPartial }) => isPartial)
     ? ' A part whose times nobody has given is missing either way.'
     : ''
-  const isInLead = !likely.met && lead.includes(`${leftText(likely).toLowerCase()}, counting`)
-  if (isInLead && !countsPending(status)) return `The logged figure leaves out ${listed}.${partial}`
+  if (countsPending(status) && lead.includes(countingText(status)))
+    return `Without the unconfirmed outage${counted[1] ? 's' : ''}${where} (${outagesText(counted, status.clock)}), ${standingText(logged)}.${partial}`
   return countsPending(status)
     ? `That counts ${listed}. Without ${them}, ${standingText(logged)}.${partial}`
     : `That leaves out ${listed}. With ${them}, ${standingText(likely)}.${partial}`
@@ -105,7 +119,7 @@ export const withFigures = (all: readonly BudgetStatus[]): Assessed[] => all.fil
 /**
  * Says what these budgets count or leave out of the channel's list, with the figure the other way. Empty if there's nothing to say.
  * @param thread the conversation that it's for
- * @param lead the reply's opening, whose figure isn't repeated
+ * @param lead the reply's opening, which may have said already that they're counted
  */
 export function pendingText(all: readonly BudgetStatus[], thread?: string, lead = ''): string {
   const statuses = withFigures(all)
@@ -116,7 +130,7 @@ export function pendingText(all: readonly BudgetStatus[], thread?: string, lead 
   )
   const sentences = [...new Set(uncounted)]
   return compact([
-    ...statuses.map((status) => countedText(status, lead)),
+    ...statuses.map((status) => countedText(status, statuses[1] ? '' : lead)),
     ...statuses.map(assessmentOf).map(duplicatesText),
     ...sentences.slice(0, MOST_NAMED),
     sentences.length > MOST_NAMED && `I can't count ${plural(sentences.length - MOST_NAMED, 'other')} either.`,

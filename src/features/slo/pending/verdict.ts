@@ -32,6 +32,8 @@ export interface Assessment {
   readonly uncounted: readonly PendingImpact[]
   /** Why `best` and `worst` may differ, the weightiest first. */
   readonly reasons: readonly Reason[]
+  /** It's for a typed command, whose JSON has the logged figures while its text has the likely ones. */
+  readonly isTyped?: boolean
 }
 
 /** Every status that gets a verdict has its assessment. */
