@@ -16,6 +16,7 @@ import { createThreadLinks } from '../../src/bot/thread/links.ts'
 import type { Adapter } from '../../src/declarations/adapter.ts'
 import { within } from '../../src/runtime/timeout.ts'
 import { answerInteraction, answerMessage, isFreshEdit } from './answer.ts'
+import { createChannelSource } from './channel-source.ts'
 import type { DiscordConfig } from './config.ts'
 import { createConversations } from './conversations.ts'
 import { connect, createClient } from './gateway.ts'
@@ -24,6 +25,7 @@ import { checkThreads } from './private-threads.ts'
 import { canRead, namesIn } from './profiles.ts'
 import { isPersonal } from './receive.ts'
 import { bufferedRequest, createPosts } from './send.ts'
+import { noteChannel, noteDeleted, noteDeletedThread, noteMessage } from './watching.ts'
 
 export interface DiscordOptions extends AdapterOptions {
   readonly config: DiscordConfig
@@ -41,6 +43,9 @@ const READY_MS = 30_000
 /** How long a stop waits for what is in flight. The program gives each adapter a second more, in which the lease is given back. */
 const DRAIN_MS = 6000
 const RECHECK_MS = 60_000
+
+const DELETIONS = [GatewayDispatchEvents.MessageDelete, GatewayDispatchEvents.MessageDeleteBulk]
+type Deleted = Parameters<typeof forgetDeleted>[0]
 
 export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
   const { bot, config, prefix, claims, store, log, onLimited, readyMs = READY_MS } = options
@@ -70,12 +75,29 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
     )
   }
 
+  /** Listens to an event as the gateway sends it, since the SDK drops those about things that it hasn't cached. */
+  function onRaw<Data>(event: GatewayDispatchEvents, what: string, listener: (data: Data) => Promise<void>): void {
+    client.ws.on(event, (data: Data) =>
+      inFlight.run(() => listener(data)).catch((error) => log('error', `${what} failed`, error)),
+    )
+  }
+
   const handleMessage = createMessageHandler(claims)
   const onMessage = (message: Message): Promise<void> => answerMessage(message, bot, handleMessage, conversations)
   on(Events.InteractionCreate, 'an interaction', (it) => answerInteraction(it, bot, prefix, conversations))
   on(Events.MessageCreate, 'a message', onMessage)
   on(Events.MessageUpdate, 'a message', async (_, message) => (isFreshEdit(message) ? onMessage(message) : undefined))
   on(Events.GuildCreate, 'a greeting', (guild) => greetServer(guild, bot, claims))
+  const { watching } = bot
+  if (watching) {
+    on(Events.MessageCreate, 'noting talk', (message) => noteMessage(watching, message, 'new'))
+    on(Events.MessageUpdate, 'noting talk', (_, message) => noteMessage(watching, message, 'edited'))
+    for (const event of DELETIONS)
+      onRaw(event, 'noting talk', (deleted: Deleted) => noteDeleted(watching, deleted, client))
+    onRaw(GatewayDispatchEvents.ThreadDelete, 'noting talk', noteDeletedThread.bind(undefined, watching))
+    on(Events.ChannelCreate, 'noting a channel', (channel) => noteChannel(watching, channel))
+    on(Events.ChannelUpdate, 'noting a channel', (before, channel) => noteChannel(watching, channel, before))
+  }
   let recheck: NodeJS.Timeout | undefined
   if (store) {
     const check = (): Promise<void> =>
@@ -89,18 +111,12 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
     for (const event of [Events.GuildCreate, Events.ShardReady] as const)
       on(event, 'keeping the data of a server', async () => keepServers(client, await store()).finally(check))
     // The SDK only reports changes of the threads that it has cached, and it forgets archived ones.
-    client.ws.on(GatewayDispatchEvents.ThreadUpdate, (thread: APIThreadChannel) =>
-      inFlight
-        .run(() => wakeThread(thread, store, bot))
-        .catch((error) => log('error', 'waking a thread failed', error)),
+    onRaw(GatewayDispatchEvents.ThreadUpdate, 'waking a thread', (thread: APIThreadChannel) =>
+      wakeThread(thread, store, bot),
     )
     // Nor does it report the deletion of a message that it hasn't cached.
-    for (const event of [GatewayDispatchEvents.MessageDelete, GatewayDispatchEvents.MessageDeleteBulk])
-      client.ws.on(event, (deleted: Parameters<typeof forgetDeleted>[0]) =>
-        inFlight
-          .run(() => forgetDeleted(deleted, client, bot))
-          .catch((error) => log('error', 'forgetting a deleted message failed', error)),
-      )
+    for (const event of DELETIONS)
+      onRaw(event, 'forgetting a deleted message', (deleted: Deleted) => forgetDeleted(deleted, client, bot))
     on(Events.GuildDelete, 'a removal', async (guild) => forgetServer(guild, await store()))
     for (const event of [Events.ChannelDelete, Events.ThreadDelete] as const)
       on(event, 'a removal', async (channel) => forgetChannel(channel, await store()))
@@ -108,6 +124,7 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
 
   return {
     idle: inFlight.idle,
+    channels: createChannelSource(client, guildOf),
     start: () => connect(client, config, readyMs),
     connected: () => client.isReady() && client.ws.shards.some(({ status }) => status === Status.Ready),
 

@@ -19,10 +19,11 @@ import { ConfigError } from '../../src/runtime/config.ts'
 import { within } from '../../src/runtime/timeout.ts'
 import { type DiscordConfig, TOKEN_REJECTED } from './config.ts'
 
-const isInAHurry = new AsyncLocalStorage<true>()
+const longestWait = new AsyncLocalStorage<number>()
 
-/** The requests of this work fail at a rate limit. The SDK waits it out otherwise, and has no such option for one request. */
-export const withoutWaiting = <T>(work: () => T): T => isInAHurry.run(true, work)
+/** The requests of this work fail at a longer rate limit. The SDK waits it out otherwise, and has no such option for one request. */
+export const waitingAtMost = <T>(ms: number, work: () => T): T => longestWait.run(ms, work)
+export const withoutWaiting = <T>(work: () => T): T => waitingAtMost(-Infinity, work)
 
 export function createClient(
   { apiUrl }: DiscordConfig,
@@ -48,7 +49,7 @@ export function createClient(
       retries: 1,
       timeout: 15_000,
       makeRequest,
-      rejectOnRateLimit: () => isInAHurry.getStore() === true,
+      rejectOnRateLimit: ({ retryAfter }) => retryAfter > (longestWait.getStore() ?? Infinity),
     },
   })
   client.on(Events.Error, (error) => log('error', 'the gateway failed', error))

@@ -1,4 +1,4 @@
-// Reads the messages of a thread or a channel, when somebody there asks for that.
+// Reads the messages of a thread or a channel, when somebody there asks for that or it's watched.
 //
 // The Message Content switch of the application is all that this needs. The gateway never asks for that intent, so the text of other
 // messages doesn't reach the bot.
@@ -17,6 +17,7 @@ import {
   type TextChannel,
 } from 'discord.js'
 import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
+import { withinLimit } from '../../src/bot/platform/channel-source.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import {
   type ChannelPart,
@@ -77,7 +78,7 @@ export function readThreadMessage(message: Message): ThreadMessage {
 const isToBot = ({ mentions, client, guild }: Message): boolean =>
   mentions.users.has(client.user.id) || mentions.roles.has(guild?.roles.botRoleFor(client.user)?.id ?? '')
 
-function isTalk(message: Message): boolean {
+export function isTalk(message: Message): boolean {
   const { system, type, author, client } = message
   return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot(message)
 }
@@ -157,6 +158,22 @@ async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): 
 function isHidden(all: readonly Message[], hasMessages: boolean): boolean {
   const talk = all.filter(isTalk)
   return readAll(talk).length === 0 && (talk.some(isEmptied) || (all.length === 0 && hasMessages))
+}
+
+/** See `ChannelSource.read`. The caller has checked that the bot may read the history. */
+export async function readSince(channel: GuildTextBasedChannel, from: number): Promise<History> {
+  const start = from > SnowflakeUtil.epochNumber ? idBefore(from) : '0'
+  const history = await readPages(async (cursor) => {
+    const after = cursor ?? start
+    const page = oldestFirst((await channel.messages.fetch({ after, limit: PAGE, cache: false })).values())
+    const first = channel.isThread() && BigInt(channel.id) > BigInt(after) ? await firstMessageIn(channel) : null
+    const all = first ? [first, ...page] : page
+    if (isHidden(all, false)) throw new Error(NO_INTENT)
+    const last = page.at(-1)
+    const next = page.length === PAGE ? last?.id : undefined
+    return { messages: readAll(all.filter(isTalk)), count: page.length, lastAt: last?.createdTimestamp ?? 0, next }
+  })
+  return withinLimit(history)
 }
 
 /** A thread may have been started on a question to the bot, or on the answer. */

@@ -9,6 +9,7 @@ import { type Adapter, Unreachable } from '../../src/declarations/adapter.ts'
 import type { HttpOptions } from '../../src/ops/http.ts'
 import { ConfigError } from '../../src/runtime/config.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
+import { createChannelSource } from './channel-source.ts'
 import { createChannels, isInChannel, isShared } from './channels.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
@@ -24,6 +25,7 @@ import { createProfiles, isListedIn } from './profiles.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { createRespond, post, postTo, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
+import { addWatching } from './watching.ts'
 
 /** The port and its pages are only served if Slack's requests come by HTTP. */
 interface SlackOptions extends AdapterOptions, HttpOptions {
@@ -50,7 +52,8 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   }
   const logger = createBoltLogger(log)
   const wiring = { clientOptions, logger, log }
-  const install = mode.kind === 'oauth' ? createInstall(mode, wiring, store, scopesOf(bot.readsThreads)) : undefined
+  const scopes = scopesOf(bot.readsThreads, bot.watching !== undefined)
+  const install = mode.kind === 'oauth' ? createInstall(mode, wiring, store, scopes) : undefined
   const connection =
     mode.kind === 'socket'
       ? connectBySocket(mode.appToken, wiring)
@@ -93,20 +96,24 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   const inFlight = createInFlight()
   // Commands are answered here because Bolt would first ask every listener whether it wants them.
   app.use((args) => inFlight.run(() => ('command' in args ? onCommand(args) : args.next())))
+  addWatching(app, bot.watching, channels.home, claims)
   addListeners(app, listening)
   addGreetings(app, answer, claims, (client, sender) => bot.recentReviews({ ...sender, ...lookUp(client, sender) }))
   if (store) addRemovals(app, store, install?.installations, claims, channels)
   const withClient: WithClient = install
     ? createWithClient(install.installations, clientOptions)
     : (_, work) => work(app.client)
+  async function clientOf(workspace: string): Promise<webApi.WebClient> {
+    const token = await install?.installations.token(workspace)
+    return token === undefined ? app.client : new webApi.WebClient(token, clientOptions)
+  }
   /** Looks something up when nobody is asking. */
   async function about<T>(
     workspace: string,
     person: string,
     read: (lookups: ReturnType<typeof lookUp>, client: webApi.WebClient) => Promise<T>,
   ) {
-    const token = await install?.installations.token(workspace)
-    const client = token === undefined ? app.client : new webApi.WebClient(token, clientOptions)
+    const client = await clientOf(workspace)
     return read(lookUp(client, { workspace, person, place: '', direct: false }), client)
   }
 
@@ -114,6 +121,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     port: () => connection.port(),
     idle: () => inFlight.idle(),
     connected: () => connection.connected(),
+    channels: createChannelSource(clientOf, channels.limitOf, claims),
 
     async start() {
       // First, so that the health pages are up while the database is away.

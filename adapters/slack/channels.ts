@@ -26,6 +26,7 @@ export interface Channels {
   home(context: Context, workspace: string, place: string): Promise<string>
   /** The sender with all three worked out. */
   locate(delivery: Delivery, sender: Sender): Promise<Sender>
+  limitOf(workspace: string): ReadLimit
 }
 
 /** The fields that tell who is from where, of events and of interactions. */
@@ -121,6 +122,7 @@ export function createChannels(
 
   return {
     home,
+    limitOf,
     async locate(delivery, sender) {
       const { context, body } = delivery
       const [workspace, isOutside, direct = true] = await Promise.all([
@@ -195,7 +197,10 @@ async function mayBeShared(delivery: Delivery, place: string): Promise<boolean> 
 }
 
 /** If Slack doesn't answer, somebody from another workspace counts as an outsider. Outsiders can't use slash commands. */
-async function isOutsider(delivery: Delivery, { workspace, place, person }: Sender): Promise<boolean> {
+export async function isOutsider(
+  delivery: Delivery,
+  { workspace, place, person }: Pick<Sender, 'workspace' | 'place' | 'person'>,
+): Promise<boolean> {
   const { client, body, context } = delivery
   const { event, user, team } = body as Body
   const theirs = event?.user_team ?? event?.team ?? user?.team_id

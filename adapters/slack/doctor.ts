@@ -44,6 +44,7 @@ export async function checkSlack(
   config: SlackConfig,
   countByKey: CountByKey,
   readsThreads = false,
+  watches = false,
 ): Promise<CheckResult> {
   const { apiUrl, botToken, mode } = config
   if (mode.kind === 'oauth') {
@@ -59,7 +60,10 @@ export async function checkSlack(
     mode.kind === 'socket'
       ? appFinding(await call(apiUrl, 'apps.connections.open', mode.appToken), apiUrl)
       : SIGNING_SECRET
-  return { findings: [...botFindings(asked, apiUrl, readsThreads), last], date: asked.headers.get('date') }
+  return {
+    findings: [...botFindings(asked, apiUrl, scopesOf(readsThreads, watches)), last],
+    date: asked.headers.get('date'),
+  }
 }
 
 /** The variable that is wrong, by Slack's error code. */
@@ -101,7 +105,7 @@ const SIGNING_SECRET = fine(
   'is set, but only a request from Slack can prove it ("Verify" on the "Event Subscriptions" page)',
 )
 
-function* botFindings(asked: ProbeResponse, apiUrl: string, readsThreads: boolean): Iterable<Finding> {
+function* botFindings(asked: ProbeResponse, apiUrl: string, scopes: readonly string[]): Iterable<Finding> {
   const about = 'SLACK_BOT_TOKEN'
   if (!isFromSlack(asked)) return yield probeFailureFinding(SLACK, about, apiUrl, asked)
   const { ok, error, team, user } = asked.body
@@ -112,7 +116,7 @@ function* botFindings(asked: ProbeResponse, apiUrl: string, readsThreads: boolea
   const given = asked.headers.get('x-oauth-scopes')
   if (given === null) return yield fine('Slack scopes', "Slack doesn't say which scopes the token has")
   const held = new Set(given.split(',').map((scope) => scope.trim()))
-  const missing = scopesOf(readsThreads).filter((scope) => !held.has(scope))
+  const missing = scopes.filter((scope) => !held.has(scope))
   if (missing.length === 0) return yield fine('Slack scopes', 'the token has every scope it needs')
   if (missing.every((scope) => FILE_SCOPES.includes(scope)))
     return yield fine(

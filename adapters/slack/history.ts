@@ -1,7 +1,8 @@
-// Reads the messages of a thread or a channel, when somebody there asks for that.
+// Reads the messages of a thread or a channel, when somebody there asks for that or it's watched.
 
 import type { AllMiddlewareArgs, webApi } from '@slack/bolt'
 import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-history.ts'
+import { withinLimit } from '../../src/bot/platform/channel-source.ts'
 import {
   type ChannelPart,
   cannotRead,
@@ -16,8 +17,10 @@ import {
   readPages,
   type ThreadMessage,
 } from '../../src/declarations/history.ts'
+import type { ThreadActivity } from '../../src/declarations/watching.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
+import { DAY_MS } from '../../src/values/time.ts'
 import { isRefused, reasonOf } from './errors.ts'
 import { HISTORY_SCOPES } from './manifest.ts'
 import { decodeByAuthor, hasPicture, messageUrl, WRITTEN } from './markup.ts'
@@ -52,7 +55,7 @@ interface SlackMessage {
   readonly reply_users?: readonly string[]
 }
 
-const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
+export const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
 
 const tsOf = (ms: number): string => (ms / 1000).toFixed(6)
 
@@ -73,14 +76,14 @@ function fetchReplies({ client, limit }: Reader, request: webApi.ConversationsRe
 const isToBot = ({ text = '' }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
   text.includes(`<@${context.botUserId}`)
 
+export const isTalk = (message: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
+  WRITTEN.includes(message.subtype) &&
+  message.user !== context.botUserId &&
+  (message.bot_id === undefined || message.bot_id !== context.botId) &&
+  !isToBot(message, { context })
+
 /** Makes a function that keeps what people and apps said to each other. It looks each author up once. */
 function createDecoder({ client, context, isOutside }: Reader, link: (ts: string) => string) {
-  const isTalk = (message: SlackMessage): boolean =>
-    WRITTEN.includes(message.subtype) &&
-    message.user !== context.botUserId &&
-    (message.bot_id === undefined || message.bot_id !== context.botId) &&
-    !isToBot(message, { context })
-
   const authors = new Map<string, Promise<{ isApp: boolean; isOutsider: boolean }>>()
   async function lookUp(message: SlackMessage) {
     const { user = '', team, user_team = team } = message
@@ -110,7 +113,9 @@ function createDecoder({ client, context, isOutside }: Reader, link: (ts: string
   }
 
   return async (messages: readonly SlackMessage[]): Promise<ThreadMessage[]> =>
-    (await Promise.all(messages.filter(isTalk).map(decode))).filter((message) => !isBlank(message))
+    (await Promise.all(messages.filter((each) => isTalk(each, { context })).map(decode))).filter(
+      (message) => !isBlank(message),
+    )
 }
 
 /** If the token has all that the manifest asks for, this is a group DM, which would need mpim:history. */
@@ -226,13 +231,18 @@ async function* readEnd(reader: Reader, sender: Sender, thread: string, most = M
 export const readRecent = (reader: Reader, sender: Sender, thread: string): Promise<Recent> =>
   readInTime(readEnd(reader, sender, thread), isRefused)
 
+/** Every answer to a mention in the channel begins a thread, and most of those have nothing else. */
+const threadsIn = (messages: readonly SlackMessage[], { context }: Reader): ChannelPage['threads'] =>
+  messages
+    .filter(
+      ({ reply_count, reply_users = [''] }) => reply_count && reply_users.some((user) => user !== context.botUserId),
+    )
+    .map(({ ts, latest_reply = ts }) => ({ id: ts, lastAt: msOf(latest_reply) }))
+
 /** A short page isn't the end. Without `latest`, Slack may give the earliest page instead of the latest. */
 async function* pagesOf(reader: Reader, { place: channel }: Sender, part: ChannelPart): AsyncGenerator<ChannelPage> {
   const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts))
   const stretch = part !== 'whole' && { oldest: tsOf(part.from), latest: tsOf(part.to) }
-  // Every answer to a mention in the channel begins a thread, and most of those have nothing else.
-  const hasTalk = ({ reply_count, reply_users = [''] }: SlackMessage): boolean =>
-    Boolean(reply_count) && reply_users.some((user) => user !== reader.context.botUserId)
   let cursor: string | undefined
   do {
     const request = { channel, limit: LARGEST_PAGE - 1, ...stretch, ...(cursor && { cursor }) }
@@ -242,7 +252,7 @@ async function* pagesOf(reader: Reader, { place: channel }: Sender, part: Channe
     yield {
       messages: await decode(all),
       count: all.length,
-      threads: all.filter(hasTalk).map(({ ts, latest_reply = ts }) => ({ id: ts, lastAt: msOf(latest_reply) })),
+      threads: threadsIn(all, reader),
       hasMore: cursor !== undefined || page.has_more === true,
     }
   } while (cursor)
@@ -271,4 +281,55 @@ export async function readParent(
   const page = await within(PARENT_MS, fetchReplies(reader, { channel, ts: thread, limit: 1 }))
   const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
   return (await decode(((page.messages ?? []) as readonly SlackMessage[]).slice(0, 1)))[0]
+}
+
+/** Slack leaves out the message at `oldest`. */
+const oldestFor = (from: number): string => tsOf(Math.max(0, from - 1))
+
+/** The top level from a time on, the oldest first. Slack begins with the latest, so this has to read every page. */
+async function fetchTopLevel({ client, limit }: Reader, channel: string, from: number): Promise<SlackMessage[]> {
+  const stretch = { oldest: oldestFor(from), latest: tsOf(Temporal.Now.instant().epochMilliseconds + DAY_MS) }
+  const all: SlackMessage[] = []
+  let cursor: string | undefined
+  do {
+    limit.takeUnasked('history')
+    const page = await client.conversations.history({
+      channel,
+      limit: LARGEST_PAGE - 1,
+      ...stretch,
+      ...(cursor && { cursor }),
+    })
+    all.push(...((page.messages ?? []) as readonly SlackMessage[]))
+    cursor = page.response_metadata?.next_cursor || undefined
+  } while (cursor)
+  return all.filter(({ ts }) => msOf(ts) >= from).sort((a, b) => Number(a.ts) - Number(b.ts))
+}
+
+/** See `ChannelSource.read`. */
+export async function readSince(reader: Reader, channel: string, thread: string, from: number): Promise<History> {
+  const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
+  if (!thread) return withinLimit({ messages: await decode(await fetchTopLevel(reader, channel, from)) })
+  const history = readPages(async (cursor) => {
+    reader.limit.takeUnasked('replies')
+    const request = { channel, ts: thread, limit: LARGEST_PAGE, oldest: oldestFor(from), ...(cursor && { cursor }) }
+    const page = await fetchReplies(reader, request)
+    const all = ((page.messages ?? []) as readonly SlackMessage[]).filter(({ ts }) => !cursor || ts !== thread)
+    return {
+      messages: await decode(all.filter(({ ts }) => msOf(ts) >= from)),
+      count: all.length,
+      lastAt: Math.max(from, msOf(all.at(-1)?.ts ?? '0')),
+      next: page.response_metadata?.next_cursor || undefined,
+    }
+  })
+  return history.then(withinLimit, (error: unknown) =>
+    reasonOf(error) === 'thread_not_found' ? { messages: [] } : Promise.reject(error),
+  )
+}
+
+/** See `ChannelSource.activity`. */
+export async function readActivity(reader: Reader, channel: string, from: number): Promise<ThreadActivity[]> {
+  const all = await fetchTopLevel(reader, channel, from)
+  const last = all.findLast((each) => isTalk(each, reader))
+  const threads = threadsIn(all, reader).map(({ id, lastAt }) => ({ thread: id, lastAt }))
+  return last ? [{ thread: '', lastAt: msOf(last.ts) }, ...threads] : threads
 }

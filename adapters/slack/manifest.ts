@@ -22,9 +22,13 @@ const SCOPES: readonly string[] = [
   'groups:read',
   ...FILE_SCOPES,
 ]
-/** Only for reading a thread when somebody asks. No event comes with them. */
+/** Only for reading threads and channels. No event comes with them, except for watching. */
 export const HISTORY_SCOPES: readonly string[] = ['channels:history', 'groups:history']
-export const scopesOf = (readsThreads: boolean): string[] => [...SCOPES, ...(readsThreads ? HISTORY_SCOPES : [])]
+export const scopesOf = (readsThreads: boolean, watches: boolean): string[] => [
+  ...SCOPES,
+  ...(readsThreads ? HISTORY_SCOPES : []),
+  ...(watches ? ['channels:join'] : []),
+]
 const EVENTS = [
   'app_mention',
   'message.im',
@@ -37,6 +41,7 @@ const EVENTS = [
   'channel_id_changed',
   'app_uninstalled',
 ]
+const WATCH_EVENTS = ['message.channels', 'message.groups', 'channel_created', 'channel_rename']
 /** Subscribed to only if there are many workspaces. */
 const REMOVAL_EVENTS = ['tokens_revoked', 'team_access_revoked', 'team_access_granted']
 
@@ -50,6 +55,7 @@ export function manifest(
   publicUrl?: string,
   manyWorkspaces = false,
   readsThreads = false,
+  watches = false,
 ) {
   const base = publicUrl?.replace(/\/+$/, '')
   const url = base === undefined ? undefined : `${base}${EVENTS_PATH}`
@@ -59,7 +65,7 @@ export function manifest(
       name: 'Nines',
       description: 'What an outage did to your error budget, and what the terms in a review mean',
       long_description:
-        "Tell Nines about an outage in plain words, and it says in the thread what's left of your error budget, with its working shown. It also explains the terms of distributed systems, each with a worked number, the usual trap and the source, works out availability and alerts, and asks your team a quiz question every day. Nines works out every figure. If its operator adds a language model, that also answers questions and drafts postmortems, marked as its words. Messages to Nines are then sent to the model and kept for 30 days, and the operator can let it read the thread too.",
+        "Tell Nines about an outage in plain words, and it says in the thread what's left of your error budget, with its working shown. It also explains the terms of distributed systems, each with a worked number, the usual trap and the source, works out availability and alerts, and asks your team a quiz question every day. Nines works out every figure. If its operator adds a language model, that also answers questions and drafts postmortems, marked as its words. Messages to Nines are then sent to the model and kept for 30 days, and the operator can let it read the thread too, or the channels that a team tells it to watch.",
       background_color: '#1f2937',
     },
     features: {
@@ -81,11 +87,11 @@ export function manifest(
     },
     oauth_config: {
       ...(base !== undefined && { redirect_urls: [`${base}${REDIRECT_PATH}`] }),
-      scopes: { bot: scopesOf(readsThreads) },
+      scopes: { bot: scopesOf(readsThreads, watches) },
     },
     settings: {
       event_subscriptions: {
-        bot_events: manyWorkspaces ? [...EVENTS, ...REMOVAL_EVENTS] : EVENTS,
+        bot_events: [...EVENTS, ...(watches ? WATCH_EVENTS : []), ...(manyWorkspaces ? REMOVAL_EVENTS : [])],
         ...(url !== undefined && { request_url: url }),
       },
       interactivity: { is_enabled: true, ...(url !== undefined && { request_url: url }) },

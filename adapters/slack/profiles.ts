@@ -36,7 +36,7 @@ export function createProfiles(): (
       cache.set(keyOf(person), {
         zone: user?.tz,
         name,
-        isRestricted: Boolean(!user || user.is_restricted || user.is_ultra_restricted),
+        isRestricted: isGuestUser(user),
       })
       return user
     }
@@ -72,6 +72,9 @@ export function createProfiles(): (
     }
   }
 }
+
+export const isGuestUser = (user?: { is_restricted?: boolean; is_ultra_restricted?: boolean }): boolean =>
+  Boolean(!user || user.is_restricted || user.is_ultra_restricted)
 
 const inTime = <T>(work: Promise<T>): Promise<T | undefined> => ifAnswered(work, TIMEOUT_MS)
 

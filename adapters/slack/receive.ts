@@ -154,7 +154,7 @@ const deletion = z.union([
     .transform((event) => ({ ...event, deleted_ts: event.message.ts })),
 ])
 
-/** Slack only tells us of a deletion in direct messages. For channels we'd have to hear every message in them. */
+/** A deletion in direct messages. Slack only tells us of those in channels with `watch`, and watching.ts takes them. */
 export function readDeletion(
   event: unknown,
   body: unknown,

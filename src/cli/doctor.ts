@@ -72,7 +72,7 @@ async function* check(): AsyncGenerator<Finding> {
   }
   if (slack) {
     const { checkSlack } = await import('../../adapters/slack/doctor.ts')
-    yield* await withClock('Slack', () => checkSlack(slack, () => countByKey(store), core.readsThreads))
+    yield* await withClock('Slack', () => checkSlack(slack, () => countByKey(store), core.readsThreads, core.watches))
   }
   if (discord) {
     const { checkDiscord } = await import('../../adapters/discord/doctor.ts')
@@ -81,9 +81,9 @@ async function* check(): AsyncGenerator<Finding> {
   yield* serviceFindings(config)
 }
 
-async function* serviceFindings({ core, slack, discord, api }: Config): AsyncGenerator<Finding> {
+async function* serviceFindings({ core, slack, discord, api, model }: Config): AsyncGenerator<Finding> {
   const alone = api ? 'only serves the API' : 'opens the console'
-  if (slack || discord) yield* [threadsFinding(core), await checkPort(core)]
+  if (slack || discord) yield* [threadsFinding(core, model?.mayWrite), await checkPort(core)]
   else yield fine('Platforms', `no credentials are set, so \`${shellLine()}\` ${alone}`)
   if (api) yield await apiFinding(core, api.port)
 }
@@ -97,7 +97,18 @@ async function apiFinding({ host, port: other }: Config['core'], port: number): 
 }
 
 /** A team may well choose not to have its threads read, so that's advice and no fault. */
-function threadsFinding({ readsThreads, overhears, readsChannels }: Config['core']): Finding {
+function threadsFinding(
+  { readsThreads, overhears, readsChannels, watches }: Config['core'],
+  mayWrite = false,
+): Finding {
+  if (watches && !mayWrite)
+    return wrong(
+      'Threads',
+      'watching needs a language model that may write',
+      'Set one up as docs/model.md says, or set NINES_READ_THREADS=channels',
+    )
+  if (watches)
+    return fine('Threads', 'I read a channel when somebody there asks me about it, or has told me to watch it')
   if (overhears)
     return fine(
       'Threads',

@@ -102,7 +102,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
         throw new UsageError(
           'manifest takes --http and the public URL of this bot, such as https://nines.example.org (no "?" or "#"). --many only works with --http.',
         )
-      process.stdout.write(print(commands, read().core.prefix, url, many, read().core.readsThreads))
+      const { prefix, readsThreads, watches } = read().core
+      process.stdout.write(print(commands, prefix, url, many, readsThreads, watches))
       return 0
     },
   },

@@ -3,9 +3,10 @@
 import { expect, onTestFinished, vi } from 'vitest'
 import { createApi } from '../../adapters/mcp/http.ts'
 import type { Bot } from '../../src/bot/bot.ts'
-import { createPoster, type Route } from '../../src/declarations/adapter.ts'
+import { createPoster, type Poster, type Route } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { WithModel } from '../../src/declarations/model.ts'
+import type { ChannelSource, Watching } from '../../src/declarations/watching.ts'
 import type { Store } from '../../src/store/store.ts'
 import { openBot, remembering } from '../support/world.ts'
 import type { Seen } from './contract.ts'
@@ -19,7 +20,7 @@ import { mentioned, run } from './slack/run-bot.ts'
 import type { Handle } from './slack/seen.ts'
 import { BOT, type Fields } from './slack/web-api.ts'
 
-export type Channel = 'team' | 'incident'
+export type Channel = 'team' | 'incident' | 'new'
 type Failure = 'refused' | 'rate limit' | 'slow'
 type ChannelState = keyof typeof SLACK_INFO
 
@@ -31,6 +32,18 @@ const SLACK_INFO = {
 }
 
 export interface Workspace extends AsyncDisposable {
+  readonly id: string
+  /** The channel 'new' only exists after `create`. */
+  readonly ids: Readonly<Record<Channel, string>>
+  /** Like `write`, but now, and the bot gets the event. */
+  say(channel: Channel, text: string, thread?: string): Promise<string>
+  /** Changes a message of `say` or `write`, and the bot gets the event. With the same text, it only gets a link preview. */
+  edit(id: string, text: string): Promise<Seen[]>
+  remove(id: string): Promise<Seen[]>
+  /** Somebody makes the public channel 'new', or renames it. On Slack the bot isn't in it until it joins. */
+  create(name: string): Promise<Seen[]>
+  /** How many requests of any kind came. */
+  requests(): number
   /** Somebody writes to the others, or "@Nines …" to the bot long ago. Resolves to the id of the thread that it may begin. */
   write(channel: Channel, at: number, text: string, thread?: string): Promise<string>
   ask(channel: Channel, text: string, thread?: string): Promise<Seen[]>
@@ -69,8 +82,19 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
     is_private: `${isPrivate}`,
   })
   await api.act('conversations.join', { channel: api.channel })
-  const ids = { team: api.channel, incident: channel.id }
+  const ids = { team: api.channel, incident: channel.id, new: '' }
   const all: (Fields & { ts: string })[] = []
+  const deleted = new Set<string>()
+  const deliver = (event: Fields) => {
+    const channel_type = isPrivate && event.channel === ids.incident ? 'group' : 'channel'
+    return program.event('message-im', { text: undefined, channel_type, ...event })
+  }
+  function change(ts: string, by: Fields): [Fields, Fields] {
+    const at = all.findIndex((each) => each.ts === ts)
+    const before = all[at] as Fields
+    all[at] = { ...before, ...by, ts }
+    return [before, all[at]]
+  }
   const repliesTo = (ts: unknown) => all.filter(({ thread_ts }) => thread_ts === ts)
   function withReplies(message: Fields): Fields {
     const replies = repliesTo(message.ts)
@@ -102,6 +126,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
     failures.delete(`${channel}${ts}`)
     if ((await failure) === 'refused') return { body: { ok: false, error: 'not_in_channel' } }
     if (failure) return { status: 429, headers: { 'retry-after': '60' }, body: { ok: false, error: 'ratelimited' } }
+    if (deleted.has(ts)) return { body: { ok: false, error: 'thread_not_found' } }
     const top = all.filter((each) => each.channel === channel && !each.thread_ts).map(withReplies)
     if (ts) return { body: { ok: true, messages: [...top.filter((each) => each.ts === ts), ...repliesTo(ts)] } }
     const found = top.filter((each) => Number(oldest) < Number(each.ts) && Number(each.ts) < Number(latest)).reverse()
@@ -111,6 +136,54 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
     return { body: { ok: true, messages: found.slice(Number(cursor), next), response_metadata } }
   }
   const workspace: Workspace = {
+    id: 'slack:T0001',
+    ids,
+    async say(channel, text, thread) {
+      const ts = await workspace.write(channel, Date.now(), text, thread)
+      await deliver(all.at(-1) as Fields)
+      return ts
+    },
+    edit(ts, text) {
+      const isSame = all.some((each) => each.ts === ts && each.text === text)
+      const preview = { attachments: [{ from_url: 'https://example.org', title: 'Example' }] }
+      const [previous_message, message] = change(
+        ts,
+        isSame ? preview : { text, edited: { ts: `${Date.now() / 1000}` } },
+      )
+      return deliver({
+        subtype: 'message_changed',
+        user: undefined,
+        channel: message.channel,
+        message,
+        previous_message,
+      })
+    },
+    remove(deleted_ts) {
+      const hasReplies = repliesTo(deleted_ts).length > 0
+      const [previous_message, message] = change(
+        deleted_ts,
+        hasReplies ? { subtype: 'tombstone' } : { channel: '', thread_ts: '' },
+      )
+      if (!hasReplies) deleted.add(deleted_ts)
+      const how = hasReplies ? { subtype: 'message_changed', message } : { subtype: 'message_deleted', deleted_ts }
+      return deliver({ ...how, user: undefined, channel: previous_message.channel, previous_message })
+    },
+    async create(name) {
+      const type = ids.new ? 'channel_rename' : 'channel_created'
+      const wasIn =
+        ids.new && (await api.act<{ channel: Fields }>('conversations.info', { channel: ids.new })).channel.is_member
+      // The test acts as the bot, and only a member may rename a channel.
+      if (ids.new) {
+        await api.act('conversations.join', { channel: ids.new })
+        await api.act('conversations.rename', { channel: ids.new, name })
+      } else {
+        ids.new = (await api.act<{ channel: { id: string } }>('conversations.create', { name })).channel.id
+        await api.act('conversations.invite', { channel: ids.new, users: api.people.ada })
+      }
+      if (!wasIn) await api.act('conversations.leave', { channel: ids.new })
+      return program.event('app-mention', { type, channel: { id: ids.new, name } })
+    },
+    requests: () => program.slack.sent.length,
     async write(channel, at, words, thread_ts) {
       const ts = (at / 1000 + all.length / 1e6).toFixed(6)
       all.push({
@@ -124,6 +197,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
     },
     async ask(channel, text, thread_ts) {
       const ts = await workspace.write(channel, Date.now(), `@Nines ${text}`, thread_ts)
+      if (bot.watching) await deliver(all.at(-1) as Fields)
       return program.event('app-mention', { text: mentioned(text), channel: ids[channel], ts, thread_ts })
     },
     command: program.command,
@@ -173,13 +247,12 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
     return discord.effects.slice(before).map(seen)
   }
   const send = (event: string, data: Json) => after(() => discord.deliver(event, data))
-  const ids = { team: CHANNEL, incident: '1180000000000000260' }
+  const ids = { team: CHANNEL, incident: '1180000000000000260', new: '1180000000000000261' }
   const [usual] = guild(GUILD, ids.incident, { closed }).channels as [Json]
   const allowsBot = { id: MENTION.slice(2, -1), type: 1, allow: String(1n << 10n), deny: '0' }
   const permission_overwrites = [...(usual.permission_overwrites as Json[]), allowsBot]
   const channels = new Map([[ids.incident, { ...usual, name, permission_overwrites } as Json]])
-  // The server learns of a channel by the first event, and the SDK by the second.
-  for (const event of ['THREAD_CREATE', 'CHANNEL_CREATE']) await send(event, channels.get(ids.incident) as Json)
+  await send('CHANNEL_CREATE', channels.get(ids.incident) as Json)
   async function placeOf(channel: Channel, id: string | undefined, at: number): Promise<string> {
     if (id === undefined) return ids[channel]
     const thread = { ...THREADS[THREAD], id, parent_id: ids[channel], message_count: 0, last_message_id: snowflake(at) }
@@ -191,7 +264,40 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
   const interact = (data: Json) =>
     send('INTERACTION_CREATE', { ...data, channel: channels.get(String(data.channel_id)) ?? data.channel })
   const pathOf = (id: string): RegExp => new RegExp(`^/channels/${id}/messages$`)
+  const indexOf = (id: string): number => discord.history.findIndex((each) => each.id === id)
+  /** The gateway only sends the text of a message that mentions the bot. */
+  const signal = (event: string, message: Json) =>
+    send(event, {
+      ...message,
+      channel_type: channels.get(String(message.channel_id))?.type ?? 0,
+      ...(!String(message.content).includes(MENTION) && { content: '' }),
+    })
   const workspace: Workspace = {
+    id: `discord:${GUILD}`,
+    ids,
+    async say(channel, text, thread) {
+      const id = await workspace.write(channel, Date.now(), text, thread)
+      await signal('MESSAGE_CREATE', discord.history[indexOf(id)] as Json)
+      return id
+    },
+    edit(id, content) {
+      const before = discord.history[indexOf(id)] as Json
+      const message =
+        before.content === content ? before : { ...before, content, edited_timestamp: new Date().toISOString() }
+      discord.history[indexOf(id)] = message
+      return signal('MESSAGE_UPDATE', message)
+    },
+    remove(id) {
+      const [message] = discord.history.splice(indexOf(id), 1)
+      return send('MESSAGE_DELETE', { id, channel_id: message?.channel_id, guild_id: GUILD })
+    },
+    create(name) {
+      const event = channels.has(ids.new) ? 'CHANNEL_UPDATE' : 'CHANNEL_CREATE'
+      const created = { ...usual, id: ids.new, name, permission_overwrites: [] }
+      channels.set(ids.new, created)
+      return send(event, created)
+    },
+    requests: () => discord.requests.length,
     async write(channel, at, text, thread) {
       const id = snowflake(at)
       discord.history.push(written(EVE, text.replace('@Nines', MENTION), await placeOf(channel, thread, at), { id }))
@@ -256,11 +362,12 @@ export const PLATFORMS = ['Slack', 'Discord'] as const
 interface Options extends Partial<IncidentChannel> {
   readonly readsChannels?: boolean
   readonly withModel?: WithModel | undefined
+  readonly watching?: (poster: Poster, parts: ReturnType<typeof remembering>) => Watching
 }
 
 export async function openWorkspace(
   platform: (typeof PLATFORMS)[number],
-  { readsChannels = true, isPrivate = false, name = 'inc-2026-12-21-checkout', withModel }: Options = {},
+  { readsChannels = true, isPrivate = false, name = 'inc-2026-12-21-checkout', withModel, watching }: Options = {},
 ) {
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes)
@@ -268,7 +375,15 @@ export async function openWorkspace(
   const parts = remembering({ poster })
   await parts.store()
   const cards = { poster, settleMs: 0 }
-  const bot = await openBot({ ...parts, readsThreads: true, overhears: true, readsChannels, withModel, cards })
+  const bot = await openBot({
+    ...parts,
+    readsThreads: true,
+    overhears: true,
+    readsChannels,
+    withModel,
+    cards,
+    watching: watching?.(poster, parts),
+  })
   let last: Asker
   const answer: Bot['answer'] = async (input, asker) => {
     last = asker
@@ -303,6 +418,7 @@ export async function openWorkspace(
   return {
     ...workspace,
     openGate,
+    source: poster.channels?.(workspace.id) as ChannelSource,
     /** The asker of the last input, as the adapter made it. */
     asker: () => last,
     tick: (now = Temporal.Now.instant()) => workspace.after(() => parts.tick(now)),

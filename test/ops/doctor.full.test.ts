@@ -195,6 +195,14 @@ describe('Slack', () => {
     }),
   )
 
+  test('says what watching lacks', () =>
+    onSlack(async (slack, env) => {
+      slack.api.next('auth.test', known([...SCOPES, 'channels:history', 'groups:history']))
+      const { wrong } = await doctor({ ...env, NINES_READ_THREADS: 'watch' })
+
+      expect(wrong).toEqual([expect.stringContaining('lacks channels:join'), expect.stringContaining('language model')])
+    }))
+
   test('names the scopes that the token lacks', () =>
     onSlack(async (slack, env) => {
       slack.api.next('auth.test', known(SCOPES.filter((scope) => scope !== 'im:history')))

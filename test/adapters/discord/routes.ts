@@ -53,6 +53,8 @@ export interface Routes {
   open(interaction: Json): void
   /** Lets the bot speak in the channels of a server that it was added to. */
   join(guild: Json): void
+  /** Keeps up with a gateway event that makes, changes or deletes a channel or a thread. */
+  follow(event: string, data: Json): void
   commands(): readonly Json[]
 }
 
@@ -65,6 +67,16 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
   let commands: Json[] = []
   let uploads = 0
   const history: Json[] = []
+  const known = new Map(
+    [...(guild(GUILD, CHANNEL).channels as Json[]), ...Object.values(THREADS)].map((each) => [each.id, each]),
+  )
+  const deleted = new Set<unknown>()
+  const withLast = (each: Json): Json => ({
+    ...each,
+    last_message_id: history.findLast(({ channel_id }) => channel_id === each.id)?.id ?? each.last_message_id,
+  })
+  const listed = (fits: (each: Json) => boolean): Json[] => [...known.values()].filter(fits).map(withLast)
+  const isArchived = ({ thread_metadata }: Json) => (thread_metadata as Json | undefined)?.archived
 
   /** Refuses and remembers what Discord's form checks would refuse. */
   function must(problems: readonly string[], request: Request): void {
@@ -206,7 +218,24 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
     [
       'GET',
       /^\/channels\/(\d+)$/,
-      (_, id = '') => ok(THREADS[id] ?? (channels.has(id) ? { id, type: 0, guild_id: GUILD } : { id, type: 1 })),
+      (_, id = '') => {
+        const usual = channels.has(id) ? { id, type: 0, guild_id: GUILD } : { id, type: 1 }
+        return ok(found(deleted.has(id) ? undefined : (listed((each) => each.id === id)[0] ?? usual), 10003))
+      },
+    ],
+    ['GET', /^\/guilds\/\d+\/channels$/, () => ok(listed((each) => !each.thread_metadata))],
+    [
+      'GET',
+      /^\/guilds\/\d+\/threads\/active$/,
+      () => ok({ threads: listed((each) => isArchived(each) === false), members: [] }),
+    ],
+    [
+      'GET',
+      /^\/channels\/(\d+)\/threads\/archived\/public$/,
+      (_, id) => {
+        const threads = listed((each) => isArchived(each) === true && each.parent_id === id && each.type === 11)
+        return ok({ threads, members: [], has_more: false })
+      },
     ],
     [
       'GET',
@@ -225,7 +254,11 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
           ),
         ),
     ],
-    ['GET', /^\/guilds\/(\d+)$/, (_, id = '') => ok(guild(id, CHANNEL))],
+    [
+      'GET',
+      /^\/guilds\/(\d+)$/,
+      (_, id = '') => ok({ ...guild(id, CHANNEL), channels: undefined, threads: undefined, members: undefined }),
+    ],
     [
       'GET',
       /^\/guilds\/\d+\/members\/(\d+)$/,
@@ -234,7 +267,7 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
           ...member(),
           user: user(
             found(
-              PEOPLE.find((each) => each.id === id),
+              [...PEOPLE, BOT].find((each) => each.id === id),
               10007,
             ),
           ),
@@ -268,6 +301,13 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
     },
     join(added) {
       for (const { id } of added.channels as Json[]) channels.add(String(id))
+    },
+    follow(event, data) {
+      const [, change] = /^(?:CHANNEL|THREAD)_(CREATE|UPDATE|DELETE)$/.exec(event) ?? []
+      if (change === 'DELETE') {
+        known.delete(data.id)
+        deleted.add(data.id)
+      } else if (change) known.set(data.id, data)
     },
     route(request) {
       try {

@@ -77,7 +77,8 @@ export async function startDiscord(): Promise<Discord> {
   function deliver(t: string, d: Json): void {
     if (t === 'INTERACTION_CREATE') routes.open(d)
     if (t === 'GUILD_CREATE') routes.join(d)
-    if (t === 'THREAD_CREATE') routes.join({ channels: [d] })
+    if (t === 'THREAD_CREATE' || t === 'CHANNEL_CREATE') routes.join({ channels: [d] })
+    routes.follow(t, d)
     tell(t, d)
   }
 

@@ -146,3 +146,14 @@ test(
     () => openBot({ prefix: 'ops-' }),
   ),
 )
+
+test('only watching asks for the messages of channels, and to join them', () => {
+  const [reading, watching] = [false, true].map((watches) =>
+    JSON.stringify(manifest(commands, '', URL, true, true, watches)),
+  )
+
+  for (const each of ['message.channels', 'message.groups', 'channel_created', 'channel_rename', 'channels:join']) {
+    expect(watching).toContain(each)
+    expect(reading).not.toContain(each)
+  }
+})

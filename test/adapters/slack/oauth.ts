@@ -128,12 +128,13 @@ export async function makeReplica(
   slack: ManySlack,
   config: StoreConfig,
   keys: readonly Buffer[] = [KEY],
+  more: Parameters<typeof openBot>[0] = {},
 ): Promise<Replica> {
   const store = await openStore(config)
   const problems: string[] = []
   const open = async (): Promise<Store> => store
   const adapter = createSlackAdapter({
-    bot: await openBot(),
+    bot: await openBot(more),
     config: {
       apiUrl: slack.apiUrl,
       mode: {

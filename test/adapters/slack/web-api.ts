@@ -2,8 +2,7 @@
 // what it lacks (it takes any token, opens no sockets, knows no time zones), and can be told to fail.
 
 import { createEmulator } from 'emulate'
-import { manifest } from '../../../adapters/slack/manifest.ts'
-import { commands } from '../../../src/commands.ts'
+import { scopesOf } from '../../../adapters/slack/manifest.ts'
 
 export const BOT_TOKEN = 'xoxb-0-nines'
 export const APP_TOKEN = 'xapp-1-nines'
@@ -67,7 +66,7 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
           { client_id: '1.2', client_secret: '-', app_id: APP, name: 'Nines', redirect_uris: [], bot_user_id: BOT },
         ],
         tokens: [
-          { token: BOT_TOKEN, user: BOT, app_id: APP, scopes: manifest(commands, '').oauth_config.scopes.bot },
+          { token: BOT_TOKEN, user: BOT, app_id: APP, scopes: scopesOf(false, true) },
           {
             token: TEST_TOKEN,
             user: BOT,

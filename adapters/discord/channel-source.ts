@@ -1,0 +1,161 @@
+// Reads a server's channels for `/slo watch`. It only uses the REST API, because a replica that stands by has no gateway.
+
+import {
+  type AnyThreadChannel,
+  type Channel,
+  ChannelType,
+  type Client,
+  ClientUser,
+  type Guild,
+  type GuildMember,
+  type NewsChannel,
+  PermissionFlagsBits,
+  RESTJSONErrorCodes,
+  type Role,
+  Routes,
+  SnowflakeUtil,
+  type TextChannel,
+} from 'discord.js'
+import { lookUpChannel } from '../../src/bot/platform/channel-source.ts'
+import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
+import { isRefused } from './errors.ts'
+import { waitingAtMost } from './gateway.ts'
+import { readSince } from './history.ts'
+
+/** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
+const LONGEST_WAIT_MS = 5000
+
+type Watchable = TextChannel | NewsChannel
+
+/** A forum has no top level, where the notice could be posted. */
+export const isWatchable = (channel: Channel | null | undefined): channel is Watchable =>
+  channel?.type === ChannelType.GuildText || channel?.type === ChannelType.GuildAnnouncement
+
+const mayRead = (channel: Watchable, who: GuildMember | Role): boolean =>
+  channel.permissionsFor(who).has([PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory])
+
+export const isPublic = (channel: Watchable): boolean => mayRead(channel, channel.guild.roles.everyone)
+
+export const asFound = (channel: Watchable, me: GuildMember): FoundChannel => ({
+  place: channel.id,
+  name: channel.name,
+  isIn: mayRead(channel, me),
+})
+
+const fetchMe = (guild: Guild): Promise<GuildMember> => guild.members.fetchMe({ force: true })
+
+/** Undefined if it's gone, or of another server. */
+async function fetchIn(guild: Guild, id: string): Promise<Channel | undefined> {
+  if (!/^\d{17,20}$/.test(id)) return undefined
+  const channel = await guild.client.channels
+    .fetch(id, { force: true })
+    .catch((error: unknown) => (isRefused(error, RESTJSONErrorCodes.UnknownChannel) ? null : Promise.reject(error)))
+  return channel && 'guildId' in channel && channel.guildId === guild.id ? channel : undefined
+}
+
+/** Also undefined if the bot can't see it. */
+async function fetchChannel(guild: Guild, id: string): Promise<Watchable | undefined> {
+  const channel = await fetchIn(guild, id).catch((error: unknown) =>
+    isRefused(error, RESTJSONErrorCodes.MissingAccess) ? undefined : Promise.reject(error),
+  )
+  return isWatchable(channel) ? channel : undefined
+}
+
+/** Without Read Message History, Discord would answer as if the channel were empty. */
+async function fetchReadable(guild: Guild, id: string): Promise<Watchable | undefined> {
+  const [channel, me] = await Promise.all([fetchChannel(guild, id), fetchMe(guild)])
+  return channel && mayRead(channel, me) ? channel : undefined
+}
+
+async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
+  const [channels, me] = await Promise.all([guild.channels.fetch(), fetchMe(guild)])
+  return [...channels.values()]
+    .filter(isWatchable)
+    .filter((channel) => isPublic(channel) && channel.name.toLowerCase().startsWith(prefix.toLowerCase()))
+    .map((channel) => asFound(channel, me))
+}
+
+/** Archived threads come in the order in which they were archived, the latest first. */
+async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
+  const all = [...(await threads.fetchActive()).threads.values()]
+  for (let before: number | undefined, hasMore = true; hasMore; ) {
+    const page = await threads.fetchArchived({ limit: 100, ...(before && { before }) })
+    all.push(...page.threads.values())
+    before = page.threads.last()?.archiveTimestamp ?? undefined
+    hasMore = page.hasMore && before !== undefined && before >= from
+  }
+  return all.filter(
+    ({ type, id, createdTimestamp }) =>
+      type !== ChannelType.PrivateThread && Math.max(createdTimestamp ?? 0, SnowflakeUtil.timestampFrom(id)) >= from,
+  )
+}
+
+const unreadable = (): never => {
+  throw new Error("I'm not allowed to read that channel or thread")
+}
+
+/** @param guildOf gives the server with its current roles, or null for a person's own workspace */
+export function createChannelSource(
+  client: Client,
+  guildOf: (workspace: string) => Promise<Guild | null>,
+): ChannelSource {
+  const inGuild = <T>(workspace: string, work: (guild: Guild) => Promise<T>, otherwise: () => T): Promise<T> =>
+    waitingAtMost(LONGEST_WAIT_MS, async () => {
+      const guild = await guildOf(workspace)
+      if (!guild) return otherwise()
+      // The SDK only learns who the bot is by logging in.
+      client.user ??= Reflect.construct(ClientUser, [client, await client.rest.get(Routes.user())])
+      return work(guild)
+    })
+
+  return {
+    isGuest: async () => false,
+    conversationOf: (_, thread) => thread,
+    find: (workspace, prefix) =>
+      inGuild(
+        workspace,
+        (guild) => findIn(guild, prefix),
+        () => [],
+      ),
+
+    describe(workspace, place, withGuests) {
+      async function describe(guild: Guild) {
+        const channel = await fetchReadable(guild, place)
+        return channel && { name: channel.name, isPrivate: !isPublic(channel), ...(withGuests && { hasGuests: false }) }
+      }
+      return inGuild(workspace, describe, () => undefined)
+    },
+
+    lookUp(workspace, given) {
+      function lookUp(guild: Guild) {
+        const byId = (id: string) =>
+          fetchChannel(guild, id).then(async (each) => each && asFound(each, await fetchMe(guild)))
+        return lookUpChannel(given, byId, (prefix) => findIn(guild, prefix))
+      }
+      return inGuild(workspace, lookUp, () => undefined)
+    },
+
+    read(workspace, place, id, from) {
+      async function read(guild: Guild) {
+        const channel = (await fetchReadable(guild, place)) ?? unreadable()
+        if (!id) return readSince(channel, from)
+        const thread = await fetchIn(guild, id)
+        if (!thread) return { messages: [] }
+        const isOpen = thread.isThread() && thread.parentId === place && thread.type !== ChannelType.PrivateThread
+        return isOpen ? readSince(thread, from) : unreadable()
+      }
+      return inGuild(workspace, read, unreadable)
+    },
+
+    activity(workspace, place, from) {
+      async function activity(guild: Guild) {
+        const channel = (await fetchReadable(guild, place)) ?? unreadable()
+        return [channel, ...(await threadsSince(channel, from))].flatMap(({ id, lastMessageId }) => {
+          const lastAt = lastMessageId ? SnowflakeUtil.timestampFrom(lastMessageId) : -1
+          return lastAt >= from ? { thread: id === place ? '' : id, lastAt } : []
+        })
+      }
+      return inGuild(workspace, activity, unreadable)
+    },
+  }
+}

@@ -1,0 +1,127 @@
+// Reads a workspace's channels for `/slo watch`, when nobody is asking.
+
+import type { Context, webApi } from '@slack/bolt'
+import { LRUCache } from 'lru-cache'
+import { lookUpChannel } from '../../src/bot/platform/channel-source.ts'
+import type { Claims } from '../../src/bot/platform/deduplicate.ts'
+import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
+import { isOutsider, isShared } from './channels.ts'
+import { reasonOf } from './errors.ts'
+import { type Reader, readActivity, readSince } from './history.ts'
+import { isGuestUser } from './profiles.ts'
+import type { ReadLimit } from './read-limit.ts'
+import { workspaceOf } from './receive.ts'
+
+const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
+/** In a larger channel, listing the whole workspace takes fewer requests than asking about each member. */
+const MOST_ASKED = 30
+
+type Channel = NonNullable<webApi.ConversationsInfoResponse['channel']>
+
+/** An organisation's token needs it to list anything, and other tokens ignore it. */
+const teamOf = (workspace: string) => ({ team_id: workspace.replace(workspaceOf(''), '') })
+
+/** Claimed by whoever makes the bot join, so that it doesn't greet a channel that gets a notice anyway. */
+export const joinKey = (place: string): string => `slack/joined/${place}`
+
+export const asFound = ({ id = '', name = '', is_member = false }: Pick<Channel, 'id' | 'name' | 'is_member'>) => ({
+  place: id,
+  name,
+  isIn: is_member,
+})
+
+/** Undefined unless it's an unarchived channel that the bot can see. A group DM would need another scope. */
+export async function fetchChannel(client: webApi.WebClient, id: string): Promise<Channel | undefined> {
+  if (!/^[CG][A-Z0-9]+$/.test(id)) return undefined
+  try {
+    const { channel } = await client.conversations.info({ channel: id })
+    if (!channel) throw new Error("Slack didn't describe the channel")
+    return channel.is_archived || channel.is_mpim ? undefined : channel
+  } catch (error) {
+    if (['channel_not_found', 'missing_scope'].includes(reasonOf(error))) return undefined
+    throw error
+  }
+}
+
+export function createChannelSource(
+  clientOf: (workspace: string) => Promise<webApi.WebClient>,
+  limitOf: (workspace: string) => ReadLimit,
+  claims: Claims,
+): ChannelSource {
+  const contexts = new LRUCache<string, Context>(CACHE)
+  const guests = new LRUCache<string, boolean>(CACHE)
+
+  async function readerOf(workspace: string, place: string): Promise<Reader> {
+    const client = await clientOf(workspace)
+    async function identify(): Promise<Context> {
+      const { user_id = '', bot_id = '', enterprise_id = '' } = await client.auth.test()
+      const found = { botUserId: user_id, botId: bot_id, enterpriseId: enterprise_id, isEnterpriseInstall: false }
+      contexts.set(workspace, found)
+      return found
+    }
+    const context = contexts.get(workspace) ?? (await identify())
+    const isOutside: Reader['isOutside'] = (person, user_team) =>
+      isOutsider({ client, context, body: { event: { user_team } } }, { workspace, place, person })
+    return { client, context, isOutside, limit: limitOf(workspace) }
+  }
+
+  /** A failure rejects, because taking a member for a guest would lose what they said. */
+  async function isGuest(workspace: string, person: string): Promise<boolean> {
+    const key = `${workspace}/${person}`
+    const cached = guests.get(key)
+    if (cached !== undefined) return cached
+    const found = await (await clientOf(workspace)).users.info({ user: person }).then(
+      ({ user }) => isGuestUser(user),
+      (error: unknown) => /^user_not_(?:found|visible)$/.test(reasonOf(error)) || Promise.reject(error),
+    )
+    guests.set(key, found)
+    return found
+  }
+
+  async function hasGuests(workspace: string, channel: string): Promise<boolean> {
+    const client = await clientOf(workspace)
+    const members = new Set<string | undefined>()
+    for await (const page of client.paginate('conversations.members', { channel, limit: 1000 }))
+      for (const id of (page as webApi.ConversationsMembersResponse).members ?? []) members.add(id)
+    if (members.size <= MOST_ASKED)
+      return (await Promise.all([...members].map((id = '') => isGuest(workspace, id)))).includes(true)
+    for await (const page of client.paginate('users.list', { limit: 1000, ...teamOf(workspace) }))
+      if ((page as webApi.UsersListResponse).members?.some((user) => members.has(user.id) && isGuestUser(user)))
+        return true
+    return false
+  }
+
+  async function find(workspace: string, prefix: string): Promise<FoundChannel[]> {
+    const request = { types: 'public_channel', exclude_archived: true, limit: 999, ...teamOf(workspace) }
+    const found: FoundChannel[] = []
+    for await (const page of (await clientOf(workspace)).paginate('conversations.list', request))
+      found.push(...((page as webApi.ConversationsListResponse).channels ?? []).map(asFound))
+    return found.filter(({ name }) => name.startsWith(prefix.toLowerCase()))
+  }
+
+  return {
+    find,
+    isGuest,
+    conversationOf: (_, thread) => thread,
+    read: async (workspace, place, thread, from) => readSince(await readerOf(workspace, place), place, thread, from),
+    activity: async (workspace, place, from) => readActivity(await readerOf(workspace, place), place, from),
+
+    async describe(workspace, place, withGuests) {
+      const channel = await fetchChannel(await clientOf(workspace), place)
+      if (!channel?.is_member) return undefined
+      const facts = { name: channel.name ?? '', isPrivate: channel.is_private !== false, isShared: isShared(channel) }
+      return withGuests ? { ...facts, hasGuests: await hasGuests(workspace, place) } : facts
+    },
+
+    async lookUp(workspace, given) {
+      const client = await clientOf(workspace)
+      const byId = (id: string) => fetchChannel(client, id).then((channel) => channel && asFound(channel))
+      return lookUpChannel(given, byId, (prefix) => find(workspace, prefix))
+    },
+
+    async join(workspace, place) {
+      await claims.claim(joinKey(place), Temporal.Now.instant())
+      await (await clientOf(workspace)).conversations.join({ channel: place })
+    },
+  }
+}
