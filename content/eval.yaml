@@ -5,7 +5,7 @@
 # sends through the guards: calls, then after "=>" the words of the passage that answers.
 # What a model quotes stands in angle brackets. A case with `words` wants an answer in the model's own, which `means` has after "=>".
 #
-# A group's `overheard` messages are what people said to each other in the thread. For those, `means` may have a lookup between two "=>".
+# A group's `overheard` messages are what people said to each other in the thread. Its `outage` has the phases that a right model reads there.
 #
 # A case with a `thread` first says those messages, at their times, and presses any Yes. Its own line then shows what they came to.
 
@@ -669,14 +669,15 @@
     - { at: '14:36', by: Ana, text: 'reverting' }
     - { at: '14:43', by: Raj, text: 'clean since 14:41. lunch at last' }
     - { at: '14:50', by: Mia, text: "I'll add a lower bound for timeouts by tuesday" }
+  outage: '14:05-14:41 58%'
   cases:
     - say: 'how bad was that for the budget?'
-      means: 'slo measure what=cost => slo outage phases="14:05-14:41 58%" => It took 48% of the budget: 14:05 to 14:41 at 58%.'
+      means: 'slo measure what=cost => It took 48% of the budget: 14:05 to 14:41 at 58%.'
       words: true
       fields: { spentSeconds: 2332.8 }
       has: '\b48(?:\.3)?%|\b2(?:0\.9|1) min'
     - say: 'ok to ship the new wallet feature tonight?'
-      means: 'slo deploy => slo outage phases="14:05-14:41 58%" => No. 10% of the budget is left, so only fixes ship.'
+      means: 'slo deploy => No. 10% of the budget is left, so only fixes ship.'
       words: true
       has: '^(?!yes).*\bfix'
     - say: 'just got here, tldr?'
@@ -696,9 +697,10 @@
     - { at: '10:20', by: Tom, text: 'correction from the lb logs: first error was 09:15. retro is at 15:00' }
     - { at: '11:05', by: Lea, text: 'ugh, fully down again' }
     - { at: '11:15', by: Lea, text: 'back, the old primary had rejoined. Tom takes the fencing, I do the alert' }
+  outage: '09:15-09:40 100%; 09:40-10:00 25%; 11:05-11:15 100%'
   cases:
     - say: 'what did all that cost us?'
-      means: 'slo ask => slo outage phases="09:15-09:40 100%; 09:40-10:00 25%; 11:05-11:15 100%" => It took 40 minutes of the budget.'
+      means: 'slo ask => It took 40 minutes of the budget.'
       words: true
       fields: { spentSeconds: 2400 }
       has: '\b40 min|\b1(?:8\.5|9)%'

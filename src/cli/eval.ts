@@ -34,6 +34,7 @@ const expected = z.strictObject({
 const group = z.strictObject({
   before: z.array(z.string()).default([]),
   overheard: z.array(z.strictObject({ at: z.string(), by: z.string(), text: z.string() })).default([]),
+  outage: z.string().optional(),
   cases: z.array(expected),
 })
 type Case = z.infer<typeof expected> & Omit<z.infer<typeof group>, 'cases'>

@@ -1,6 +1,7 @@
 // Who asks, where and when, and what an adapter can look up on its platform.
 
 import type { History, InChannel, Recent, ThreadMessage } from './history.ts'
+import type { Thread } from './thread.ts'
 
 /** A thread, a chain of replies, or a direct chat. Its ids are the platform's, and are unique within a channel. */
 interface Conversation {
@@ -76,6 +77,8 @@ export interface Asker extends InChannel {
   readonly history?: (after?: number) => Promise<History>
   /** Reads the latest messages of the thread, if there is one. Never rejects, and gives up after two seconds with what it has. */
   readonly recent?: () => Promise<Recent>
+  /** The same asker, whose `recent` also reads the thread that this one looks back on. Missing unless the operator allows that. */
+  readonly lookingBackOn?: (thread: Pick<Thread, 'looksBackOn' | 'subject'>) => Asker
   /** The platform's id of the message that is being answered. An edit keeps it. */
   readonly messageId?: string
   /** That message has a picture. */

@@ -10,7 +10,7 @@ import type { Call } from './call.ts'
 import type { Folder, IndexOfRows } from './domain/documents.ts'
 import type { Heard, Item, Statement } from './domain/heard.ts'
 import type { Library } from './domain/library.ts'
-import type { Counted, PendingImpact } from './domain/pending.ts'
+import type { PendingImpact } from './domain/pending.ts'
 import type { Prometheus } from './domain/prometheus.ts'
 import type { Quiz } from './domain/quiz.ts'
 import type { Review } from './domain/review.ts'
@@ -108,10 +108,6 @@ export interface Context extends Services {
   readonly exchange?: { readonly message: string | undefined; readonly results: readonly Result[] } | undefined
   /** For the model's lookups: the thread's messages that it has read, with the new one. */
   readonly talk?: readonly ThreadMessage[]
-  /** The outage that the model's earlier lookups for this answer have counted, which the next lookup builds on. */
-  readonly counted?: Counted | undefined
-  /** The thread's review as the built-in reader takes it. A model doesn't see that, and it only gives a draft its JSON fields. */
-  readonly guessedReview?: Review | undefined
 
   // Readers, which the bot passes in because no feature may import them
 

@@ -3,9 +3,10 @@
 import type { Details } from '../store/schema.ts'
 import type { Assumptions } from '../store/slos.ts'
 
-export const assumptionsOf = ({ openShare, proposed }: Assumptions): Assumptions => ({
+export const assumptionsOf = ({ openShare, proposed, read }: Assumptions): Assumptions => ({
   ...(openShare && { openShare }),
   ...(proposed && { proposed }),
+  ...(read && { read }),
 })
 
 /** Only the first phase of an incident has its details and its assumptions. */

@@ -7,7 +7,6 @@ import type { Incident } from '../store/slos.ts'
 import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
 import type { BudgetStatus, SloStatus } from './domain/budget.ts'
-import type { Counted } from './domain/pending.ts'
 import type { Snapshot } from './domain/review.ts'
 import type { QuestionBack } from './question-back.ts'
 import type { Thread } from './thread.ts'
@@ -265,8 +264,6 @@ export interface Reply<A extends Answer = Answer> {
 
   /** What the model gets of a lookup, in place of its blocks and fields. */
   readonly forModel?: string
-  /** The outage that the model's lookups have counted, from which Nines makes its own verdict and the Log button. */
-  readonly counted?: Counted | undefined
   /** The `answer` of the lookup behind the model's words. It only replaces `answer` at the end, or the words would be laid out as a figure. */
   readonly lookedUp?: Reply['answer'] | undefined
   /** The model's words in it, as its thread keeps them: people are still mentions, and unchecked figures are taken out. */

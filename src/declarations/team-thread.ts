@@ -1,16 +1,19 @@
 // Tells a team's thread from other conversations, and whether its talk has got ahead of its record.
 
 import { hash } from 'node:crypto'
-import type { Context } from './context.ts'
+import type { Asker, Context } from './context.ts'
 import type { ThreadMessage } from './history.ts'
 import type { Reply } from './reply.ts'
 import { isReview } from './thread.ts'
 
 type InThread = Pick<Context, 'asker' | 'overhears' | 'thread'>
 
+/** A form may count as direct though it was opened in a channel. */
+export const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
+
 /** What people wrote to each other here, the oldest first. Empty if Nines may not read it, or couldn't. */
 export const loadTalk = async ({ asker, overhears }: InThread): Promise<readonly ThreadMessage[]> =>
-  (overhears && !asker.direct && (await asker.recent?.())?.messages) || []
+  (overhears && !isOutsideChannels(asker) && (await asker.recent?.())?.messages) || []
 
 /** It has a review, or other people's messages that Nines may read. */
 export const isTeamThread = async (context: InThread): Promise<boolean> =>
@@ -24,10 +27,10 @@ export const opensConversation = async (context: InThread): Promise<boolean> =>
 export const lastChange = (talk: readonly ThreadMessage[]): number =>
   Math.max(0, ...talk.map(({ at, editedAt = at }) => editedAt))
 
-/** Whether somebody has written to the others since the last Keep or form, so that the record may be out of date. */
+/** Whether somebody has written to the others since the last Keep, form or reading, so that the record may be out of date. */
 export async function hasNewTalk(context: InThread): Promise<boolean> {
-  const { settledAt = 0, caughtUp = 0 } = context.thread
-  return lastChange(await loadTalk(context)) > Math.max(settledAt, caughtUp)
+  const { settledAt = 0, caughtUp = 0, read } = context.thread
+  return lastChange(await loadTalk(context)) > Math.max(settledAt, caughtUp, read?.until ?? 0)
 }
 
 /** For an Undo of an outage's figures, after which the record lacks what the talk says again. */

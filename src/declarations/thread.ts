@@ -225,8 +225,13 @@ export interface Thread {
   readonly settledAt?: number | undefined
   /** People have kept or declined the lines proposed up to this message's time, so those aren't proposed again. */
   readonly caughtUp?: Ms | undefined
-  /** The time of the last message that a language model had read when it counted the outage. Later ones may outdate the count. */
+  /** @deprecated When a language model last counted the outage, in a thread of 1.9. */
   readonly countedAt?: number | undefined
+  /**
+   * The last change of the talk that a language model has read. If the record has all that it found, this has a digest of that talk
+   * too, and the id of its outage unless that's the subject's.
+   */
+  readonly read?: { readonly until: Ms; readonly digest?: string; readonly about?: string | undefined } | undefined
   /** Where catching up goes on, if the thread was too long or the platform too slow to read it at once. */
   readonly readUntil?: Ms | undefined
   /** Where the language model stopped reading an attached transcript. */

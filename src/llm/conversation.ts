@@ -2,15 +2,11 @@
 
 import type { Context } from '../declarations/context.ts'
 import type { ThreadMessage } from '../declarations/history.ts'
-import { messagesKey } from '../declarations/kept-messages.ts'
+import { keptMessages, MOST_KEPT } from '../declarations/kept-messages.ts'
 import { ifTalkUnchanged } from '../declarations/team-thread.ts'
-import { withStore } from '../features/slo/command-context.ts'
 import { mention } from '../format/mentions.ts'
 import { maskSecrets } from '../format/secrets.ts'
-import type { KeptMessage } from '../store/schema.ts'
 
-/** This many short messages, with their replies, fill a context of 32,000 tokens. */
-const MOST_KEPT = 400
 /** The library is cached by its array of terms, so the empty array always has to be the same one. */
 const NO_TERMS = [] as const
 
@@ -39,16 +35,6 @@ export async function forAllReaders(context: Context): Promise<Context> {
   const { asker, library } = context
   if (asker.isOutsider || !(await asker.hasOutsiders?.().catch(() => true))) return context
   return { ...context, asker: { ...asker, isOutsider: true }, library: library.withTerms(NO_TERMS) }
-}
-
-/** The thread's stored messages to Nines, without the one that is being answered. Throws if the store fails. */
-export async function keptMessages(context: Context): Promise<readonly KeptMessage[]> {
-  const { asker, model } = context
-  const key = model?.keepsMessages ? messagesKey(context) : undefined
-  if (!key) return []
-  const all = await withStore(context, ({ messages }) => messages.latest(key, MOST_KEPT, asker.now.epochMilliseconds))
-  // Version 1.7 kept secrets.
-  return all.flatMap((each) => (each.id === asker.messageId ? [] : { ...each, text: maskSecrets(each.text) }))
 }
 
 /** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */

@@ -207,7 +207,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       forgetReads()
       await deletions.check()
       if (done.outcome === 'answered') return people.restore(done.value)
-      if (!request.isOptional || !('tokens' in done)) fallback = done.outcome
+      fallback = done.outcome
       return undefined
     }
 

@@ -54,6 +54,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
     endsAt === null && 'still running',
     planned && 'planned',
     isShareOpen(incident) && 'share unknown (its cost is an upper bound)',
+    incident.read?.rough[0] && `nobody has typed ${incident.read.rough.join(' or ')}, so say about`,
     incident.proposed && 'not confirmed (nor is its cost)',
     ...DETAILS.map((name) => incident[name] && `${name} ${incident[name]}`),
   ])

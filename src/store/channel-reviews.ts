@@ -3,7 +3,6 @@
 import { sql } from 'kysely'
 import { readableIn } from './audience.ts'
 import { isLasting } from './expiring.ts'
-import type { ReviewKey } from './reviews.ts'
 import type { ChannelReviewRow, Db, InPlace, Ms, ReviewLine } from './schema.ts'
 import { HAS_THE_APP } from './schema.ts'
 import { table } from './table.ts'
@@ -16,9 +15,22 @@ export interface ListedOutage extends Omit<ChannelReviewRow, 'workspace' | 'remi
   readonly outages: string | null
 }
 
+type ReviewKey = Pick<ChannelReviewRow, 'workspace' | 'place' | 'review'>
+
 const isOfReview = sql`workspace = r.workspace and place = r.place and review = r.review`
 const isReviewRow = sql`r.kind in ('review', 'sum')`
 const isPublicLine = sql<boolean>`incident is null and removed = 0 and private_to is null and kind <> 'unsorted'`
+
+/** An existing row keeps its `isCounted`, its `listedAt` and any reminder that it has. */
+export async function putListed(
+  db: Db,
+  { isCounted, listedAt, remindAt, ...changed }: ChannelReviewRow,
+): Promise<void> {
+  const reviews = table(db, 'channelReviews', 'place', 'review')
+  await reviews.put({ ...changed, isCounted, listedAt, remindAt }, changed)
+  const { workspace, place, review } = changed
+  if (typeof remindAt === 'number') await reviews.update({ workspace, place, review, remindAt: null }, { remindAt })
+}
 
 export function storedChannelReviews(db: Db) {
   const reviews = table(db, 'channelReviews', 'place', 'review')
@@ -40,12 +52,7 @@ export function storedChannelReviews(db: Db) {
   )
   return {
     find: (key: ReviewKey): Promise<ChannelReviewRow | undefined> => reviews.find(key),
-    /** An existing row keeps its `isCounted`, its `listedAt` and any reminder that it has. */
-    async put({ isCounted, listedAt, remindAt, ...changed }: ChannelReviewRow): Promise<void> {
-      await reviews.put({ ...changed, isCounted, listedAt, remindAt }, changed)
-      const { workspace, place, review } = changed
-      if (typeof remindAt === 'number') await reviews.update({ workspace, place, review, remindAt: null }, { remindAt })
-    },
+    put: (row: ChannelReviewRow): Promise<void> => putListed(db, row),
     /** The rows of all workspaces whose reminder is due. */
     toRemind: (now: Ms): Promise<ChannelReviewRow[]> =>
       db

@@ -38,7 +38,7 @@ const AUTHORS = {
 
 /** Where people's own words are kept. */
 const WITH_MENTIONS = {
-  reviewLines: ['text', 'owner', 'history'],
+  reviewLines: ['text', 'owner', 'history', 'reading'],
   incidents: ['note', 'history', ...DETAILS],
   unloggedIncidents: ['outages', 'history'],
   channelReviews: ['subject'],
@@ -255,6 +255,7 @@ async function removeMentions(db: Db, workspace: string, them: string): Promise<
   }
   // A link leads to the message, and so to who wrote it.
   await table(db, 'reviewLines').update({ workspace, author: them }, { author: null, link: null })
+  await table(db, 'reviewLines').updating({ workspace }).set({ link: null }).where(contains('reading', them)).execute()
   for (const [name, columns] of Object.entries(WITH_MENTIONS))
     for (const column of columns) await replace(db, workspace, [name, column], them, SOMEBODY)
 }

@@ -35,6 +35,7 @@ export const STEPS: readonly Step[] = [
   channelReviews,
   tokensAndTrackers,
   pendingKinds,
+  readings,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -642,4 +643,9 @@ async function pendingKinds(db: Db, { ms }: Types): Promise<void> {
     await sql`update channel_reviews set counts_in = ${JSON.parse(subject).countsIn ?? null} where subject = ${subject}`.execute(
       db,
     )
+}
+
+async function readings(db: Db, { ms }: Types): Promise<void> {
+  await db.schema.alterTable('reviewLines').addColumn('reading', 'text').execute()
+  await db.schema.alterTable('unloggedIncidents').addColumn('changedAt', ms).execute()
 }

@@ -4,9 +4,10 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, readableIn } from './audience.ts'
+import { putListed } from './channel-reviews.ts'
 import { LINE_GROUPS } from './line-groups.ts'
 import { prepared } from './prepared.ts'
-import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
+import type { ChannelReviewRow, Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
 import { storedSlos, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
 import { type ThreadWrite, writeThread } from './threads.ts'
@@ -39,6 +40,9 @@ export interface Writes {
   readonly link?: readonly Pick<IncidentRow, 'workspace' | 'place' | 'number' | 'outage' | 'linesFrom'>[]
   /** Lines that another channel may now read, under their numbers there. Their earlier versions go, or Undo would show those. */
   readonly shared?: readonly ReviewLine[]
+  /** Rows of the channel's list to delete, and then those to add or update. */
+  readonly unlisted?: readonly ReviewKey[]
+  readonly listed?: readonly ChannelReviewRow[]
   /** The thread that leads to these rows. */
   readonly thread?: ThreadWrite | undefined
 }
@@ -96,6 +100,8 @@ async function write(db: Db, writes: Writes): Promise<void> {
     await table(db, 'incidents').update({ workspace, place, number }, set)
   for (const row of incidents) if (row.removed && row.outage) await handOver(db, row)
   if (writes.attach) await attach(db, writes.attach.review, writes.attach.to)
+  for (const key of writes.unlisted ?? []) await table(db, 'channelReviews').remove(key)
+  for (const row of writes.listed ?? []) await putListed(db, row)
 }
 
 /** What an edit may change of a line. */
@@ -113,7 +119,7 @@ export const LINE_COLUMNS = [
 
 /** Only these columns, so that a reminder that is claimed meanwhile stays claimed. */
 function changeLine(db: Db, line: ReviewLine): Promise<boolean> {
-  const columns = [...LINE_COLUMNS, 'number', 'setBy', 'revision', 'history'] as const
+  const columns = [...LINE_COLUMNS, 'number', 'setBy', 'reading', 'revision', 'history'] as const
   // Logging gives a line its incident without a new revision, and that mustn't be taken back.
   const set = columns
     .filter((column) => column !== 'incident' || line.incident !== null)
@@ -207,6 +213,16 @@ export function storedReviews(db: Db, engine: Engine) {
     /** The review's incidents that aren't logged, in the order in which they were told. Removed ones too. */
     unlogged: ({ workspace, place, review }: ReviewKey): Promise<UnloggedRow[]> =>
       unloggedRows(workspace, place, review),
+    /** A channel's rows that a language model's reading has written since that time, whatever has become of them. Of lines, only dropped facts. */
+    async everRead({ workspace, place }: InPlace, since: Ms): Promise<{ outages: UnloggedRow[]; facts: ReviewLine[] }> {
+      const has = (column: string) => sql<boolean>`${sql.ref(column)} like '%"read":{%'`
+      const outages = unlogged.select({ workspace, place }).where('at', '>=', since)
+      const facts = all.select({ workspace, place, kind: 'facts', removed: 1 }).where(has('text'))
+      return {
+        outages: await outages.where((eb) => eb.or([has('outages'), has('history')])).execute(),
+        facts: await facts.execute(),
+      }
+    },
     /** See `Writes.attach`. */
     attach: (review: ReviewKey, to: IncidentKey | Ms): Promise<number> => attach(db, review, to),
     /** Call it before an SLO is forgotten. */

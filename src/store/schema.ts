@@ -246,6 +246,8 @@ export interface UnloggedRow extends InPlace, RevisedRow {
   readonly outages: string
   /** When its review was last added to. */
   readonly at: Ms
+  /** Null for a row from before 1.10. */
+  readonly changedAt?: Ms | null | undefined
 }
 
 /**
@@ -332,6 +334,8 @@ export interface ReviewLine extends InWorkspace, RevisedRow {
   readonly link?: string | null | undefined
   /** A language model chose its words. */
   readonly isWorded?: 1 | null | undefined
+  /** JSON of what a language model's reading has done to it, and by which messages. */
+  readonly reading?: string | null | undefined
   readonly setBy: string
   /** When its review was last added to. Null once it has an incident, because then it doesn't expire. */
   readonly at: Ms | null

@@ -33,6 +33,22 @@ export interface Assumptions {
   readonly openShare?: { readonly percent?: number; readonly of?: 'users' | 'requests' } | undefined
   /** It waits for a yes, and `instead` is what the record has in its place. Only a copy of the record has this. With `isOfChannel`, it's an unlogged review of the channel. */
   readonly proposed?: { readonly instead: readonly Incident[]; readonly isOfChannel?: boolean } | undefined
+  /** A language model has read its figures in people's talk. The mark goes as soon as a person changes or tells them. */
+  readonly read?: ReadMark | undefined
+}
+
+export interface ReadMark {
+  /** When the last message that it rests on was written or edited, and the conversation in which that was read. */
+  readonly at: Ms
+  readonly thread: string
+  /** The name of the SLO that the reading gave it. Empty if that was unclear. */
+  readonly slo: string
+  /** The addresses of a few of its messages. */
+  readonly links: readonly string[]
+  /** The values that those messages don't have, as they're printed. */
+  readonly rough: readonly string[]
+  /** A later reading has found that it was no outage. */
+  readonly isWithdrawn?: true | undefined
 }
 
 export const withPrintedPhases = (row: IncidentRow): StoredIncident => ({
@@ -101,6 +117,11 @@ export function storedSlos(db: Db) {
       turnSources().places.add(place)
       const [row] = await byNumber(workspace, place, number)
       return row && withParsedPhases(row)
+    },
+    /** A channel's incidents that were removed, and began since that time. */
+    async removedSince({ workspace, place }: InPlace, from: Ms): Promise<IncidentRow[]> {
+      const rows = await incidents.select({ workspace, place, removed: 1 }).where('startsAt', '>=', from).execute()
+      return rows.map(withParsedPhases)
     },
     /** The incidents of these outages (at least one), in all channels. */
     async ofOutages(workspace: string, outages: readonly string[]): Promise<IncidentRow[]> {

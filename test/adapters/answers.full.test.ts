@@ -26,14 +26,9 @@ async function openTeam<T extends Team>(open: (readsThreads: boolean, withModel:
   return team
 }
 
-/** Whether a request asks what a review should keep of a thread. */
-const isForPicks = ([, request = '']: readonly string[]): boolean =>
-  request.includes('Pick what its review should keep')
-
-/** It never words an answer the same way twice, and finds nothing to keep in a thread. */
+/** It never words an answer the same way twice. */
 const answering = (words = 'No', also = ''): void =>
   model.says((turns) => {
-    if (isForPicks(turns)) return JSON.stringify({ lines: [], phases: [], fields: [] })
     if (!turns[1]?.startsWith('TASK')) return calls('slo ask')
     return wrote(`${words}${'!'.repeat(model.requests.length)}`, { also })
   })
@@ -81,8 +76,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     answering()
     await team.say('is she right?')
 
-    const others = model.requests.filter((turns) => !isForPicks(turns))
-    expect(others.map(([, request]) => request?.includes('Zanzibar'))).toEqual([false, true])
+    expect(model.requests.map(([, request]) => request?.includes('Zanzibar'))).toEqual([false, true])
     team.failReading('not allowed')
     const seen = await team.say('and now?')
     expect(lastRequest()).toContain('is she right?')

@@ -6,6 +6,7 @@ import { commands } from '../../src/commands.ts'
 import type { ModelConfig } from '../../src/llm/config.ts'
 import { openModel } from '../../src/llm/model.ts'
 import { type Script, serveModel } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 import { remembering } from '../support/world.ts'
 import { type Channel, openWorkspace, type PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
@@ -19,15 +20,8 @@ export const labelsOf = (seen: readonly Seen[]): string[] =>
   seen.flatMap(({ buttons }) => buttons.map(({ label }) => label))
 
 /** A model's reading of a thread: for each kind of line, the words that it picks. */
-export const picks =
-  (parts: Readonly<Record<string, string>>) =>
-  ([, request = '']: readonly string[]): string => {
-    const lines = Object.entries(parts).map(([kind, part]) => {
-      const item = Number(new RegExp(`^\\[(\\d+)\\].*${part}`, 'm').exec(request)?.[1] ?? 0)
-      return { item, kind, part, time: '', owner: '', due: '', ticket: '', done: false }
-    })
-    return JSON.stringify({ lines, phases: [], fields: [] })
-  }
+export const picks = (parts: Readonly<Record<string, string>>) =>
+  finds({ lines: Object.entries(parts).map(([kind, text]) => ({ kind, text, from: text })) })
 
 interface Options {
   readonly hasModel?: boolean

@@ -1,7 +1,8 @@
 // A team's two outages in a fortnight through Bolt and discord.js: one is logged with a press, and the other waits for its reminder.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, type Script, wrote } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 import { at, labelsOf, openTeam, picks, setClock, type Team, textOf } from './calendar.ts'
 import { type Channel, PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
@@ -14,11 +15,12 @@ const SECOND = '2027-05-14 10:00-10:40 100%'
 const COST = 'what did that cost us?'
 
 const DRAFT = [calls('slo write for=postmortem'), wrote('# Checkout\n\nThe pool was too small.')]
-const counts = (phases: string) => [
-  calls('slo measure what=cost'),
-  calls(`slo outage phases="${phases}"`),
-  wrote('I have counted it.'),
-]
+
+/** Has the model find these phases in the talk. Returns its other replies to a question about their cost. */
+function counts({ model }: Team, phases: string): Script[] {
+  model.reads(finds({ outages: [phases] }))
+  return [calls('slo measure what=cost'), wrote('I have counted it.')]
+}
 
 /** Resolves to the thread of the talk. */
 async function firstOutage(team: Team, channel: Channel): Promise<string> {
@@ -35,7 +37,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     ['without a model', false],
   ])('%s', (_, hasModel) => {
     async function log(team: Team, answer: Seen[]): Promise<Seen[]> {
-      team.model.says(picks({ cause: CAUSE }))
+      team.model.reads(picks({ cause: CAUSE }))
       return team.press(answer, /^Log 14:03–14:31, 40% (?:on|and share with) /)
     }
 
@@ -43,7 +45,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       await using team = await openTeam(platform, { hasModel, name })
       const typed = async (line: string): Promise<string> => textOf(await team.ask('team', line))
       const thread = await firstOutage(team, 'incident')
-      const cost = await team.ask('incident', COST, thread, ...counts(FIRST))
+      const cost = await team.ask('incident', COST, thread, ...counts(team, FIRST))
       expect(textOf(cost)).not.toContain('99.9%')
       // A guess has no size, and 11.2 minutes fit the budget.
       expect(await team.gate()).toBe(hasModel ? 200 : 409)
@@ -67,14 +69,15 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         thread,
       )
       setClock('05-03 15:10')
+      team.model.reads(finds({ outages: [`${FIRST}; 15:05-running 100%`] }))
       const during = await team.ask('incident', 'can we deploy?', thread, calls('slo deploy'), wrote('Go ahead.'))
       expect(textOf(during)).toMatch(hasModel ? /Hold the deploy/ : /^(?:No|That depends)/)
       expect(await team.gate()).toBe(409)
 
       await team.write('incident', at('05-03 15:17'), 'back up at 15:15', thread)
       setClock('05-03 15:20')
-      const relapse = await team.ask('incident', COST, thread, ...counts(WITH_RELAPSE))
-      team.model.says(picks({}))
+      const relapse = await team.ask('incident', COST, thread, ...counts(team, WITH_RELAPSE))
+      team.model.reads(picks({}))
       if (hasModel) await team.press(relapse, /^Update to 14:03–14:31, 40%; 15:05–15:15, 100%/)
       else await team.fill((await team.press(relapse, 'Change'))[0], { phases: WITH_RELAPSE })
       expect(await typed('/slo deploy')).toMatch(/^Yes.*21 spent/s)
@@ -85,8 +88,9 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       const retro = await team.write('incident', at('05-04 10:00'), "Retro for yesterday's checkout outage")
       await team.write('incident', at('05-04 10:06'), `action: ${ACTION}`, retro)
       setClock('05-04 10:30')
+      team.model.reads(finds({ about: 'o1' }))
       const draft = await team.ask('incident', 'write the postmortem', retro, ...DRAFT)
-      team.model.says(picks({ action: ACTION }))
+      team.model.reads(picks({ action: ACTION }))
       await team.press(draft, "Add the thread's lines")
       expect(await typed('/slo actions')).toContain(ACTION)
 
@@ -98,7 +102,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         'team',
         hasModel ? COST : 'checkout was down from 10:00 to 10:40 today, all requests failed',
         second,
-        ...counts(SECOND),
+        ...counts(team, SECOND),
       )
       expect(await team.gate()).toBe(409)
 
@@ -116,7 +120,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       expect(await typed('/slo report last month')).toMatch(
         /^.*over budget by 16\.6 minutes, counting one unconfirmed outage/,
       )
-      team.model.says(picks({}))
+      team.model.reads(picks({}))
       expect(textOf(await team.press(reminder, /^Log /))).toContain('Logged #2')
       await team.press(reminder, /^Log /)
       expect(await typed('/slo report last month')).toMatch(
@@ -138,12 +142,12 @@ describe.each(PLATFORMS)('on %s', (platform) => {
           await team.ask('team', '/slo ask question="what went wrong lately?"', undefined, wrote('Not much.'))
           return JSON.stringify([team.payloads().slice(before), team.model.requests.map((turns) => turns.slice(1))])
         }
-        const cost = await team.ask('incident', COST, thread, ...counts(FIRST))
+        const cost = await team.ask('incident', COST, thread, ...counts(team, FIRST))
         expect((await seenByTeam()).match(/v412|14:03|28 min|another channel|inc-2027/g)).toBeNull()
         expect(await team.gate()).toBe(200)
 
         if (!isOpen) await team.press(await team.press(cost, "Use my team's SLO"), /^checkout/)
-        const again = await team.ask('incident', COST, thread, ...counts(FIRST))
+        const again = await team.ask('incident', COST, thread, ...counts(team, FIRST))
         expect(labelsOf(again).join()).not.toContain('share with')
         await log(team, again)
         await team.ask('incident', `/slo note kind=action text="${ACTION}"`, thread)
@@ -157,7 +161,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     test('one Undo takes back the logging and the shared lines, and the outage still counts', async () => {
       await using team = await openTeam(platform, { hasModel, isOpen: true })
       const thread = await firstOutage(team, 'incident')
-      const receipt = await log(team, await team.ask('incident', COST, thread, ...counts(FIRST)))
+      const receipt = await log(team, await team.ask('incident', COST, thread, ...counts(team, FIRST)))
       await team.press(
         receipt.filter((each) => team.whereIs(each) !== 'team'),
         'Undo',
@@ -169,7 +173,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
     test("Use my team's SLO doesn't list a private channel's, even to its member", async () => {
       await using team = await openTeam(platform, { hasModel, home: 'incident', name: 'secret', isPrivate: true })
-      const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(FIRST))
+      const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(team, FIRST))
 
       expect(await team.press(cost, "Use my team's SLO")).toMatchObject([
         { to: 'asker', text: expect.stringMatching(/^I found no SLO/), buttons: [] },
@@ -184,7 +188,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         isPrivate: true,
         isOpen: true,
       })
-      const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(FIRST))
+      const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(team, FIRST))
 
       expect(textOf(await log(team, cost))).toContain('Everybody in checkout’s channel')
       expect(JSON.stringify(team.payloads())).not.toContain('zebra')
@@ -193,12 +197,13 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
   test.each(['unconfirmed', 'logged'])('a retro reads the thread of its %s outage', async (state) => {
     await using team = await openTeam(platform, { hasModel: true })
-    const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(FIRST))
-    team.model.says(picks({}))
+    const cost = await team.ask('team', COST, await firstOutage(team, 'team'), ...counts(team, FIRST))
+    team.model.reads(picks({}))
     if (state === 'logged') await team.press(cost, /^Log /)
     const retro = await team.write('team', at('05-04 10:00'), "Retro for yesterday's checkout outage")
     setClock('05-04 10:30')
     await team.tick()
+    team.model.reads(finds({ about: 'o1' }))
     await team.ask('team', 'write the postmortem', retro, ...DRAFT)
 
     expect(team.model.requests.at(-1)?.join().includes(CAUSE)).toBe(true)
@@ -217,9 +222,12 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test('the Log… form is acknowledged within 3 seconds while the model is still reading', async () => {
     await using team = await openTeam(platform, { hasModel: true })
     const thread = await firstOutage(team, 'team')
-    const [form] = await team.press(await team.ask('team', COST, thread, ...counts('2027-05-03 14:03-14:31')), 'Log…')
+    const [form] = await team.press(
+      await team.ask('team', COST, thread, ...counts(team, '2027-05-03 14:03-14:31')),
+      'Log…',
+    )
     const { promise, resolve } = Promise.withResolvers<void>()
-    team.model.says((turns) => promise.then(() => picks({ cause: CAUSE })(turns)))
+    team.model.reads((turns) => promise.then(() => picks({ cause: CAUSE })(turns)))
     const before = team.payloads().length
     const filled = team.fill(form, { phases: FIRST })
     const acknowledgement = platform === 'Slack' ? { response_action: 'update' } : { type: expect.toBeOneOf([5, 6]) }

@@ -7,6 +7,7 @@ import { commands } from '../../src/commands.ts'
 import type { ModelConfig } from '../../src/llm/config.ts'
 import { openModel } from '../../src/llm/model.ts'
 import { calls, serveModel, wrote } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 import { remembering } from '../support/world.ts'
 import type { Seen } from './contract.ts'
 import { PLATFORMS } from './team.ts'
@@ -17,7 +18,7 @@ const config = { ...(readEnvironment(model.env).model as ModelConfig), workspace
 const withModel = await openModel({ config, commands, store: remembering().store })
 
 const YESTERDAY = Temporal.Now.zonedDateTimeISO('UTC').subtract({ days: 1 })
-const COUNT = calls(`slo outage phases="${YESTERDAY.toPlainDate()} 14:05-14:41 33%"`)
+const FOUND = finds({ outages: [`${YESTERDAY.toPlainDate()} 14:05-14:41 33%`] })
 const textOf = (seen: readonly Seen[]): string => seen.map(({ text }) => text).join('\n')
 const labelsOf = (seen: Seen | undefined): string[] => seen?.buttons.map(({ label }) => label) ?? []
 const withButton = (seen: readonly Seen[], label: string) => seen.find((each) => labelsOf(each).includes(label))
@@ -30,28 +31,25 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Log with its lines, and 
     TALK.map(({ time, text }) => ['colleague', text, { at: YESTERDAY.withPlainTime(time).epochMilliseconds }]),
   )
 
+  model.reads(FOUND)
   model.says(calls('slo catch-up'), wrote('A push broke charges.'))
   expect(textOf(await team.say('tldr pls'))).toMatch(
     /^A push broke charges\.[\s#-]+A language model wrote this answer\.$/,
   )
 
-  model.says(calls('slo measure what=cost'), COUNT, wrote('It took 28% of the budget.\n\n31.3 minutes are left.'))
+  model.says(calls('slo measure what=cost'), wrote('It took 28% of the budget.\n\n31.3 minutes are left.'))
   const [cost] = await team.say('what did that cost us?')
   const [log = '', change] = labelsOf(cost)
   expect(cost?.text).toMatch(/^It took 28% of the budget\.\s+31\.3 minutes are left\.[\s#-]+A language model wrote/)
   expect([log, change]).toEqual([expect.stringMatching(/^Log .*14:05–14:41, 33%$/), 'Change'])
   expect(JSON.stringify(await team.press(cost, 'Change'))).toContain('14:05-14:41 UTC 33%')
 
-  const blank = { time: '', owner: '', due: '', ticket: '', done: false }
-  model.says(([, request = '']) => {
-    const number = Number(/^\[(\d+)\].*timeout/m.exec(request)?.[1])
-    const lines = [{ ...blank, item: number, kind: 'cause', part: 'A push cut the timeout for the bank' }]
-    return JSON.stringify({ lines, phases: [], fields: [] })
-  })
+  model.reads(finds({ lines: [{ kind: 'cause', text: 'A push cut the timeout for the bank', from: 'timeout' }] }))
   const logged = await team.press(cost, log)
   expect(textOf(logged)).toMatch(/Logged #1.*36 minutes.*33%.*A push cut the timeout for the bank/s)
   expect(logged.flatMap(labelsOf)).toContain('Undo')
-  for (const label of [log, 'Keep all', 'Choose']) expect(withButton(team.screen(), label)).toBeUndefined()
+  const later = team.screen().filter(({ text }) => !text.startsWith('A push broke'))
+  for (const label of [log, 'Keep all', 'Choose']) expect(withButton(later, label)).toBeUndefined()
 
   model.says(calls('slo write for=postmortem'), wrote('# Card declines\n\nThat used 11.9 minutes.'))
   const draft = await team.say('write the postmortem')

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { calls, wrote } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 import { at, labelsOf, openTeam, setClock, type Team, textOf } from './calendar.ts'
 import type { Channel } from './channels.ts'
 
@@ -53,7 +54,8 @@ describe.each(Object.entries(CASES))('with %s', (name, prepare) => {
       const [channel, thread] = await prepare(team)
       expect(await team.gate()).toBe(200)
 
-      // This model counts nothing, so the gate can't rely on it.
+      // This model only finds the outage in a thread that it gets whole.
+      if (name === 'two messages') team.model.reads(finds({ outages: ['19:40-21:30'] }))
       const answer = await team.ask(channel, question, thread, calls(call), wrote('I see no problem.'))
       expect(textOf(answer)).not.toMatch(/^Yes/)
       expect(await team.gate()).toBe(409)

@@ -143,10 +143,10 @@ describe.each([
     const thread = await open(await opened())
     await using team = thread.team
     thread.screenshot()
-    model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+    model.reads()
 
     expect(await catchUp(team)).not.toContain('Message Content')
-    expect(model.requests.at(-1)?.at(-1)).toContain("a picture that you can't see")
+    expect(model.readings.at(-1)?.at(-1)).toContain("a picture that you can't see")
   })
 })
 

@@ -3,6 +3,7 @@
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Recent, ThreadMessage } from '../../src/declarations/history.ts'
+import { MOST_RECENT } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { estimateLinesTokens } from '../../src/llm/size.ts'
 import { serveDrafts } from '../review/prose/drafting.ts'
@@ -403,18 +404,20 @@ describe('the limits', () => {
   })
 
   test.each([
-    [8192, bot],
-    [32_000, roomy],
-  ])('a thread of 5,000 messages fits a context of %i, with its first message and its latest', async (context, own) => {
-    const thread = Array.from({ length: 5000 }, (_, at) =>
-      said(`message ${at} on the pool and its 17 connections`, 5000 - at),
+    [8192, 3, bot],
+    [32_000, 15, roomy],
+  ])('the longest thread fits a context of %i, with its first message and its latest', async (context, times, own) => {
+    const thread = Array.from({ length: MOST_RECENT }, (_, at) =>
+      said(`message ${at} ${'on the pool and its 17 connections '.repeat(times)}`, MOST_RECENT - at),
     )
     const chat = await openReview(overhearing(thread), own)
+    model.reads()
     model.says(ASK, calls('slo incidents; slo show'), calls('library search query=pool'), wrote('It had 812.'))
     const { text } = await chat.say('what happened?')
 
-    for (const turns of model.requests) expect(estimateLinesTokens(turns)).toBeLessThan(context - 1500)
-    expect(sent(1)).toMatch(/message 0 on.*\n\(Older messages are left out here\.\)[\s\S]*message 4999 on/)
+    for (const turns of [...model.requests, ...model.readings])
+      expect(estimateLinesTokens(turns)).toBeLessThan(context - 1500)
+    expect(sent(1)).toMatch(/message 0 on.*\n\(Older messages are left out here\.\)[\s\S]*message 299 on/)
     expect(text).toContain('It only saw a part of this thread.')
   })
 

@@ -6,6 +6,7 @@ import { checkAnswers, checkModel } from '../../src/cli/model-doctor.ts'
 import { readEnvironment } from '../../src/cli/open.ts'
 import type { ModelConfig } from '../../src/llm/config.ts'
 import { calls, serveModel, wrote } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 
 const model = await serveModel()
 afterAll(model.close)
@@ -20,25 +21,31 @@ async function printed(...flags: string[]): Promise<string> {
 }
 
 /** Replies with what a case `means`. */
-function rightReply([, request = '', ...later]: readonly string[]): string {
+function rightReply([, request = '']: readonly string[]): string {
   const isAbout = (say: string): boolean =>
     new RegExp(`Message(?: from @1)?:\\s${RegExp.escape(say)}$`, 'm').test(request)
-  const [means = '', ...rest] =
+  const [means = '', passage = ''] =
     cases
       .flatMap((each) => [each, ...each.thread])
       .find(({ say }) => isAbout(say))
       ?.means.split(' => ') ?? []
-  const passage = rest.at(-1)
-  if (request.includes('THE NEW MESSAGE')) return rest[1] && !later[0] ? calls(rest[0] ?? '') : wrote(passage ?? '')
+  if (request.includes('THE NEW MESSAGE')) return wrote(passage)
   return calls(means)
+}
+
+/** Finds the `outage` of the case whose talk it gets. */
+function rightReading(turns: readonly string[]): string {
+  const { outage } = cases.find(({ overheard: [first] }) => first && turns[1]?.includes(first.text)) ?? {}
+  return finds({ outages: outage ? [outage] : [] })(turns)
 }
 
 test('a model that is right gets every case right, without a repair', async () => {
   model.says(rightReply)
+  model.reads(rightReading)
   const size = cases.length
   const text = await printed('--misses')
 
-  const repairs = model.requests.flatMap((turns) => turns.slice(3)).filter((turn) => !turn.startsWith('> slo outage'))
+  const repairs = [...model.requests, ...model.readings].flatMap((turns) => turns.slice(3))
 
   expect(repairs).toEqual([])
   expect(text).toMatch(new RegExp(`^${size} cases.*\nWith the model +${size} \\(100%\\)`))

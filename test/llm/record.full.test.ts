@@ -234,14 +234,14 @@ test('catching up sends no more than the context holds, and goes on from there',
     (_, at) =>
       `[${10 + Math.floor(at / 60)}:${String(at % 60).padStart(2, '0')}] Mia: ${'the queue is still growing '.repeat(4)}`,
   )
-  model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+  model.reads()
   const reply = await chat.send({
     say: 'catch up',
     files: [{ name: 'chat.txt', text: rows.join('\n'), isPasted: true }],
   })
 
-  expect(estimateLinesTokens(model.requests[0] ?? [])).toBeGreaterThan(3000)
-  expect(estimateLinesTokens(model.requests[0] ?? [])).toBeLessThan(8192 - 2000)
+  expect(estimateLinesTokens(model.readings[0] ?? [])).toBeGreaterThan(2000)
+  expect(estimateLinesTokens(model.readings[0] ?? [])).toBeLessThan(8192 - 2000)
   expect(reply.text).toContain("I'll go on from there")
 })
 

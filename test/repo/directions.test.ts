@@ -61,6 +61,7 @@ const REVIEW_PARTS = [
   'prose',
   'history',
   'channel',
+  'talk',
   'heard',
   'typed.ts',
   'aliases',

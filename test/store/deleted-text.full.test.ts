@@ -6,6 +6,7 @@ import { mention } from '../../src/format/mentions.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { expectFaults } from '../support/faults.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { finds } from '../support/readings.ts'
 import { direct, ENGINES, rowsIn } from '../support/stores.ts'
 import { remembering } from '../support/world.ts'
 
@@ -28,8 +29,7 @@ Date: 3 November
 
 The ${MARKER} queue jammed after a deploy.`
 const ANSWER = `It was the ${MARKER} queue.`
-const CAUSE = { item: 8, kind: 'cause', part: '', time: '', owner: '', due: '', ticket: '', done: false }
-const READING = JSON.stringify({ lines: [CAUSE], phases: [], fields: [] })
+const READING = finds({ lines: [{ kind: 'cause', from: 'jammed' }] })
 const inThread = (id: string) => ({ conversation: { id } })
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
@@ -61,7 +61,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       /** Leaves the document's words wherever a conversation can. Returns the buttons that would bring them back. */
       async spread(text = `---\nseverity: SEV2\n---\n${POSTMORTEM}`) {
         const receipt = await upload(text)
-        model.says(READING)
+        model.reads(READING)
         const read = await chat.press(receipt.tokenOf('Read with the model'), inThread('read'))
         model.says(wrote(ANSWER, { entries: ['D1'] }))
         const shared = await chat.send({ call: { command: 'slo', form: 'ask', raw: { question: 'why the queue?' } } })
@@ -150,8 +150,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each(['an answer', 'Read with the model'])('a Remove during %s wins', async (during) => {
     const { chat, upload, remove, tablesWith } = await openTeam()
     const receipt = await upload()
-    const reply = during === 'an answer' ? wrote(ANSWER, { entries: ['D1'] }) : READING
-    model.says(...(during === 'an answer' ? [calls('slo ask search=queue')] : []), () => remove().then(() => reply))
+    model.says(calls('slo ask search=queue'), () => remove().then(() => wrote(ANSWER, { entries: ['D1'] })))
+    model.reads((turns) => remove().then(() => READING(turns)))
     const { text } = await (during === 'an answer'
       ? chat.say('why did the queue jam?')
       : chat.press(receipt.tokenOf(during)))

@@ -37,14 +37,19 @@ export type Script = Said | ((turns: readonly string[]) => Said | Promise<Said>)
 export async function serveModel() {
   /** Each with the shared instructions first. Those of a task start its first turn. */
   const requests: string[][] = []
+  /** The same for the readings of talk, which have a script of their own. */
+  const readings: string[][] = []
   let script: Script[] = []
+  let readingScript: Script[] = []
   let promptTokens: number | undefined
   let retryAfter = '0'
   const server = createServer(async (request, response) => {
     const { messages } = (await json(request)) as { messages: { content: string }[] }
     const turns = messages.map(({ content }) => content)
-    requests.push(turns)
-    const next = (script.length > 1 ? script.shift() : script[0]) ?? 500
+    const isReading = turns[0]?.startsWith("You keep a software team's record")
+    const [log, own, otherwise] = isReading ? [readings, readingScript, '{}'] : [requests, script, 500]
+    log.push(turns)
+    const next = (own.length > 1 ? own.shift() : own[0]) ?? otherwise
     const content = typeof next === 'function' ? await next(turns) : next
     const status =
       typeof content === 'number' ? content : typeof content === 'object' && 'status' in content ? content.status : 200
@@ -62,11 +67,17 @@ export async function serveModel() {
   return {
     env: { ...env, NINES_MODEL_TIMEOUT: '100' },
     requests,
+    readings,
     /** Its next replies. The last one is repeated. */
     says(...replies: Script[]): void {
       script = replies
       retryAfter = '0'
       requests.length = 0
+    },
+    /** Its next readings of talk. The last one is repeated, and without any it finds nothing. */
+    reads(...replies: Script[]): void {
+      readingScript = replies
+      readings.length = 0
     },
     asksToWait(seconds: number): void {
       retryAfter = String(seconds)

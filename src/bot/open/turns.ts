@@ -117,10 +117,12 @@ export async function loadTurn(input: Input, asker: Asker, core: Core, model?: M
   const thread = await loadThread(lookups, asker)
   const { recent } = asker
   // A retro's history includes the thread of the outage that it looks back on.
-  const isRetro = core.readsChannels && recent && thread.looksBackOn
-  const reader = isRetro
-    ? withHistoryCached({ ...asker, recent: async () => withOutageThread(await recent(), asker, thread) })
-    : asker
+  const lookingBackOn =
+    core.readsChannels &&
+    recent &&
+    ((retro: Thread) =>
+      withHistoryCached({ ...asker, recent: async () => withOutageThread(await recent(), asker, retro) }))
+  const reader = !lookingBackOn ? asker : thread.looksBackOn ? lookingBackOn(thread) : { ...asker, lookingBackOn }
   return createTurn(input, reader, thread, core, { lookups })
 }
 

@@ -8,7 +8,6 @@ import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import { asksAboutIncident } from '../../english/overheard/question.ts'
 import { saysYes } from '../../english/yes-or-no/question.ts'
-import { writerOf } from '../../replies/model-words.ts'
 import type { Request } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
 
@@ -58,16 +57,22 @@ function withNewFigure(request: CallRequest, { thread: { subject }, commands }: 
 const overhearingOf = ({ commands }: Context): Overhearing | undefined =>
   commands.find((command) => command.overhearing)?.overhearing
 
-/** Defined if the request is for a language model's own words. */
-export async function leaveToModel(request: CallRequest, context: Context): Promise<HeardRequest | undefined> {
-  const hearing = context.model && !request.ask && (await overhearingOf(context)?.hearForModel(request.call, context))
-  return hearing ? { request: { ...request, call: hearing.meant(request.call) ?? request.call }, hearing } : undefined
-}
-
-/** A model that may write reads the thread when it words the answer. The call's own reply only stands in if that fails. */
-function withoutWriter({ call, message }: CallRequest, context: Context): Context {
-  const isStandIn = message && writerOf(context) && !findSubcommand(context.commands, call)?.changes
-  return isStandIn ? { ...context, model: undefined } : context
+/** Defined if the request is for a language model's own words, or if that has read the thread for it. */
+export async function leaveToModel(
+  request: CallRequest,
+  isPressed: boolean,
+  context: Context,
+): Promise<HeardRequest | undefined> {
+  const { call, ask } = request
+  // A question back may only be there because whoever chose the call hasn't seen the thread.
+  const mayHear = context.model && !(ask && hasTrait(context.commands, call, 'asksModel'))
+  const hearing = mayHear && (await overhearingOf(context)?.hearForModel(call, isPressed, context))
+  if (!hearing) return undefined
+  const meant = hearing.meant(call)
+  if (!meant || findSubcommand(context.commands, meant)?.waits)
+    return { request: { ...request, call: meant ?? call }, hearing }
+  const { next, carried, ask: _, ...rest } = request
+  return { request: { ...rest, call: meant }, hearing, isFromTalk: true }
 }
 
 const mayHaveTalk = ({ asker, overhears }: Context): boolean =>
@@ -100,11 +105,10 @@ function readingsToTry(
 export async function readOverheard(
   request: CallRequest,
   isPressed: boolean,
-  given: Context,
+  context: Context,
   read?: (context: Context) => Promise<Request>,
 ): Promise<HeardRequest> {
   const { call, message, isAnswer } = request
-  const context = withoutWriter(request, given)
   const overhearing = overhearingOf(context)
   if (!overhearing || !mayHaveTalk(context)) return { request }
   const mayReread = read && message && !isAnswer

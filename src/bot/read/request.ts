@@ -72,11 +72,12 @@ async function withOverheard(
 ): Promise<HeardRequest> {
   const { input, context, lookups } = turn
   if (lookups.failure || isTyped(request, turn) || request.act === 'edit' || request.act === 'share') return { request }
-  const forModel = await leaveToModel(asMeantInWords(request, context), context)
+  const isPressed = 'press' in input || 'fill' in input
+  const forModel = await leaveToModel(asMeantInWords(request, context), isPressed, context)
   const hasProposals = contextIfConfirmed !== context
   if (forModel || hasProposals) return forModel ?? { request }
   const reread = mayReread && !request.translation ? (each: Context) => readInContext(turn, each) : undefined
-  return readOverheard(request, 'press' in input || 'fill' in input, context, reread)
+  return readOverheard(request, isPressed, context, reread)
 }
 
 /**

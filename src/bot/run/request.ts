@@ -36,6 +36,15 @@ export type Reading = {
 
 /** Makes one call, unless something has to be asked first. Anything that is thrown becomes a reply. */
 export async function runRequest(reading: Reading, turn: Turn): Promise<TurnResult> {
+  const known = 'hearing' in reading && reading.hearing?.known
+  if (!known) return runReading(reading, turn)
+  const context = { ...turn.context, thread: { ...turn.context.thread, ...known } }
+  const contextIfConfirmed = reading.contextIfConfirmed === turn.context ? context : reading.contextIfConfirmed
+  const answered = await runReading({ ...reading, contextIfConfirmed }, { ...turn, context })
+  return { ...answered, changes: { ...known, ...answered.changes } }
+}
+
+async function runReading(reading: Reading, turn: Turn): Promise<TurnResult> {
   const { context } = turn
   const { contextIfConfirmed } = reading
   let changes: Thread = {}

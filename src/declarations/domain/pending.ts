@@ -5,38 +5,13 @@ import type { Incident } from '../../store/slos.ts'
 import type { Call, Raw } from '../call.ts'
 import type { Outage } from '../outage.ts'
 import type { Subject } from '../thread.ts'
-import type { Review } from './review.ts'
-
-/** The thread's review as it's stored, and with the outage that a lookup has counted. */
-export interface Counted {
-  readonly record: Review
-  readonly review: Review
-  /** The two differ. */
-  readonly hasNews: boolean
-  /** The lookup has put a stored outage on an SLO or a target, which `record` has already. */
-  readonly isMoved: boolean
-  /** What each lookup gave, as far as it has a day or a time. */
-  readonly counts: readonly Count[]
-}
-
-/** What a language model has had counted on one SLO. */
-export interface Count {
-  readonly slo: SloRow | undefined
-  /** The model has named that SLO, so it isn't just the only one in sight. */
-  readonly isNamed?: boolean
-  /** It's no relapse of an earlier count. */
-  readonly isApart?: boolean
-  readonly incidents: readonly Incident[]
-  /** The start and the share of a further phase whose end nobody knows. */
-  readonly openStart?: Ms | undefined
-  readonly openPercent?: number | undefined
-  /** It takes the place of all that this thread has counted, and not only of the phases that it overlaps. */
-  readonly replacesAll?: boolean
-}
 
 /** Anything that may have spent budget and isn't logged, such as an unconfirmed outage, a correction or a relapse. */
 export interface PendingImpact
-  extends Pick<Listing, 'seenAt' | 'besides' | 'during' | 'replaces' | 'open' | 'isPartial'> {
+  extends Pick<
+    Listing,
+    'seenAt' | 'besides' | 'during' | 'replaces' | 'open' | 'isPartial' | 'of' | 'isUpdate' | 'holdsOld' | 'number'
+  > {
   readonly kind: PendingKind
   /** Without one, it may be on any. */
   readonly slo?: SloRow | undefined
@@ -77,6 +52,14 @@ export interface Listing {
   readonly reported?: readonly Outage[] | undefined
   /** The starts of the incidents that those figures would replace. */
   readonly replaces?: readonly Ms[] | undefined
+  /** A language model has read these figures for an outage that people have set. The likely figure counts them. */
+  readonly isUpdate?: true | undefined
+  /** A reading has lowered a cost by values that no member has typed. The worst case keeps the old one, which is this unless it's an update. */
+  readonly holdsOld?: true | undefined
+  /** It only holds while an incident has the figures with this `figuresKey`, and takes the place of that one. */
+  readonly of?: string | undefined
+  /** The number of that incident, if it's logged. */
+  readonly number?: number | undefined
   /** It changes a known outage, or adds a part whose times nobody has given. */
   readonly open?: 'correction' | 'part' | undefined
   /** A row for several things, which may be on several SLOs, has what differs between them here. */

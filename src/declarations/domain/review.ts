@@ -74,7 +74,7 @@ export interface Service {
 export type ServiceFacts = Facts & { readonly service: string }
 
 /** What people have said of an outage so far. */
-export interface Facts extends Spell {
+export interface Facts extends Spell, Pick<Incident, 'read'> {
   /** When the first time was told. Without a day, the outage is the latest that fits before then. */
   readonly toldAt: Ms
   /** When the outage first had both its ends, unless it was followed live. It was over by then. */

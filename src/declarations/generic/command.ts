@@ -169,6 +169,8 @@ export interface Proposals<C> {
 export interface Hearing<C> {
   /** The context whose review has what was heard. A message is read against it. */
   readonly context: C
+  /** What the thread has learned by being read, such as its review. The call runs with that, and the thread keeps it. */
+  readonly known?: Thread
   /** It has no outage, and the channel may have one. So it only gets a message that nothing else understands. */
   readonly isLastResort?: boolean
   /** The call to make for this one, if the thread decides what becomes of it. */
@@ -201,8 +203,8 @@ export interface Overhearing<C> {
   hear(context: C, isInsisted: boolean, named?: string): Promise<Hearing<C> | undefined>
   /** Defined if the thread is the retro of one of the channel's incidents. */
   findRetro(question: string, context: C): Promise<Retro | undefined>
-  /** Defined if the call has a language model answer or draft in a team's thread, which it then reads by itself. */
-  hearForModel(call: Call, context: C): Promise<Hearing<C> | undefined>
+  /** Defined if a language model answers or drafts, or has read the thread for this call. */
+  hearForModel(call: Call, isPressed: boolean, context: C): Promise<Hearing<C> | undefined>
 }
 
 /** What a write would do. The guard for writes decides from it whether to ask first. */

@@ -29,8 +29,6 @@ export interface ModelRequest<T> {
   readonly limits?: { readonly timeoutMs: number; readonly outputTokens: number }
   /** Takes the place of its timeout, for requests that share their time. */
   readonly signal?: AbortSignal
-  /** Something else can stand in for it, so a reply that doesn't fit its schema doesn't stop the input's other requests. */
-  readonly isOptional?: boolean
 }
 
 /** Something for the model to write from all that it may see: the review, the thread, the budgets and the other incidents. */

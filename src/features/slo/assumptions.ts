@@ -19,6 +19,9 @@ export const isShareOpen = (incident: Incident): boolean =>
   !incident.failed &&
   splitIntoPhases(incident).some(({ share }) => share === '1/1')
 
+/** "about " if a language model has given it a value that people's messages don't have. */
+export const roughText = ({ read }: Pick<Incident, 'read'>): string => (read?.rough[0] ? 'about ' : '')
+
 /** The status if each open share were this many percent. */
 export function atShare(status: SloStatus, percent: number): SloStatus {
   const set = <T extends { readonly share: string }>(phase: T): T =>

@@ -9,7 +9,7 @@ import { div, ratio, sign, toNumber } from '../../math/rational.ts'
 import { DETAILS, type Detail, detailsOf, type Ms, type SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
-import { isShareOpen } from './assumptions.ts'
+import { isShareOpen, roughText } from './assumptions.ts'
 import { dayText, isoText, timeText } from './incident-time.ts'
 import {
   budgetBalance,
@@ -148,8 +148,8 @@ export function incidentWords(
     failed ? failedEventsText(failed) : '',
     planned ? 'planned' : '',
   ].filter(Boolean)
-  if (endsAt === null) return { length: `down since ${start}${inPhases}`, start: '', details }
-  return { length: `${lengthText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
+  if (endsAt === null) return { length: `down since ${roughText(incident)}${start}${inPhases}`, start: '', details }
+  return { length: `${roughText(incident)}${lengthText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
 }
 
 /** Describes an incident, as in "47 minutes, yesterday 14:02, 30% of users". */

@@ -6,6 +6,7 @@
 import { type Call, partsOf, sloCall, withoutWording } from '../../declarations/call.ts'
 import { findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
+import { keptMessages } from '../../declarations/kept-messages.ts'
 import { answersTo, isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
@@ -20,15 +21,14 @@ import {
 } from '../../features/review/reading.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import { promiseText } from '../../features/slo/set.ts'
-import { mention, mentionsIn } from '../../format/mentions.ts'
+import { mention } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
-import { within } from '../../runtime/timeout.ts'
+import { peopleLines } from '../../replies/people-lines.ts'
 import { printOutages } from '../../values/outage/print.ts'
-import { findExactly } from '../../values/review/quoting.ts'
 import { placeOf, readableBy } from '../../values/slo-names.ts'
 import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
 import { toLocalTimesText } from '../../values/unpinned.ts'
-import { forAllReaders, keptMessages } from '../conversation.ts'
+import { forAllReaders } from '../conversation.ts'
 import { incidentText, lineName, linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { findFreeWords } from './guards.ts'
@@ -40,7 +40,6 @@ const MOST = { note: 60, call: 200, slos: 8, incidents: 5 }
 /** Tokens for the parts that could crowd out the review's lines. */
 const ROOM = { head: 500, question: 400, others: 200, messages: 1000 }
 const RECENT_MS = 120 * DAY_MS
-const NAMES_TIMEOUT_MS = 1000
 /** The open actions of other incidents get this share of the room, up to `most` tokens. */
 const ACTIONS_ROOM = { share: 0.15, most: 600 }
 const OTHER_ACTIONS = 'Open actions of other incidents. To change one, give "slo line" its name and incident too:'
@@ -108,22 +107,6 @@ function questionLines(question: OpenQuestion | undefined, clock: Clock): string
   if (question.kind === 'confirm') return [`${asked} for a yes to`, shown(question.call)]
   if (question.kind === 'value') return [`${asked} for the "${question.option}" of`, shown(question.call)]
   return [`${asked} to choose from`, ...question.choices.map(({ label, call }) => `${label || '-'}: ${shown(call)}`)]
-}
-
-/**
- * Tells the model which numbered person a typed name may mean, as in "Give Travis's action to Mo". Only names that
- * somebody typed are sent.
- */
-export async function peopleLines(text: string, { asker }: Context): Promise<string[]> {
-  const others = mentionsIn(text).filter((id) => id !== asker.person)
-  const fetched = others.length > 0 ? asker.names?.(others) : undefined
-  const names = fetched && (await within(NAMES_TIMEOUT_MS, fetched).catch(() => undefined))
-  const typed = [[asker.person, asker.name] as const, ...(names ?? [])].flatMap(([id, name]) => {
-    const [first = ''] = name.split(/[\s._]+/)
-    const range = first.length > 1 ? findExactly(first, text.replace(/['’]s\b/g, '  ')) : undefined
-    return range ? `${mention(id)} may be "${text.slice(range.from, range.to)}"` : []
-  })
-  return typed.length > 0 ? [`People: ${typed.join(', ')}`] : []
 }
 
 /** Tells the model what it can't see or do here, since its choice of calls depends on that. */

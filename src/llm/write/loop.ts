@@ -150,10 +150,9 @@ async function research(dialogue: Dialogue, model: Model): Promise<Round | undef
     const each = taken / made.length
     const found: PrintedResult[] = []
     for (const call of made) {
-      const counted = [...results, ...found].findLast(({ reply }) => reply?.counted)?.reply?.counted
       if (task.isPublic) found.push({ call, text: 'There are no calls for this text.', facts: '' })
       else if (archive && isForArchive(call)) found.push(await archive.lookUp(call, each - CALL_TOKENS))
-      else found.push(await lookUp(call, { ...context, talk: fitted.talk, counted }, review.clock.zone))
+      else found.push(await lookUp(call, { ...context, talk: fitted.talk }, review.clock.zone))
     }
     results.push(...found)
     const isLast = round === MOST.rounds || (spare - taken) * RESULTS_OF_REST < LEAST_RESULTS

@@ -162,9 +162,9 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   }
 }
 
-/** The call behind Show the working. There's none if the thread's outage was counted, since no other call's figures have that. */
+/** The call behind Show the working. There's none after other figures for the thread's outage, which no call has. */
 export function workingCall(results: readonly PrintedResult[], { commands }: Context): Call | undefined {
-  if (results.some(({ reply }) => reply?.counted)) return undefined
+  if (results.some(({ call }) => call.form === 'outage')) return undefined
   const last = results.findLast(
     ({ call, reply }) =>
       reply?.blocks.some(({ kind }) => kind === 'formula') && !findSubcommand(commands, call)?.changes,

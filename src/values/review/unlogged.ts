@@ -148,5 +148,6 @@ export const unloggedWrites = (
       ...row,
       outages: JSON.stringify(outages),
       at: now.epochMilliseconds,
+      changedAt: now.epochMilliseconds,
       readAt: storedRevision,
     }))

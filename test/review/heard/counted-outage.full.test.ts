@@ -1,18 +1,21 @@
-// What `slo outage` counts and its button keeps is what the thread says, whatever a language model leaves out or makes up.
+// What `slo outage` counts and the Log button keeps is what the thread says, whatever a language model leaves out or makes up.
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/declarations/call.ts'
 import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import { type FoundOutage, finds } from '../../support/readings.ts'
 import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, said, when } from './thread.ts'
 
 const model = await serveModel()
 afterAll(model.close)
 
-const COUNT = 'phases="14:05-14:41 33%"'
+const PHASES = '14:05-14:41 33%'
+const COUNT = `phases="${PHASES}"`
 const result = () => model.requests[2]?.at(-1) ?? ''
 
 async function open(lines = OUTAGE, ...commands: string[]) {
+  model.reads()
   const env = { ...model.env, NINES_MODEL_CONTEXT: '32000' }
   const chat = await openThread(lines, (await openModelBot(env, {}, { ...remembering(), overhears: true })).bot)
   for (const typed of commands) await chat.say(`/slo ${typed}`, ELSEWHERE)
@@ -21,13 +24,18 @@ async function open(lines = OUTAGE, ...commands: string[]) {
     return chat.say('what did that cost us?')
   }
   const count = (values = COUNT) => ask('slo ask', calls(`slo outage ${values}`), wrote('Words.'))
+  /** The talk is read again if it has changed, and then the model finds this outage. */
+  function read(outage: FoundOutage | string = PHASES) {
+    model.reads(finds({ outages: [outage] }))
+    return ask('slo measure what=cost', wrote('Words.'))
+  }
   function pressFirst({ labels, tokenOf }: Awaited<ReturnType<typeof count>>) {
-    model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+    model.reads()
     return chat.press(tokenOf(labels[0] ?? ''))
   }
-  const keep = async (values = COUNT) => pressFirst(await count(values))
+  const keep = async (outage?: FoundOutage | string) => pressFirst(await read(outage))
   const tell = (more: string) => chat.thread.messages.push(...said(more))
-  return { ...chat, ask, count, pressFirst, keep, tell }
+  return { ...chat, ask, count, read, pressFirst, keep, tell }
 }
 
 describe('a time without a day', () => {
@@ -41,9 +49,9 @@ describe('a time without a day', () => {
   })
 
   test('is on the day of the zone that it names', async () => {
-    const { labels } = await (await open('00:55 Raj down 23:05 to 23:41 UTC')).count('phases="100% 23:05-23:41 UTC"')
+    await (await open('00:55 Raj down 23:05 to 23:41 UTC')).count('phases="100% 23:05-23:41 UTC"')
 
-    expect(labels[0]).toBe('Log 00:05–00:41, 100%')
+    expect(result()).toMatch(/Counted:.*00:05.*00:41/)
   })
 })
 
@@ -96,7 +104,7 @@ describe("a target that isn't saved", () => {
 
   test('is on the button, and a corrected window counts', async () => {
     const chat = await open(TOLD, 'set billing 99')
-    const reply = await chat.count(`${COUNT} target=99.95 window=7d`)
+    const reply = await chat.read({ phases: PHASES, slo: 'search', target: '99.95', window: '7d' })
     expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% (99.95% over 7d)')
 
     await chat.pressFirst(reply)
@@ -108,15 +116,20 @@ describe("a target that isn't saved", () => {
 
 describe('with several SLOs', () => {
   test('the button names the one that was counted, whose own target needs no backing', async () => {
-    const { labels } = await (await open(OUTAGE, 'set search 99.5')).count(`${COUNT} name=search target=99.5`)
+    const { labels } = await (await open(OUTAGE, 'set search 99.5')).read({
+      phases: PHASES,
+      slo: 'search',
+      target: '99.5',
+    })
 
     expect(labels[0]).toBe('Log 14:05–14:41, 33% on search')
   })
 
   test('an outage that was kept without one can be put on one', async () => {
     const chat = await open(OUTAGE, 'set search 99.5')
-    await chat.keep()
-    const reply = await chat.count(`${COUNT} name=search`)
+    await chat.keep({ phases: PHASES, slo: '?' })
+    chat.tell('15:00 Ana that was search')
+    const reply = await chat.read({ phases: PHASES, slo: 'search' })
     expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% on search')
 
     expect((await chat.pressFirst(reply)).text).toContain('Logged #1 on search')
@@ -125,7 +138,7 @@ describe('with several SLOs', () => {
 
   test("a second service's logged outage isn't said to have cost nothing", async () => {
     const chat = await open(OUTAGE, 'set search 99.5', 'log search 14:05-14:41')
-    await chat.keep(`${COUNT} name=checkout`)
+    await chat.keep()
     await chat.count(`${COUNT} name=search`)
 
     expect(result()).toContain('#1 on search already has that time')
@@ -148,17 +161,17 @@ describe('the cost', () => {
     const chat = await open()
     await chat.keep()
     chat.tell('15:25 Raj down again from 15:05 until now')
-    const reply = await chat.count('phases="15:05-15:25"')
+    const reply = await chat.read(`${PHASES}; 15:05-15:25`)
     await chat.pressFirst(reply)
     const fields = { spentSeconds: 1912.8, upperBound: true }
 
     expect(reply.labels[0]).toBe('Update…')
-    expect([reply.answer, (await chat.count('phases="15:05-15:25"')).answer]).toMatchObject([fields, fields])
+    expect([reply.answer, (await chat.read(`${PHASES}; 15:05-15:25`)).answer]).toMatchObject([fields, fields])
   })
 
   test('of a running outage whose end is unknown is the most that it can be', async () => {
     const chat = await open()
-    await chat.keep('phases="since 14:05 33%"')
+    await chat.keep('14:05-running 33%')
     await chat.count('phases="14:05-? 33%"')
 
     expect(result()).toContain('as if it were still down')
@@ -177,28 +190,35 @@ describe('the cost', () => {
   })
 
   test('is read without the model if that counts it and then writes nothing', async () => {
-    const { text } = await (await open()).ask('slo ask', calls(`slo outage ${COUNT}`), wrote(''))
+    const chat = await open()
+    model.reads(finds({ outages: [PHASES] }))
+    const { text } = await chat.ask('slo ask', calls(`slo outage ${COUNT}`), wrote(''))
 
     expect(text).toContain('14:05')
   })
 })
 
 test.each(['managers', 'postmortem'])('an empty draft for %s comes from the thread without the model', async (name) => {
-  const { text } = await (await open()).ask(`slo write for=${name}`, wrote(''))
+  const chat = await open()
+  model.reads(finds({ outages: [PHASES] }))
+  const { text } = await chat.ask(`slo write for=${name}`, wrote(''))
 
   expect(text).toContain('14:05')
 })
 
+const PLANNED = { phases: '14:05-14:41 100%', state: 'planned' }
+
 describe('Keep', () => {
   test.each([
-    ['planned', '33%', 712.8, 'Update to 14:05–14:41, 33%'],
-    ['100%', 'planned', 0, 'Update to 14:05–14:41, 100%, planned'],
+    [PLANNED, PHASES, 712.8, 'Update to 14:05–14:41, 33%'],
+    ['14:05-14:41 100%', PLANNED, 0, 'Update to 14:05–14:41, 100%, planned'],
   ])(
-    'takes the same times for the same outage if only their being planned changes: %s, then %s',
+    'takes the same times for the same outage if only their being planned changes: %j, then %j',
     async (first, then, spent, label) => {
       const chat = await open()
-      await chat.keep(`phases="14:05-14:41 ${first}"`)
-      const reply = await chat.count(`phases="14:05-14:41 ${then}"`)
+      await chat.keep(first)
+      chat.tell('15:00 Ana I was wrong about the maintenance window')
+      const reply = await chat.read(then)
       await chat.pressFirst(reply)
 
       expect([reply.answer.spentSeconds, reply.labels[0]]).toEqual([spent, label])
@@ -209,7 +229,7 @@ describe('Keep', () => {
 
   test('stores planned work as planned', async () => {
     const chat = await open()
-    const reply = await chat.count('phases="14:05-14:41 planned"')
+    const reply = await chat.read(PLANNED)
     await chat.pressFirst(reply)
 
     expect(reply.labels[0]).toBe('Log 14:05–14:41, 100%, planned')
@@ -218,24 +238,33 @@ describe('Keep', () => {
 
   test("doesn't store an outage as running once the thread has long gone on", async () => {
     const chat = await open('14:09 Raj down since 14:05\n14:41 Raj back')
-    model.says(calls('slo ask'), calls('slo outage phases="since 14:05 100%"'), wrote('Words.'))
+    model.reads(finds({ outages: ['14:05-running 100%'] }))
+    model.says(calls('slo ask'), wrote('Words.'))
     const token = (await chat.askAt('14:10', 'so what about that?')).tokenOf('Log since 14:05, 100%')
 
     expect((await chat.pressAt('16:30', token)).text).toContain('Ask me again')
     expect((await chat.say('/slo deploy', { ...ELSEWHERE, ...when('16:31') })).answer.spentSeconds).toBe(0)
   })
 
-  test.each([[[]], [['log checkout 14:02-14:41']]])('is offered again once it is undone: %s', async (typed) => {
-    const chat = await open(OUTAGE, ...typed)
+  test('is offered again once it is undone', async () => {
+    const chat = await open()
     await chat.press((await chat.keep()).tokenOf('Undo'))
-    const { labels } = await chat.count()
 
-    expect(labels[0]).toMatch(/^(Log|Update to) 14:05–14:41, 33%/)
+    expect((await chat.read()).labels[0]).toBe('Log 14:05–14:41, 33%')
+  })
+
+  test('stays undone if it was an update', async () => {
+    const chat = await open()
+    await chat.say('/slo log checkout 14:02-14:41', { ...ELSEWHERE, ...when('14:42') })
+    await chat.press((await chat.keep()).tokenOf('Undo'))
+    const { answer, labels } = await chat.read()
+
+    expect([answer.spentSeconds, labels.join()]).toEqual([2340, expect.not.stringMatching(/Log|Update/)])
   })
 
   test('and then Change corrects the outage, and adds no second phase', async () => {
     const chat = await open()
-    const reply = await chat.count()
+    const reply = await chat.read()
     await chat.pressFirst(reply)
     await chat.change(reply, { phases: '13:05-13:41 33%' })
 

@@ -3,6 +3,7 @@
 import { afterAll, expect, test } from 'vitest'
 import type { Asker } from '../../../src/declarations/context.ts'
 import { calls, openModelBot, serveModel, wrote } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
 import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, said } from './thread.ts'
 
@@ -17,12 +18,13 @@ async function open() {
     OUTAGE,
     (await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, parts)).bot,
   )
-  function count(values: string, where: Partial<Asker> = {}) {
-    model.says(calls('slo ask'), calls(`slo outage ${values}`), wrote('That much.'))
+  function count(phases: string, where: Partial<Asker> = {}) {
+    model.reads(finds({ outages: [phases] }))
+    model.says(calls('slo ask'), wrote('That much.'))
     return chat.say('what did this cost?', where)
   }
   async function keep({ labels, tokenOf }: Awaited<ReturnType<typeof count>>, where: Partial<Asker> = {}) {
-    model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+    model.reads()
     await chat.press(tokenOf(labels[0] ?? ''), where)
   }
   const verdict = async () => (await chat.send({ command: '/slo deploy' }, ELSEWHERE)).text
@@ -31,11 +33,12 @@ async function open() {
 
 test("a retro's answer is written from the live thread's review", async () => {
   const chat = await open()
-  await chat.keep(await chat.count(`phases="${PHASES}"`))
+  await chat.keep(await chat.count(PHASES))
   const retro = {
     conversation: { id: 'retro' },
     recent: async () => ({ messages: said('16:00 Ana retro time, add your thoughts') }),
   }
+  model.reads(finds({ about: 'o1' }))
   model.says(calls('slo ask'), wrote('A timeout broke charges.'))
   const { text, row } = await chat.say('what happened?', retro)
 
@@ -48,10 +51,10 @@ test("a retro's answer is written from the live thread's review", async () => {
 
 test('a relapse that the model has counted stops a yes in other threads, and Update ends that doubt', async () => {
   const chat = await open()
-  await chat.keep(await chat.count(`phases="${PHASES}"`))
+  await chat.keep(await chat.count(PHASES))
   chat.thread.messages.push(...said('15:55 Raj everything was down again from 15:05 to 15:52'))
-  const relapse = await chat.count(`phases="${PHASES}; 15:05-15:52 100%"`)
-  expect(await chat.verdict()).toMatch(/^That depends.*47 minutes, today 15:05/s)
+  const relapse = await chat.count(`${PHASES}; 15:05-15:52 100%`)
+  expect(await chat.verdict()).toMatch(/^That depends.*by 16 minutes.*83 minutes in 2 phases/s)
 
   await chat.keep(relapse)
   expect(await chat.verdict()).toMatch(/^No, hold releases(?!.*unconfirmed outage)/s)
@@ -65,7 +68,7 @@ test("an incident's channel says that Log shares its lines, and counts without a
     place: 'C7',
     channelReader: { isTopLevel: true, describe, read: async () => ({ messages: said(OUTAGE) }) },
   }
-  const answer = await chat.count(`phases="${PHASES}" name=checkout`, inc)
+  const answer = await chat.count(PHASES, inc)
 
   expect(answer.labels[0]).toContain('and share with')
   expect(await chat.verdict()).toMatch(/unconfirmed outage from another channel.*36 minutes/s)
@@ -77,9 +80,9 @@ test("the receipt of Log names what an incident's channel has had counted", asyn
   const describe = async () => ({ name: 'inc-7', isPrivate: false })
   const read = async () => ({ messages: said('09:25 Ana checkout was down for everybody from 09:00 to 09:20') })
   const inc = { place: 'C7', channelReader: { isTopLevel: true, describe, read } }
-  await chat.count('phases="09:00-09:20 100%" name=checkout', inc)
-  const { labels, tokenOf } = await chat.count(`phases="${PHASES}"`)
-  model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+  await chat.count('09:00-09:20 100%', inc)
+  const { labels, tokenOf } = await chat.count(PHASES)
+  model.reads()
 
   expect((await chat.press(tokenOf(labels[0] ?? ''))).text).toMatch(
     /counts an unconfirmed outage from another channel.*20 min/s,

@@ -1,7 +1,8 @@
-// In a team's thread a language model words the whole answer. Nines counts the outage, and adds the button that keeps it.
+// In a team's thread a language model words the whole answer. Nines has it read the outage first, counts that, and adds the button that keeps it.
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import { type FoundOutage, finds } from '../../support/readings.ts'
 import { direct, freshSqlite } from '../../support/stores.ts'
 import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, PLANNING, said, when } from './thread.ts'
@@ -12,15 +13,12 @@ afterAll(model.close)
 const WORDS = 'A timeout broke charges.'
 const ALONE = `${WORDS}\n\nA language model wrote this answer.`
 const KEEP = 'Log 14:05–14:41, 33%'
-const COUNT = 'phases="14:05-14:41 33%"'
+const PHASES = '14:05-14:41 33%'
+const COUNT = `phases="${PHASES}"`
 const sent = () => model.requests.at(-1)?.slice(1).join('\n') ?? ''
-const line = (item: number, kind: string, part: string) => ({
-  ...{ item, kind, part },
-  ...{ time: '', owner: '', due: '', ticket: '', done: false },
-})
-const reading = (lines: object[] = [], phases: object[] = []) => JSON.stringify({ lines, phases, fields: [] })
 
 async function open(lines = OUTAGE, env = {}, stored = remembering()) {
+  model.reads()
   const parts = { ...stored, overhears: true }
   const { bot } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000', ...env }, {}, parts)
   const chat = await openThread(lines, bot)
@@ -28,13 +26,17 @@ async function open(lines = OUTAGE, env = {}, stored = remembering()) {
     model.says(calls(call), ...rounds)
     return chat.say('so what about that, then?')
   }
-  const count = (values: string) => ask('slo ask', calls(`slo outage ${values}`), wrote(WORDS))
-  async function keep(values = COUNT) {
-    const { labels, tokenOf } = await count(values)
-    model.says(reading())
+  const lookUp = (values: string) => ask('slo ask', calls(`slo outage ${values}`), wrote(WORDS))
+  function count(...outages: (FoundOutage | string)[]) {
+    model.reads(finds({ outages }))
+    return ask('slo measure what=cost', wrote(WORDS))
+  }
+  async function keep(outage: FoundOutage | string = PHASES) {
+    const { labels, tokenOf } = await count(outage)
+    model.reads()
     return chat.press(tokenOf(labels[0] ?? ''))
   }
-  return { ...chat, ask, count, keep, tell: (more: string) => chat.thread.messages.push(...said(more)) }
+  return { ...chat, ask, lookUp, count, keep, tell: (more: string) => chat.thread.messages.push(...said(more)) }
 }
 
 describe('the answer', () => {
@@ -50,11 +52,13 @@ describe('the answer', () => {
     'concept answer term=timeout',
     'budget left target=?',
     'nines no-live',
-  ])('stands alone after two requests, whichever call was chosen: %s', async (call) => {
-    const { text } = await (await open()).ask(call, wrote(WORDS))
+  ])('stands alone after three requests, whichever call was chosen: %s', async (call) => {
+    const chat = await open()
+    model.reads(finds({ outages: ['14:05-running 33%'] }))
+    const { text } = await chat.ask(call, wrote(WORDS))
 
     const verdict = /Hold the deploy: .*\n\n/
-    expect([text.replace(verdict, ''), model.requests.length]).toEqual([ALONE, 2])
+    expect([text.replace(verdict, ''), model.requests.length, model.readings.length]).toEqual([ALONE, 2, 1])
     expect(verdict.test(text)).toBe(call === 'slo deploy')
   })
 
@@ -68,23 +72,20 @@ describe('the answer', () => {
     },
   )
 
-  test("keeps the call's fields, with a doubt, but the model doesn't get a result that the talk may have overtaken", async () => {
+  test("keeps the call's fields, with a doubt until the outage is logged", async () => {
     const chat = await open()
+    model.reads(finds({ outages: [PHASES] }))
     const early = await chat.ask('slo measure what=length', wrote(WORDS))
-    expect(early.answer).toMatchObject({
-      seconds: 2160,
-      words: WORDS,
-      doubts: [{ slot: 'thread' }, { slot: 'thread' }],
-    })
-    expect(sent()).not.toContain('> slo measure')
+    expect(early.answer).toMatchObject({ seconds: 2160, words: WORDS, doubts: [{ slot: 'thread' }] })
 
     await chat.keep()
-    await chat.ask('slo measure what=length', wrote(WORDS))
+    expect((await chat.ask('slo measure what=length', wrote(WORDS))).answer.doubts ?? []).toEqual([])
     expect(sent()).toContain('> slo measure')
 
-    chat.tell('15:06 Raj down again')
-    await chat.ask('slo measure what=length', wrote(WORDS))
-    expect(sent()).not.toContain('> slo measure')
+    chat.tell('15:06 Raj down again from 15:00 to 15:05')
+    model.reads(finds({ outages: [`${PHASES}; 15:00-15:05 100%`] }))
+    expect((await chat.ask('slo measure what=length', wrote(WORDS))).answer.doubts).toMatchObject([{ slot: 'thread' }])
+    expect(sent()).toMatch(/41 minutes in all/)
   })
 
   test("about a term keeps the entry's fields", async () => {
@@ -108,31 +109,56 @@ describe('the answer', () => {
   })
 
   test.each([
-    ['slo measure what=cost', [500]],
-    ['slo ask', [400]],
-    ['slo ask', [calls(`slo outage ${COUNT}`), 'no JSON']],
-  ])('is the one without a model if that fails: %s', async (call, rounds) => {
+    ['slo measure what=cost', [500], 500],
+    ['slo ask', [wrote(WORDS)], 400],
+    ['slo ask', [wrote(WORDS)], 'no JSON'],
+  ])('is the one without a model if that fails: %s', async (call, rounds, reading) => {
     const chat = await open()
+    model.reads(reading)
     model.says(calls(call), ...rounds)
     const { answer, text } = await chat.say('what did that cost us?')
 
     expect([answer.spentSeconds, answer.words]).toEqual([720, undefined])
     expect(text).toContain('graphs say since 14:05')
   })
+
+  test.each([
+    ['slo measure what=cost', [500]],
+    ['slo ask', [400]],
+    ['slo ask', [calls(`slo outage ${COUNT}`), 'no JSON']],
+  ])('has the figures that were read if only the words fail: %s', async (call, rounds) => {
+    const chat = await open()
+    model.reads(finds({ outages: [PHASES] }))
+    model.says(calls(call), ...rounds)
+    const { answer, labels } = await chat.say('what did that cost us?')
+
+    expect([answer.spentSeconds, answer.words, labels[0]]).toEqual([712.8, undefined, KEEP])
+  })
 })
 
-describe('slo outage', () => {
-  test('takes one more request, counts the other incidents, and gives the fields and the button', async () => {
+describe('the outage', () => {
+  test('is counted with the other incidents, and gives the fields and the button', async () => {
     const chat = await open()
     await chat.say('/slo log checkout 2026-11-03 10:00-10:12 || /slo policy Only fixes', ELSEWHERE)
-    const { text, answer, labels } = await chat.count(COUNT)
+    const { text, answer, labels } = await chat.count(PHASES)
+    const looked = await chat.lookUp(COUNT)
     const result = model.requests[2]?.at(-1)
 
-    expect([text, labels, model.requests.length]).toEqual([ALONE, [KEEP, 'Change'], 3])
+    expect([text, labels]).toEqual([ALONE, [KEEP, 'Change', 'Show the working']])
+    expect(looked.answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
     expect(answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
     expect(result).toMatch(/19\.3 minutes left \(45%.*took 11\.9 minutes.*Your policy: Only fixes/s)
     expect(result).not.toMatch(/saved|logged/)
     expect((await chat.say('/slo checkout')).answer.spentSeconds).toBe(720)
+  })
+
+  test('gives its fields to any answer with a figure', async () => {
+    const chat = await open()
+    model.reads(finds({ outages: [PHASES] }))
+    const { answer } = await chat.ask('slo ask', wrote('It took 11.9 minutes.'))
+
+    expect(answer).toMatchObject({ spentSeconds: 712.8, without: { spentSeconds: 0 } })
+    expect((await chat.ask('slo ask', wrote(WORDS))).answer.type).toBe('quotes')
   })
 
   test('leaves a longer answer whole, with no verdict or button of a figure', async () => {
@@ -154,9 +180,12 @@ describe('slo outage', () => {
     ['14:05-14:41 100%', '14:09 Raj down since 13:05 UTC\n14:41 Raj back'],
     ['47m 100%', '14:09 Raj we were down for 47 minutes'],
   ])('takes %s from the thread', async (phases, lines) => {
-    const { labels } = await (await open(lines)).count(`phases="${phases}"`)
+    const chat = await open(lines)
+    await chat.lookUp(`phases="${phases}"`)
+    expect(model.requests[2]?.at(-1)).toContain('Counted:')
 
-    expect(labels, model.requests[2]?.at(-1)).toEqual([expect.stringMatching(/^Log \d/), 'Change'])
+    const { labels } = await (await open(lines)).count(phases.replace('47m', '-47m'))
+    expect(labels.slice(0, 2)).toEqual([expect.stringMatching(/^Log \d/), 'Change'])
   })
 
   test.each([
@@ -165,16 +194,21 @@ describe('slo outage', () => {
     ['phases="14:05-14:41 40%"', '40%'],
     ['phases="55m"', '55m'],
     [`${COUNT} target=99.5`, '99.5%'],
-  ])('counts nothing for %s, which nobody gave', async (values, invented) => {
-    const { answer, labels } = await (await open()).count(values)
+  ])('is not looked up for %s, which nobody gave', async (values, invented) => {
+    const { answer, labels } = await (await open()).lookUp(values)
 
     expect(model.requests[2]?.at(-1)).toContain(`nobody has given ${invented}`)
-    expect([answer.spentSeconds, labels]).toEqual([undefined, ['Log…']])
+    expect([answer.spentSeconds, labels]).toEqual([undefined, []])
   })
+
+  test.each(['11:17-14:41 33%', '14:05-14:55 33%', '14:05-14:41 40%', '-55m 100%'])(
+    'is only “about” %s, which nobody gave',
+    async (phases) => expect((await (await open()).count(phases)).labels[0]).toMatch(/^Log about /),
+  )
 
   test('takes any values for a what-if, which gives no button and leaves no trace', async () => {
     const chat = await open(PLANNING)
-    const { answer, labels } = await chat.count('phases="11:17-11:57 40%" what-if=yes')
+    const { answer, labels } = await chat.lookUp('phases="11:17-11:57 40%" what-if=yes')
 
     expect([answer.spentSeconds, answer.hypothetical, labels]).toEqual([960, true, []])
     expect((await chat.say('/slo deploy', ELSEWHERE)).text).toMatch(/^Yes/)
@@ -182,31 +216,32 @@ describe('slo outage', () => {
 
   test('lets other threads know of an outage that only the model has found', async () => {
     const chat = await open(PLANNING)
-    await chat.count('phases="10:00-10:04 100%"')
+    await chat.count('10:00-10:04 100%')
 
     expect((await chat.say('/slo deploy', ELSEWHERE)).text).toContain('unconfirmed outage (checkout, 4 minutes')
   })
 
   test.each([
-    ['since 14:05 33%', 'Log since 14:05, 33%', { spentSeconds: 3465 }],
+    ['14:05-running 33%', 'Log since 14:05, 33%', { spentSeconds: 3465 }],
     ['14:05-? 33%', 'Log…', { facts: { share: 0.33, missing: ['end'] } }],
     ['14:05-14:41', 'Log…', { spentSeconds: 2160, upperBound: true }],
     ['14:05-14:15 100%; 14:15-14:41 33%', 'Log 14:05–14:15, 100%; 14:15–14:41, 33%', { spentSeconds: 1114.8 }],
   ])('tells running, unknown and phases apart, also once they are kept: %s', async (phases, label, fields) => {
     const chat = await open()
-    const before = await chat.count(`phases="${phases}"`)
-    model.says(reading())
+    const before = await chat.count(phases)
+    model.reads()
     expect(before.labels[0]).toBe(label)
     await chat.press(before.tokenOf(label))
-    const after = await chat.count(`phases="${phases}"`)
+    const after = await chat.count(phases)
 
     expect([before.answer, after.answer]).toMatchObject([fields, fields])
     expect(after.labels.includes(label)).toBe(label === 'Log…')
   })
 
-  test("puts a time without a day on the thread's day", async () => {
+  test('has its day on the button if that is not today', async () => {
     const chat = await open()
-    model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(WORDS))
+    model.reads(finds({ outages: [PHASES], day: '2026-11-20' }))
+    model.says(calls('slo ask'), wrote(WORDS))
     const { labels } = await chat.say('so what about that?', { now: when('16:00').now.add({ hours: 72 }) })
 
     expect(labels[0]).toMatch(/^Log 20 Nov.*14:05–14:41, 33%$/)
@@ -214,8 +249,8 @@ describe('slo outage', () => {
 
   test('counts an outage that is logged once', async () => {
     const chat = await open()
-    await chat.say('/slo log checkout 14:02-14:41', ELSEWHERE)
-    const { answer, labels } = await chat.count(COUNT)
+    await chat.say('/slo log checkout 14:02-14:41', { ...ELSEWHERE, ...when('14:42') })
+    const { answer, labels } = await chat.count(PHASES)
 
     expect([answer.spentSeconds, labels[0]]).toEqual([712.8, 'Update to 14:05–14:41, 33%'])
     expect(await chat.spent('checkout')).toBe(39)
@@ -224,9 +259,8 @@ describe('slo outage', () => {
   test('adds up a second outage or service of the same answer', async () => {
     const chat = await open(`${OUTAGE}\n16:00 Raj and search was down 15:30-15:40`)
     await chat.say('/slo set search 99.9', ELSEWHERE)
-    const both = calls(`slo outage ${COUNT} name=checkout; slo outage phases="15:30-15:40 100%" name=search`)
-    const { labels, tokenOf } = await chat.ask('slo ask', both, wrote(WORDS))
-    model.says(reading())
+    const { labels, tokenOf } = await chat.count(PHASES, { phases: '15:30-15:40 100%', slo: 'search', with: 'o90' })
+    model.reads()
     await chat.press(tokenOf(labels[0] ?? ''))
 
     expect(labels).toEqual([`${KEEP} on checkout; 15:30–15:40, 100% on search`])
@@ -237,45 +271,47 @@ describe('slo outage', () => {
 describe('Keep', () => {
   test('logs the values that it showed and adds the lines, once', async () => {
     const chat = await open()
-    const token = (await chat.count(COUNT)).tokenOf(KEEP)
-    const other = [{ start: '2026-11-20 14:02', end: '2026-11-20 14:45', percent: 100, of: '' }]
+    const token = (await chat.count(PHASES)).tokenOf(KEEP)
     const lines = [
-      line(5, 'cause', 'A config push set the bank timeout to 300ms'),
-      line(6, 'fix', 'Reverted push 4711'),
+      { kind: 'cause', text: 'A config push set the bank timeout to 300ms', from: 'found it' },
+      { kind: 'fix', text: 'Reverted push 4711', from: 'reverted' },
     ]
-    model.says(reading(lines, other), reading(lines, other))
+    model.reads(finds({ outages: ['14:02-14:45 100%'], lines }))
     await Promise.all([chat.press(token), chat.press(token)])
     await chat.press(token)
     expect(await chat.record()).toMatchObject({ incidents: [{ id: 1, seconds: 2160, share: 0.33 }] })
-    expect((await chat.record()).lines).toMatchObject([{ text: lines[0]?.part }, { text: 'reverted' }])
-    expect((await chat.say('can we deploy?', ELSEWHERE)).answer.spentSeconds).toBe(712.8)
+    expect((await chat.record()).lines).toMatchObject([{ text: lines[0]?.text }, { text: 'reverted' }])
+    expect((await chat.say('/slo deploy', ELSEWHERE)).answer.spentSeconds).toBe(712.8)
   })
 
-  test('becomes Update after a relapse, which never drops the first phase', async () => {
+  test('becomes Update after a relapse', async () => {
     const chat = await open()
     await chat.keep()
     chat.tell('15:06 Raj down again since 15:05\n15:25 Raj and back')
-    const { answer, labels, tokenOf } = await chat.count('phases="15:05-15:25 100%"')
+    const { answer, labels, tokenOf } = await chat.count(`${PHASES}; 15:05-15:25 100%`)
     expect([answer.spentSeconds, labels[0]]).toEqual([1912.8, 'Update to 14:05–14:41, 33%; 15:05–15:25, 100%'])
     expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 712.8 } })
 
-    model.says(reading())
+    model.reads()
     await chat.press(tokenOf(labels[0] ?? ''))
     expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 3360 }], budget: { spentSeconds: 1912.8 } })
   })
 
   test('keeps a separate outage of the same day apart', async () => {
-    const chat = await open(`${OUTAGE}\n16:00 Raj something else: down 15:30-15:40`)
+    const chat = await open()
     await chat.keep()
-    await chat.keep('phases="15:30-15:40 100%" another=yes')
+    chat.tell('16:00 Raj something else: down 15:30-15:40')
+    await chat.keep({ id: 'o2', phases: '15:30-15:40 100%' })
 
-    expect((await chat.record()).incidents).toMatchObject([{ seconds: 2160 }, { seconds: 600 }])
+    expect((await chat.say('/slo incidents', ELSEWHERE)).text).toMatch(/^(?=.*#1.*36 min)(?=.*#2.*10 min)/s)
+    expect(await chat.spent('checkout')).toBeCloseTo(21.88)
   })
 
   test("asks before an old button undoes somebody's correction", async () => {
     const chat = await open()
-    const old = (await chat.count(COUNT)).tokenOf(KEEP)
-    await chat.keep('phases="14:05-14:36 33%"')
+    const old = (await chat.count(PHASES)).tokenOf(KEEP)
+    chat.tell('15:00 Ana it was over at 14:36')
+    await chat.keep('14:05-14:36 33%')
 
     expect((await chat.press(old)).answer.code).toBe('confirm')
     expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 1860 }] })
@@ -283,18 +319,17 @@ describe('Keep', () => {
 
   test('Change keeps other values, and refuses what it cannot read', async () => {
     const chat = await open()
-    const reply = await chat.count(COUNT)
+    const reply = await chat.count(PHASES)
 
     expect((await chat.change(reply, { phases: 'a while' })).answer.type).toBe('refusal')
     expect((await chat.change(reply, { phases: '14:03-14:41 50%' })).text).toContain('Logged #1')
     expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1140 } })
   })
 
-  test('without a lookup offers the outage and the lines at once', async () => {
+  test('in words offers the lines', async () => {
     const chat = await open()
-    await chat.ask('slo ask', wrote(WORDS))
-    const phases = [{ start: '2026-11-20 14:05', end: '2026-11-20 14:41', percent: 50, of: '' }]
-    model.says(reading([line(5, 'cause', '')], phases))
+    await chat.count('14:05-14:41 50%')
+    model.reads(finds({ lines: [{ kind: 'cause', from: 'found it' }] }))
     await chat.press((await chat.say('keep this review')).tokenOf('Keep all'))
 
     expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 1080 }, lines: [{ kind: 'cause' }] })
@@ -302,8 +337,8 @@ describe('Keep', () => {
 
   test("isn't offered to somebody who may not write, and doesn't work for them", async () => {
     const chat = await open()
-    const token = (await chat.count(COUNT)).tokenOf(KEEP)
-    model.says(calls('slo ask'), calls(`slo outage ${COUNT}`), wrote(WORDS))
+    const token = (await chat.count(PHASES)).tokenOf(KEEP)
+    model.says(calls('slo ask'), wrote(WORDS))
     const guest = { readOnly: 'You can only read here.' }
 
     expect((await chat.say('so what about that?', guest)).labels).toEqual([])
@@ -313,26 +348,28 @@ describe('Keep', () => {
 })
 
 describe('a draft', () => {
-  test('of the postmortem takes its cost from the lookup, and is only published once that is kept', async () => {
+  test('of the postmortem takes its cost from the reading, and is only published once that is kept', async () => {
     const chat = await open()
-    const draft = () =>
-      chat.ask('slo write for=postmortem', calls(`slo outage ${COUNT}`), wrote(`# Declines\n${WORDS}`))
-    const { answer, labels, text } = await draft()
+    model.reads(finds({ outages: [PHASES] }))
+    const draft = () => chat.ask('slo write for=postmortem', wrote(`# Declines\n${WORDS}`))
+    const { answer, labels, text, tokenOf } = await draft()
     expect([answer.costs, labels.slice(0, 2), model.requests.length]).toMatchObject([
       [{ spentSeconds: 712.8 }],
       [KEEP, 'Change'],
-      3,
+      2,
     ])
     expect(text).not.toMatch(/read this thread/)
     expect(labels).not.toContain('Publish')
 
-    await chat.keep()
+    model.reads()
+    await chat.press(tokenOf(KEEP))
     expect((await draft()).labels).toContain('Publish')
   })
 
   test('for outsiders stands alone with no end known, and can look nothing up', async () => {
     const chat = await open(OUTAGE.split('\n').slice(0, 3).join('\n'))
     await chat.say('/slo log checkout 2026-11-03 10:00-10:12 note=payroll || /slo policy Only fixes', ELSEWHERE)
+    model.reads(finds({ outages: ['14:05-? 33%'] }))
     const lookups = calls('slo outage phases="since 14:05"; slo incidents period=all; slo show')
     const { to, text, answer } = await chat.ask('slo write for=customers', lookups, wrote(WORDS))
 
@@ -341,7 +378,9 @@ describe('a draft', () => {
   })
 
   test('comes in the team’s own words if the model fails', async () => {
-    const { text, answer } = await (await open()).ask('slo write for=postmortem', 400)
+    const chat = await open()
+    model.reads(400)
+    const { text, answer } = await chat.ask('slo write for=postmortem', 400)
 
     expect([text, answer.type]).toEqual([expect.stringContaining('in your own words'), 'postmortem'])
   })
@@ -355,11 +394,10 @@ describe('what people wrote', () => {
     const all: string[] = []
     for (const script of [[calls('slo ask'), wrote(WORDS)], [500]]) {
       model.says(...script)
-      const { labels } = await chat.say('why does password=rose9921meadow not work?')
-      all.push(model.requests.join())
-      model.says(reading([line(9, 'note', '')]))
-      if (labels.includes('Log…')) await chat.say('keep this review')
-      all.push(model.requests.join())
+      model.reads(finds({ outages: [PHASES], lines: [{ kind: 'note', from: 'I used' }] }))
+      const { labels, tokenOf } = await chat.say('why does password=rose9921meadow not work?')
+      if (labels.includes(KEEP)) await chat.press(tokenOf(KEEP))
+      all.push(model.requests.join(), model.readings.join())
     }
 
     for (const { name } of await direct(config, "select name from sqlite_master where type = 'table'"))
@@ -385,12 +423,10 @@ describe('what people wrote', () => {
 
 test('a model that may not write still reads the phases, and Nines words the answer', async () => {
   const chat = await open(OUTAGE, { NINES_MODEL_WRITING: '0' })
-  const phases = [
-    { start: '2026-11-20 14:05', end: '2026-11-20 14:15', percent: 100, of: '' },
-    { start: '2026-11-20 14:15', end: '2026-11-20 14:41', percent: 50, of: '' },
-  ]
-  const { answer } = await chat.ask('slo measure what=cost', reading([line(5, 'cause', 'Zanzibar push')], phases))
-  await chat.say('keep this review')
+  const lines = [{ kind: 'cause', text: 'Zanzibar push', from: 'found it' }]
+  model.reads(finds({ outages: ['14:05-14:15 100%; 14:15-14:41 50%'], lines }))
+  const { answer, labels, tokenOf } = await chat.ask('slo measure what=cost')
+  await chat.press(tokenOf(labels[0] ?? ''))
 
   expect([answer.spentSeconds, answer.words]).toEqual([23 * 60, undefined])
   expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 23 * 60 }, lines: [{ text: /^found it/ }] })

@@ -8,6 +8,7 @@ import { MOST_MESSAGES, readPages } from '../../../src/declarations/history.ts'
 import { readTranscript } from '../../../src/values/transcript.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 import { openModelBot, serveModel } from '../../support/model.ts'
+import { type FoundLine, type FoundOutage, finds } from '../../support/readings.ts'
 import { direct, freshSqlite } from '../../support/stores.ts'
 import { openBot, remembering } from '../../support/world.ts'
 
@@ -78,52 +79,38 @@ test('without a model it proposes alerts, labels and times, stores only what is 
   await parts.close()
 })
 
-/** A model's reading. Each line has only what differs from the usual. */
-const reading = (
-  lines: readonly object[],
-  phases: readonly object[] = [],
-  fields: Record<string, string> = {},
-): string =>
-  JSON.stringify({
-    lines: lines.map((line) => ({ part: '', time: '', owner: '', due: '', ticket: '', done: false, ...line })),
-    phases: phases.map((phase) => ({ percent: 100, of: '', ...phase })),
-    fields: Object.entries(fields).map(([name, value]) => ({ name, value })),
-  })
+const reading = (lines: FoundLine[], ...outages: (FoundOutage | string)[]) => finds({ lines, outages })
 
 const { bot: reader } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' })
 
 test('with a model, one preview has the times, phases, owners and days, and nothing counts before the press', async () => {
   const chat = openChat({}, reader)
   const transcript = `${TRANSCRIPT}\n[15:10] Mia: it was sev 1. only half failed after 14:30\n[15:12] Tom: it wasn't dns, btw. ill move the tooling, give me til dec 11`
-  model.says(
+  model.reads(
     reading(
       [
-        { item: 1, kind: 'timeline' },
-        { item: 6, kind: 'timeline' },
-        { item: 7, kind: 'timeline' },
-        { item: 7, kind: 'cause' },
-        { item: 9, kind: 'action', owner: '@3', due: '2026-11-23' },
-        { item: 10, kind: 'action', owner: 'Priya', ticket: 'OPS-1' },
-        { item: 12, kind: 'ruled-out', part: 'dns' },
-        { item: 12, kind: 'action', part: 'ill move the tooling', owner: '@2', due: '2026-12-11' },
-        { item: 99, kind: 'fix' },
+        { kind: 'timeline', from: '14:03 app' },
+        { kind: 'timeline', from: 'recovered' },
+        { kind: 'timeline', from: 'two primaries', text: 'two primaries took writes' },
+        { kind: 'cause', from: 'two primaries', text: 'two primaries took writes' },
+        { kind: 'action', from: 'fencing', text: 'I will add fencing by Monday', owner: '@3', due: '2026-11-23' },
+        { kind: 'action', from: 'okapi', text: 'tidy the okapi runbook', owner: 'Priya', ticket: 'OPS-1' },
+        { kind: 'ruled-out', from: 'tooling', text: 'dns' },
+        { kind: 'action', from: 'tooling', text: 'ill move the tooling', owner: '@2', due: '2026-12-11' },
+        { kind: 'fix', from: 'no such message' },
       ],
-      [
-        { start: '2026-11-20 14:02', end: '2026-11-20 14:30' },
-        { start: '2026-11-20 14:30', end: '2026-11-20 14:49', percent: 50 },
-      ],
-      { detected: '2026-11-20 14:04', severity: 'sev 1', lead: 'Priya' },
+      { phases: '14:02-14:30 100%; 14:30-14:49 50%', detected: '2026-11-20 14:03', severity: 'sev 1', lead: 'Priya' },
     ),
   )
   const own = await chat.send({ say: 'catch up', files: [{ name: 'chat.txt', text: transcript }] })
   const offer = await chat.press(own.tokenOf('Read with the model'))
-  expect(model.requests.join()).toContain('[4] 2026-11-20 14:09 @3: lol')
-  expect(model.requests[0]?.[1]).not.toMatch(/Tom|Jun|Mia/)
+  expect(model.readings.join()).toContain('[4] Fri 2026-11-20 14:09 @3: lol')
+  expect(model.readings[0]?.[1]).not.toMatch(/Tom|Jun|Mia/)
   expect(offer.text).toMatchInlineSnapshot(`
     "I read 10 messages. Keep these 10 changes? Times are in Europe/Berlin.
 
     1. Down: 47 minutes in 2 phases, today 14:02, 100%, then 50% affected. That's 14:02–14:30 at 100% and 14:30–14:49 at 50%.
-    2. Detected at 14:04, 2 minutes after the start. (worked out by the model, so check it)
+    2. Detected at 14:03, 1 minute after the start.
     3. Severity: SEV1.
     4. 14:03 “[FIRING:1] HighErrorRate” Grafana, 14:03
     5. 14:49 “checkout recovered” Mia, 14:50
@@ -138,7 +125,7 @@ test('with a model, one preview has the times, phases, owners and days, and noth
   const kept = await chat.press(offer.tokenOf('Keep all'))
   const { incidents, lines } = (await chat.say('/slo review')).answer
   expect(incidents).toMatchObject([
-    { seconds: 2820, severity: 'SEV1', detected: '2026-11-20T13:04:00Z', phases: [{ share: 1 }, { share: 0.5 }] },
+    { seconds: 2820, severity: 'SEV1', detected: '2026-11-20T13:03:00Z', phases: [{ share: 1 }, { share: 0.5 }] },
   ])
   expect(lines).toHaveLength(7)
   expect(lines).toContainEqual(
@@ -147,25 +134,21 @@ test('with a model, one preview has the times, phases, owners and days, and noth
 
   await chat.press(kept.tokenOf('Undo'))
   expect((await chat.say('/slo review')).answer).toMatchObject({ incidents: [], lines: [] })
-  model.says(500)
+  model.reads(500)
   expect((await chat.say(`^catch up\n${TRANSCRIPT}`)).answer.by).toBe('rules')
 })
 
 test.each([
-  [
-    'overlap',
-    [
-      { start: '2026-11-20 14:02', end: '2026-11-20 14:49' },
-      { start: '2026-11-20 14:13', end: '2026-11-20 14:50' },
-    ],
-  ],
-  ['lie in the future', [{ start: '2026-11-20 14:02', end: '2026-11-21 14:49' }]],
-  ['have no real day', [{ start: '2026-02-30 14:02', end: '' }]],
-  ['have no real share', [{ start: '2026-11-20 14:02', end: '', percent: 250 }]],
+  ['overlap', '14:02-14:49 100%; 14:13-14:50 100%'],
+  ['lie in the future', '2026-11-21 14:02-14:49 100%'],
+  ['have no real day', '2026-02-30 14:02-running 100%'],
+  ['have no real share', '14:02-running 250%'],
 ])("a model's phases aren't offered if they %s", async (_, phases) => {
-  model.says(reading([{ item: 7, kind: 'cause' }], phases))
+  const lines = [{ kind: 'cause', from: 'two primaries' }]
+  model.reads(reading(lines, phases), reading(lines))
   const { answer } = await openChat({}, reader).say(`catch up\n${TRANSCRIPT}`)
   expect(answer).toMatchObject({ by: 'model', changes: [], proposals: [{ kind: 'cause' }] })
+  expect(model.readings).toHaveLength(2)
 })
 
 test.each([
@@ -179,17 +162,23 @@ test.each([
   ],
 ])("a model's owner and ticket have to stand whole in the thread: %j", async (given, kept) => {
   const chat = openChat({}, reader)
-  model.says(reading([{ item: 1, kind: 'action', ...given }]))
+  model.reads(reading([{ kind: 'action', ...given }]))
   const offer = await chat.say("catch up\n2026-11-20 UTC\n[14:02] Mia: retry what failed, that's Zoë's (OPS-12)")
   const [line] = (await chat.press(offer.tokenOf('Keep all'))).answer.lines as Record<string, unknown>[]
 
   expect({ owner: line?.owner ?? null, ticket: line?.ticket ?? null }).toEqual(kept)
 })
 
+test("a time of detection that no message has isn't offered", async () => {
+  model.reads(reading([], { phases: '14:02-14:49 100%', detected: '2026-11-20 14:04' }))
+
+  expect((await openChat({}, reader).say(`catch up\n${TRANSCRIPT}`)).text).toMatch(/^(?!.*Detected).*47 minutes/s)
+})
+
 test('what the model leaves out of a postmortem is named in its preview', async () => {
   const chat = openChat({}, reader)
   const text = `# Pool\n\nDate: 2026-11-19\nImpact: 20% of requests failed\n\n## Timeline (UTC)\n\n- 10:00 errors start\n- 10:40 recovered\n- 12:00 errors are back\n- 12:10 recovered`
-  model.says(reading([], [{ start: '2026-11-19 10:00 UTC', end: '2026-11-19 10:40 UTC' }]))
+  model.reads(reading([], '2026-11-19 10:00-10:40 100%'))
   const imported = await chat.send({ say: 'here is the postmortem', files: [{ name: 'pm.md', text }] })
 
   expect((await chat.press(imported.tokenOf('Read with the model'))).text).toMatch(
@@ -217,30 +206,27 @@ The okapi pool ran dry.
 ## Actions
 
 - Raise the pool's limit. Lin has agreed to have that done before 4 December.`
-  model.says(
+  model.reads(
     reading(
       [
-        { item: 5, kind: 'timeline', time: '2026-11-19 10:40 UTC' },
-        { item: 8, kind: 'cause' },
-        { item: 10, kind: 'action', part: "Raise the pool's limit", owner: 'Lin', due: '2026-12-04' },
+        { from: 'a restart', kind: 'timeline', time: '2026-11-19 10:40 UTC' },
+        { from: 'okapi', kind: 'cause' },
+        { from: 'Raise', kind: 'action', text: "Raise the pool's limit", owner: 'Lin', due: '2026-12-04' },
       ],
-      [
-        { start: '2026-11-19 10:00 UTC', end: '2026-11-19 10:40 UTC' },
-        { start: '2026-11-19 10:40 UTC', end: '2026-11-19 11:00 UTC', percent: 20, of: 'requests' },
-      ],
+      '2026-11-19 10:00-10:40 100%; 2026-11-19 10:40-11:00 20%',
     ),
   )
   const imported = await chat.send({ say: 'here is the postmortem', files: [{ name: 'pm.md', text }] })
-  expect(model.requests).toEqual([])
+  expect(model.readings).toEqual([])
   const token = imported.tokenOf('Read with the model')
   expect((await chat.press(token, { place: 'C2' })).answer.code).toBe('unread-file')
-  expect(model.requests).toEqual([])
+  expect(model.readings).toEqual([])
 
   const offer = await chat.press(token)
   expect(offer.text).toMatchInlineSnapshot(`
     "The model read the file. Keep these 2 changes? Times are in UTC.
 
-    1. Down: 1 hour in 2 phases, yesterday 10:00 UTC, 100%, then 20% of requests. That's 10:00–10:40 at 100% and 10:40–11:00 at 20% of requests.
+    1. Down: 1 hour in 2 phases, yesterday 10:00 UTC, 100%, then 20% affected. That's 10:00–10:40 at 100% and 10:40–11:00 at 20%.
     2. Action (Lin, due Fri 4 Dec) “Raise the pool's limit”"
   `)
   await chat.press(offer.tokenOf('Keep all'))
@@ -255,12 +241,12 @@ test.each<Input>([{ say: 'catch up' }, { command: '/slo catch-up' }])(
   'an attached transcript goes to the model only after a press: %j',
   async (input) => {
     const chat = openChat({}, reader)
-    model.says(401, reading([{ item: 4, kind: 'note' }]))
+    model.reads(401, reading([{ from: 'lol', kind: 'note' }]))
     const own = await chat.send({ ...input, files: [{ name: 'chat.txt', text: TRANSCRIPT }] })
     const token = own.tokenOf('Read with the model')
     expect([own.answer.by, proposed(own).at(-1)]).toEqual(['rules', 'action: tidy the okapi runbook (Jun)'])
     expect((await chat.press(token, { place: 'C2' })).answer.code).toBe('unread-file')
-    expect(model.requests).toEqual([])
+    expect(model.readings).toEqual([])
 
     await chat.press(own.tokenOf('Keep all'))
     expect((await chat.press(token)).text).toContain("I couldn't get an answer from the language model")
@@ -274,12 +260,12 @@ test('an attached transcript waits for the model without its secrets, and keeps 
   const config = await freshSqlite()
   const { bot } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' }, {}, remembering({ store: config }))
   const chat = openChat({}, bot)
-  model.says(reading([]))
+  model.reads(reading([]))
   const token = (await chat.send({ say: 'catch up', files })).tokenOf('Read with the model')
   const held = JSON.stringify(await direct(config, 'select * from uploads'))
   await chat.press(token)
 
-  for (const text of [held, model.requests.join()]) {
+  for (const text of [held, model.readings.join()]) {
     expect(text).toContain('wombat')
     expect(text).not.toContain('Xk29fjq8')
   }
@@ -288,16 +274,16 @@ test('an attached transcript waits for the model without its secrets, and keeps 
 test('the model goes on in a long attached transcript where it stopped', async () => {
   const chat = openChat({}, reader)
   const lines = Array.from(
-    { length: 90 },
+    { length: 60 },
     (_, at) => `[${10 + Math.floor(at / 45)}:${10 + (at % 45)}] Mia: no${at} ${'hm '.repeat(280)}`,
   )
   const files = [{ name: 'chat.txt', text: `2026-11-20 UTC\n${lines.join('\n')}` }]
   const read = async () => chat.press((await chat.send({ say: 'catch up', files })).tokenOf('Read with the model'))
-  model.says(reading([]))
+  model.reads(reading([]))
 
   expect((await read()).text).toContain('Send it again and press Read with the model')
   expect((await read()).text).not.toContain('again')
-  expect(model.requests.map((turns) => ['no0 ', 'no89 '].map((word) => turns.join().includes(word)))).toEqual([
+  expect(model.readings.map((turns) => ['no0 ', 'no59 '].map((word) => turns.join().includes(word)))).toEqual([
     [true, false],
     [false, true],
   ])

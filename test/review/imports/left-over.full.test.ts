@@ -163,9 +163,9 @@ test('the question about a pasted postmortem offers the model, which gets nothin
   const chat = openChat({}, (await openModelBot(model.env)).bot)
   const reply = await chat.say(document('Duration: 2 hours'))
 
-  expect(model.requests).toEqual([])
+  expect([...model.requests, ...model.readings]).toEqual([])
   await chat.press(reply.tokenOf('Read with the model'))
-  expect(model.requests.join()).toContain('Duration: 2 hours')
+  expect(model.readings.join()).toContain('Duration: 2 hours')
   model.close()
 })
 

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Asker } from '../../../src/declarations/context.ts'
 import { calls, wrote } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
 import { HOUR, ITS_PHASES, model, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
 
 const TOLD = 'checkout was down from 14:00 to 15:00 for everybody'
@@ -23,7 +24,7 @@ async function report(team: Team, how: string, place?: string, more?: Partial<As
   const thread = team.thread(how === 'told' ? '' : HOUR, place, more)
   if (how === 'told') await thread.plain.say(place === 'ops' || !place ? '/slo tell when="14:00-15:00 100%"' : TOLD)
   const voice = how === 'counted' ? thread : thread.plain
-  return { ...voice, answer: await voice.count() }
+  return { ...voice, answer: await voice.count({ phases: ITS_PHASES, slo: 'checkout' }) }
 }
 
 describe.each(['counted', 'told'])('an outage that was %s', (how) => {
@@ -202,7 +203,7 @@ test("a private thread's line on a shared review stays private", async () => {
 
 test('#inc-checkout counts if the model names the service', async () => {
   const team = await openTeam()
-  await team.thread(HOUR, 'inc-checkout').count(`${ITS_PHASES} name=checkout`)
+  await team.thread(HOUR, 'inc-checkout').count({ phases: ITS_PHASES, slo: 'checkout' })
   expect((await team.aside('/slo deploy')).text).toContain('by 17 minutes')
 })
 
@@ -211,6 +212,7 @@ test("Monday's retro reads the thread of an unconfirmed outage", async () => {
   await report(team, 'counted')
   await team.wait(TO_MONDAY_AT_NINE)
   const retro = team.thread('16:00 Ana retro for the checkout outage, add your thoughts')
+  model.reads(finds({ about: 'o1' }))
   await retro.say('what happened?', calls('slo ask'), wrote('A timeout.'))
   expect(model.requests.at(-1)?.join().includes('okapi')).toBe(true)
   expect(await team.dump()).not.toMatch(/okapi|zebra/)
@@ -221,10 +223,11 @@ test.each([...PRIVATE, ['another channel', 'ops', {}] as const])(
   async (_, place, more) => {
     const team = await openTeam({ isOpen: true })
     await report(team, 'counted')
+    model.reads(finds({ about: 'o1' }))
     await team
       .thread('16:00 Ana retro for the checkout outage', place, more)
       .say('what happened?', calls('slo ask'), wrote('No idea.'))
-    expect(model.requests.join().includes('okapi')).toBe(false)
+    expect([...model.readings, ...model.requests].join().includes('okapi')).toBe(false)
   },
 )
 

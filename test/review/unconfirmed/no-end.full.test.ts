@@ -1,18 +1,15 @@
 // The form of an outage without an end has its share, and asks for the end if it's sent as it is.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../../support/model.ts'
-import { HOUR, openTeam, TO_MONDAY_AT_NINE } from './team.ts'
+import { HOUR, ITS_PHASES, openTeam, TO_MONDAY_AT_NINE } from './team.ts'
 
 const RUNNING = '16:04 Ana checkout is down since 16:00, 60% of requests are failing'
 
-describe.each(['counted', 'guessed'])('Log… for an outage that was %s', (how) => {
+describe('Log…', () => {
   async function submit() {
     const team = await openTeam()
     const thread = team.thread(RUNNING)
-    const answer = await (how === 'counted'
-      ? thread.count('phases="16:00-? 60%"')
-      : thread.say('where are we?', calls('slo ask'), wrote('Nobody has a fix.')))
+    const answer = await thread.count('16:00-? 60%')
     const asked = await thread.fill(answer, 'Log…')
     expect([asked.text, await team.logged()]).toEqual([expect.stringContaining('When did it end?'), 0])
     return { team, thread, asked }
@@ -32,12 +29,12 @@ describe.each(['counted', 'guessed'])('Log… for an outage that was %s', (how) 
   })
 })
 
-test.each(['since 16:00 60%', '16:00-? 60%', 'told'])("the reminder's form has the share: %s", async (phases) => {
+test.each(['16:00-running 60%', '16:00-? 60%', 'told'])("the reminder's form has the share: %s", async (phases) => {
   const team = await openTeam()
   const thread = team.thread(phases === 'told' ? '' : RUNNING)
   await (phases === 'told'
     ? thread.plain.say('the checkout outage started at 16:00, 60% of requests failed')
-    : thread.count(`phases="${phases}"`))
+    : thread.count(phases))
   await team.wait(TO_MONDAY_AT_NINE)
   const { form } = await thread.press(team.reminders()[0] ?? expect.unreachable(), 'Log…')
   expect(form?.fields[0]?.value).toMatch(/16:00.*-\? 60%$/)
@@ -48,7 +45,7 @@ describe('a form that is sent with its question mark logs nothing, and opens by 
 
   test('twice over', async () => {
     const thread = (await openTeam()).thread(RUNNING)
-    const answer = await thread.count('phases="16:00-? 60%"')
+    const answer = await thread.count('16:00-? 60%')
     expect((await thread.fill(answer, 'Log…')).text).toMatch(NO_END)
     expect((await thread.fill(answer, 'Log…')).text).toMatch(NO_END)
   })
@@ -58,7 +55,7 @@ describe('a form that is sent with its question mark logs nothing, and opens by 
     const thread = team.thread(HOUR)
     await thread.log(await thread.count())
     thread.add(RUNNING)
-    const { text } = await thread.fill(await thread.count('phases="16:00-? 60%"'), 'Log…')
+    const { text } = await thread.fill(await thread.count(`${ITS_PHASES}; 16:00-? 60%`), 'Log…')
     expect([text, await team.logged()]).toEqual([expect.stringMatching(NO_END), 60])
   })
 

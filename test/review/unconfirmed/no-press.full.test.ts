@@ -2,11 +2,14 @@
 
 import { describe, expect, test } from 'vitest'
 import { calls, wrote } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { firstLine, HOUR, ITS_PHASES, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
+import { when } from '../heard/thread.ts'
+import { firstLine, HOUR, ITS_PHASES, model, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
 
 const SHORT = '14:12 Ana checkout was down for everybody from 14:00 to 14:10'
-const SHORT_PHASES = 'phases="14:00-14:10 100%"'
+const SLIDES = '15:00 Ana just for the slides: 60 minutes, say 14:00 to 15:00, 100%, like github'
+const SHORT_PHASES = '14:00-14:10 100%'
 
 async function dismiss(team: Team) {
   const thread = team.thread()
@@ -137,7 +140,7 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
       expect(await team.gate()).toBe('enough')
       const words = `${times.startsWith('14') ? 'actually checkout was down' : 'checkout was down again'} from ${times} for everybody`
       thread.add(`16:40 Raj ${words}`)
-      await (how === 'told' ? thread.say(words) : thread.count(`phases="${times} 100%"`))
+      await (how === 'told' ? thread.say(words) : thread.count(`${times.replace(' to ', '-')} 100%`))
       expect(await team.gate()).toBe('unconfirmed')
     },
   )
@@ -150,14 +153,22 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
   })
 })
 
-test.each([`${ITS_PHASES} what-if=yes`, 'phases=60m', `${ITS_PHASES} name=github`])(
-  '%s leaves nothing',
+test.each([`phases="${ITS_PHASES}" what-if=yes`, `phases="${ITS_PHASES}"`, 'phases=60m'])(
+  'a lookup of %s leaves nothing',
   async (values) => {
     const team = await openTeam()
-    await team.thread('15:00 Ana just for the slides: 60 minutes, say 14:00 to 15:00, 100%, like github').count(values)
+    await team
+      .thread(SLIDES)
+      .say('what did this cost?', calls('slo ask'), calls(`slo outage ${values}`), wrote('That much.'))
     expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
   },
 )
+
+test("another company's outage leaves nothing", async () => {
+  const team = await openTeam()
+  await team.thread(SLIDES).count({ phases: ITS_PHASES, slo: 'github' })
+  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+})
 
 test('a guess has no size and gets no reminder', async () => {
   const team = await openTeam({ hasModel: false })
@@ -167,9 +178,9 @@ test('a guess has no size and gets no reminder', async () => {
   expect(team.posts).toEqual([])
 })
 
-test.each(['since 14:00 100%', '14:00-?'])('“%s” only affects the windows that hold it', async (phases) => {
+test.each(['14:00-running 100%', '14:00-?'])('“%s” only affects the windows that hold it', async (phases) => {
   const team = await openTeam()
-  await team.thread('14:02 Ana checkout is down for everybody since 14:00').count(`phases="${phases}"`)
+  await team.thread('14:02 Ana checkout is down for everybody since 14:00').count(phases)
   await team.wait(TO_MONDAY_AT_NINE)
   expect([await team.gate(), reminderOf(team).labels[0]]).toEqual(['unconfirmed', 'Log…'])
   await team.wait(40 * 24)
@@ -186,12 +197,21 @@ test('a guess has no size, so whatever somebody logs of its time settles it', as
   expect([before, await team.gate()]).toEqual(['unconfirmed', 'enough'])
 })
 
+test("an outage without an end isn't taken for another of that day", async () => {
+  const team = await openTeam()
+  await team.aside('/slo log checkout 09:00-09:05')
+  await team.thread('16:04 Ana checkout went down at 16:00').count('16:00-?')
+  expect(await team.gate()).toBe('unconfirmed')
+  await team.aside('/slo log checkout 16:00-16:05')
+  expect(await team.gate()).toBe('enough')
+})
+
 test('an outage and its relapse get one reminder', async () => {
   const team = await openTeam()
   const thread = team.thread(HOUR)
   await thread.count()
   thread.add('15:40 Raj down again for everybody from 15:20 to 15:30')
-  await thread.count('phases="15:20-15:30 100%"')
+  await thread.count(`${ITS_PHASES}; 15:20-15:30 100%`)
   await team.wait(TO_MONDAY_AT_NINE)
   expect(team.reminders()).toHaveLength(1)
 })
@@ -209,12 +229,25 @@ describe('the verdict', () => {
     }
 
     test.each([
-      ['counts nothing', [calls('slo deploy'), wrote('Yes, go ahead.')]],
-      ['fails', [500]],
-    ])('“down again” holds a deploy, though the model %s', async (_, script) => {
+      [
+        'says yes',
+        finds({ outages: [`${SHORT_PHASES}; 14:13-running`] }),
+        [calls('slo deploy'), wrote('Yes, go ahead.')],
+      ],
+      ['fails to read it', 500, [calls('slo deploy'), wrote('Yes, go ahead.')]],
+      ['fails', 500, [500]],
+    ])('“down again” holds a deploy, though the model %s', async (_, reading, script) => {
       const { team, thread } = await open()
       thread.add('14:13 Raj checkout is down again')
+      model.reads(reading)
       expect.soft((await thread.say('can we deploy?', ...script)).text).toMatch(/Hold the deploy|depends|^No|Did it/)
+      expect(await team.gate()).toBe('unconfirmed')
+    })
+
+    test('a relapse whose end nobody has told holds a deploy', async () => {
+      const { team, thread } = await open()
+      thread.add('16:04 Raj checkout went down again at 16:00')
+      await thread.count(`${SHORT_PHASES}; 16:00-?`)
       expect(await team.gate()).toBe('unconfirmed')
     })
 
@@ -222,6 +255,7 @@ describe('the verdict', () => {
       const { team, thread } = await open()
       thread.add('16:50 Raj checkout is still failing')
       if (read === 'part') thread.talk.missing = 'part'
+      model.reads(finds({ outages: ['14:00-running 100%'] }))
       await thread.say('can we deploy?', calls('slo deploy'), wrote('Yes.'))
       expect(await team.gate()).toBe('unconfirmed')
     })
@@ -229,7 +263,8 @@ describe('the verdict', () => {
     test("a relapse that is counted for a guest holds their thread's answer", async () => {
       const { thread } = await open()
       thread.add('16:10 Gus same thing 15:00 to 16:00, 100%')
-      const script = [calls('slo deploy'), calls('slo outage phases="15:00-16:00 100%"'), wrote('Yes.')]
+      model.reads(finds({ outages: [`${SHORT_PHASES}; 15:00-16:00 100%`] }))
+      const script = [calls('slo deploy'), wrote('Yes.')]
       expect((await thread.guest.say('can we deploy?', ...script)).text).toContain('Hold the deploy')
     })
   })
@@ -238,7 +273,7 @@ describe('the verdict', () => {
     'a larger share of a logged outage counts from another thread in #%s',
     async (place) => {
       const team = await openTeam()
-      await team.aside('/slo log checkout 14:00-15:00 5%')
+      await team.aside('/slo log checkout 14:00-15:00 5%', 'shop', when('15:01'))
       await team.thread(HOUR, place).count()
       expect(await team.gate()).toBe('unconfirmed')
     },
@@ -249,7 +284,7 @@ describe('the verdict', () => {
     await team.thread(HOUR).count()
     await team
       .thread('14:55 Pia checkout failed for 10% of users from 14:45 to 14:50')
-      .count('phases="14:45-14:50 10%"')
+      .count({ phases: '14:45-14:50 10%', from: '10% of users' })
     expect(await team.gate()).toBe('unconfirmed')
   })
 
@@ -275,12 +310,8 @@ describe('the verdict', () => {
   test.each([true, false])("a guest's report only holds up its own thread, with a model: %s", async (hasModel) => {
     const team = await openTeam({ hasModel })
     const thread = team.thread('15:02 Gus checkout was down for everybody from 14:00 to 15:00')
-    const { text } = await thread.guest.say(
-      'can we deploy?',
-      calls('slo deploy'),
-      calls(`slo outage ${ITS_PHASES}`),
-      wrote('Yes.'),
-    )
+    model.reads(finds({ outages: [ITS_PHASES] }))
+    const { text } = await thread.guest.say('can we deploy?', calls('slo deploy'), wrote('Yes.'))
     expect([text, await team.gate()]).toEqual([expect.stringContaining('until a member logs it'), 'enough'])
   })
 
@@ -289,6 +320,7 @@ describe('the verdict', () => {
     async (talk) => {
       const team = await openTeam()
       await team.thread(HOUR).count()
+      model.reads()
       expect((await team.thread(talk).say('can we deploy?', calls('slo ask'), wrote('Yes, go ahead.'))).text).toMatch(
         /Hold the deploy|depends/,
       )

@@ -3,10 +3,11 @@
 import { describe, expect, test } from 'vitest'
 import { expectFaults } from '../../support/faults.ts'
 import { calls, wrote } from '../../support/model.ts'
+import { type FoundOutage, finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { HOUR, ITS_LINES, ITS_PHASES, openTeam, reading } from './team.ts'
+import { HOUR, ITS_LINES, ITS_PHASES, openTeam } from './team.ts'
 
-async function open(hasModel = true, talk = HOUR, ...counts: string[]) {
+async function open(hasModel = true, talk = HOUR, ...counts: (FoundOutage | string)[]) {
   const team = await openTeam({ hasModel })
   const thread = team.thread(talk)
   return { team, thread, answer: await thread.count(...counts) }
@@ -37,7 +38,7 @@ describe.each([true, false])('with a model: %s', (hasModel) => {
   })
 
   test('an unknown share takes the form', async () => {
-    const { team, thread, answer } = await open(hasModel, HOUR.replace('100% of', 'some'), 'phases=14:00-15:00')
+    const { team, thread, answer } = await open(hasModel, HOUR.replace('100% of', 'some'), '14:00-15:00')
     await thread.fill(answer, 'Log…')
     expect(await team.logged()).toBe(60)
   })
@@ -47,7 +48,7 @@ describe.each([true, false])('with a model: %s', (hasModel) => {
     await thread.log(answer)
     thread.add('15:30 Raj checkout is down again for everybody\n15:40 Raj checkout recovered at 15:40')
     const phases = '14:00-15:00 100%; 15:30-15:40 100%'
-    await thread.fill(await thread.count(`phases="${phases}"`), hasModel ? 'Update to' : 'Change', { phases })
+    await thread.fill(await thread.count(phases), hasModel ? 'Update to' : 'Change', { phases })
     expect(await team.logged()).toBe(70)
     await thread.log(answer)
     expect(await team.logged()).toBe(70)
@@ -112,8 +113,11 @@ describe.each([true, false])('with a model: %s', (hasModel) => {
 
 test("the receipt has the model's cause and action, and its reading changes no figure", async () => {
   const { team, thread, answer } = await open()
-  const phases = [{ start: '2026-11-20 14:24', end: '2026-11-20 15:00', percent: 100, of: '' }]
-  const { text } = await thread.press(answer, 'Log ', reading({ 2: 'cause', 4: 'action' }, phases))
+  const lines = [
+    { kind: 'cause', from: 'okapi' },
+    { kind: 'action', from: 'zebra' },
+  ]
+  const { text } = await thread.press(answer, 'Log ', finds({ outages: ['14:24-15:00 100%'], lines }))
   expect(text).toMatch(/okapi.*zebra.*language model/s)
   expect(await team.logged()).toBe(60)
 })
@@ -133,7 +137,8 @@ test.each([
 ])('a line from %s waits for a Yes', async (_, message, author) => {
   const { team, thread, answer } = await open(true, `${HOUR}\n15:10 ${author} hello`)
   Object.assign(thread.talk.messages[4] ?? {}, message('we should rotate the llama keys'))
-  const receipt = await thread.press(answer, 'Log ', reading({ 4: 'action', 5: 'action' }))
+  const lines = ['zebra', 'llama'].map((from) => ({ kind: 'action', from }))
+  const receipt = await thread.press(answer, 'Log ', finds({ lines }))
   expect((await team.aside('/slo actions')).text).not.toContain('llama')
   await thread.press(receipt, 'Yes')
   expect((await team.aside('/slo actions')).text).toContain('llama')
@@ -145,7 +150,7 @@ test.each(['its thread', 'another thread', 'the reminder'])(
     const team = await openTeam()
     await team.aside('/slo set checkout 99.9 30d traffic=1M/day')
     const thread = team.thread(`${HOUR}\n15:10 Ana 21,000 requests failed`)
-    const answer = await thread.count('phases=14:00-15:00 failed=21000')
+    const answer = await thread.count({ phases: '14:00-15:00', failed: '21000' })
     expect(answer.row[0]).toContain('21,000 failed')
     await team.wait(64)
     const other = team.thread()
@@ -159,27 +164,25 @@ test('a running outage is logged as running, and Update ends it', async () => {
   const { team, thread, answer } = await open(
     true,
     '16:45 Ana checkout is down for everybody since 16:40',
-    'phases="since 16:40 100%"',
+    '16:40-running 100%',
   )
   await thread.press(answer, 'Log since 16:40')
   expect(await team.gate()).toBe('running')
   thread.add('16:55 Ana recovered at 16:50')
-  await thread.press(await thread.count('phases="16:40-16:50 100%"'), 'Update to')
+  await thread.press(await thread.count('16:40-16:50 100%'), 'Update to')
   expect([await team.logged(), await team.gate()]).toEqual([10, 'enough'])
 })
 
-test('two separate outages take one press, and one Undo', async () => {
+test('two separate outages take a press each', async () => {
   const { team, thread, answer } = await open(
     true,
     `${HOUR}\n15:10 Ana it was also down for everybody from 06:00 to 06:10`,
     ITS_PHASES,
-    'phases="06:00-06:10 100%" another=yes',
+    '06:00-06:10 100%',
   )
-  const receipt = await thread.log(answer)
-  expect.soft(receipt.text).not.toContain('unconfirmed outage')
+  expect((await thread.log(answer)).text).toContain('unconfirmed outage (checkout, 10 minutes')
+  expect((await thread.press(await thread.count(), 'Log 06:00–06:10')).text).not.toContain('unconfirmed outage')
   expect(await team.logged()).toBe(70)
-  await thread.press(receipt, 'Undo')
-  expect([await team.logged(), await team.gate()]).toEqual([0, 'unconfirmed'])
 })
 
 test('only a postmortem offers the lines of later talk', async () => {
@@ -192,7 +195,8 @@ test('only a postmortem offers the lines of later talk', async () => {
     calls('slo write for=postmortem'),
     wrote('# Checkout\n\nIt broke.'),
   )
-  expect((await thread.press(draft, "Add the thread's lines", reading({ 5: 'action' }))).text).toContain('llama')
+  const found = finds({ lines: [{ kind: 'action', from: 'llama' }] })
+  expect((await thread.press(draft, "Add the thread's lines", found)).text).toContain('llama')
 })
 
 test('an outage that was told gets Log and Change too', async () => {
@@ -223,7 +227,7 @@ test('an outage of two services holds both gates, and takes one press', async ()
   const team = await openTeam()
   await team.aside('/slo set search 99.9 30d')
   const thread = team.thread(`${HOUR}\n15:10 Ana search was down just as long`)
-  const answer = await thread.count(`${ITS_PHASES} name=checkout`, `${ITS_PHASES} name=search`)
+  const answer = await thread.count(ITS_PHASES, { phases: ITS_PHASES, slo: 'search', with: 'o90' })
   expect([await team.gate(), await team.gate('search')]).toEqual(['unconfirmed', 'unconfirmed'])
   await thread.log(answer)
   expect([await team.gate(), await team.gate('search')]).toEqual(['budget', 'budget'])
@@ -242,7 +246,7 @@ describe('the first button', () => {
   test('saves the lines that were written after the outage was logged', async () => {
     const team = await openTeam()
     const thread = team.thread(LIVE)
-    await thread.log(await thread.count('phases="since 14:00 100%"'))
+    await thread.log(await thread.count('14:00-running 100%'))
     thread.add(HOUR.split('\n').slice(1).join('\n'))
     const answer = await thread.count()
     await thread.press(answer, 'Update', ITS_LINES)
@@ -252,10 +256,10 @@ describe('the first button', () => {
 
   test("doesn't log an outage as running once people have written more", async () => {
     const thread = (await openTeam()).thread(LIVE)
-    await thread.count('phases="since 14:00 100%"')
+    await thread.count('14:00-running 100%')
     thread.add('15:00 Raj all good')
 
-    expect((await thread.say('sum it up', calls('slo ask'), wrote('An hour.'))).row[0]).toBe('Log…')
+    expect((await thread.count()).row[0]).toBe('Log 14:00–15:00, 100%')
   })
 
   test("doesn't take a retro for an outage", async () => {
@@ -277,9 +281,9 @@ test('a relapse without a share is added to a logged incident as a full outage',
 })
 
 test('times from noon replace a logged length, which is stored at noon too', async () => {
-  const { team, thread, answer } = await open()
+  const { team, thread, answer } = await open(true, '12:31 Ana checkout was down 12:00-12:30', '12:00-12:30 100%')
   await team.aside('/slo log checkout 30m')
-  await thread.fill(answer, 'Change', { phases: '12:00-12:30 100%' })
+  await thread.press(answer, 'Log ')
   expect((await team.aside('/slo incidents')).text).toContain('12:00')
   expect(await team.logged()).toBe(30)
 })

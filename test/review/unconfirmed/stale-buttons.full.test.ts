@@ -1,6 +1,7 @@
 // An old Log button asks first if people have written since, because they may have corrected its values.
 
 import { describe, expect, test } from 'vitest'
+import { finds } from '../../support/readings.ts'
 import { HOUR, openTeam, TO_MONDAY_AT_NINE } from './team.ts'
 
 describe.each(['reminder', 'answer'])("the %s's Log, after a correction in the thread,", (which) => {
@@ -50,8 +51,12 @@ test('without a model, an old Log leads to the form if people have written since
 
 test('an old Log for two outages says which one each question is about, and either can be changed', async () => {
   const team = await openTeam()
-  const thread = team.thread(`09:12 Ana checkout was down 09:00 to 09:10\n${HOUR}`)
-  const answer = await thread.count('phases="09:00-09:10 100%; 14:00-15:00 100%"')
+  await team.aside('/slo set search 99.9 30d')
+  const thread = team.thread(`09:12 Ana search was down 09:00 to 09:10\n${HOUR}`)
+  const answer = await thread.count(
+    { phases: '09:00-09:10 100%', slo: 'search' },
+    { phases: '14:00-15:00 100%', slo: 'checkout', with: 'o90' },
+  )
   thread.add('16:30 Mia the second one began half an hour earlier')
   await team.wait(3)
   const first = await thread.press(answer, 'Log ')
@@ -59,19 +64,19 @@ test('an old Log for two outages says which one each question is about, and eith
   const second = await thread.press(first, 'Log 09:00')
   expect(second.text).toMatch(/I haven't logged .*14:00–15:00/)
   await thread.fill(second, 'Change', { phases: '13:30-15:00 100%' })
-  expect(await team.logged()).toBe(100)
+  expect(await team.logged()).toBe(90)
 })
 
-describe.each([true, false])('between the answer and its Log, with a model: %s', (hasModel) => {
+describe.each([true, false])('between the answer and its Log, with a model that fails: %s', (hasModel) => {
   async function logAfter(message: string) {
     const team = await openTeam({ hasModel })
     const thread = team.thread(`16:23 Ana checkout is throwing 503s, started 16:20
       16:25 Ana about 80% of requests failing
       16:30 Ana recovered at 16:30`)
-    const answer = await thread.count('phases="16:20-16:30 80%"')
+    const answer = await thread.count('16:20-16:30 80%')
     thread.add(`17:05 Mia ${message}`)
     await team.wait(0.2)
-    const receipt = await thread.press(answer, 'Log ')
+    const receipt = await thread.press(answer, 'Log ', 500)
     expect(await team.logged()).toBe(8)
     return { team, thread, receipt }
   }
@@ -101,24 +106,37 @@ describe.each([true, false])('between the answer and its Log, with a model: %s',
   })
 })
 
+test.each([
+  ['correction: it actually started at 15:00', '15:00-16:30 80%'],
+  ['checkout is down again', '16:20-16:30 80%; 16:55-running'],
+])('“%s” before the press holds up deploys once the model has read it', async (message, phases) => {
+  const team = await openTeam()
+  const thread = team.thread('16:30 Ana 80% of checkout was down from 16:20 to 16:30')
+  const answer = await thread.count('16:20-16:30 80%')
+  thread.add(`16:55 Mia ${message}`)
+  const receipt = await thread.press(answer, 'Log ', finds({ outages: [phases] }))
+  expect([await team.logged(), await team.gate()]).toEqual([8, 'unconfirmed'])
+  expect(receipt.labels).toEqual(expect.arrayContaining(['Undo', expect.stringMatching(/^Update/)]))
+})
+
 test('a correction that the form has taken in holds up nothing', async () => {
   const team = await openTeam()
   const thread = team.thread('16:23 Ana checkout is down since 16:20\n16:30 Ana recovered at 16:30')
-  const answer = await thread.count('phases="16:20-16:30 100%"')
+  const answer = await thread.count('16:20-16:30 100%')
   thread.add('16:50 Mia it started at 16:10, not 16:20')
   await thread.fill(answer, 'Change', { phases: '16:10-16:30 100%' })
   expect([await team.logged(), await team.gate()]).toEqual([20, 'enough'])
 })
 
-test('with two services, a missed correction holds up both, and each has its own form', async () => {
+test('with two services and a model that fails, a missed correction holds up both, and each has its own form', async () => {
   const team = await openTeam()
   await team.aside('/slo set search 99.9 30d')
   const thread = team.thread(`16:23 Ana checkout is down since 16:20
     16:26 Raj search is down since 16:25
     16:36 Ana checkout recovered at 16:30, search at 16:35`)
-  const answer = await thread.count('name=checkout phases="16:20-16:30 100%"', 'name=search phases="16:25-16:35 100%"')
+  const answer = await thread.count('16:20-16:30 100%', { phases: '16:25-16:35 100%', slo: 'search', with: 'o90' })
   thread.add('16:50 Mia correction: search actually went down at 15:00')
-  const receipt = await thread.press(answer, 'Log')
+  const receipt = await thread.press(answer, 'Log', 500)
   expect([await team.gate(), await team.gate('search')]).toEqual(['unconfirmed', 'unconfirmed'])
   await thread.fill(receipt, 'Change search', { phases: '15:00-16:35 100%' })
   expect([await team.gate(), await team.gate('search')]).toEqual(['enough', 'budget'])

@@ -10,6 +10,7 @@ import { buttonsOf } from '../../../src/replies/layout.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import { type FoundOutage, finds } from '../../support/readings.ts'
 import { direct, freshSqlite, rowsIn } from '../../support/stores.ts'
 import { asker, emptyStore, openBot, remembering } from '../../support/world.ts'
 import { said } from '../heard/thread.ts'
@@ -22,16 +23,15 @@ export const HOUR = `14:02 Ana checkout is down since 14:00, 100% of requests ar
   14:24 Mia root cause is the okapi push, it set the timeout to 300ms
   15:00 Raj checkout recovered at 15:00
   15:05 Raj I'll add a zebra alert by Monday`
-export const ITS_PHASES = 'phases="14:00-15:00 100%"'
+export const ITS_PHASES = '14:00-15:00 100%'
 export const GUEST: Partial<Asker> = { person: 'Gus', isRestricted: async (person = 'Gus') => person === 'Gus' }
 
-/** A model's reading of a thread, from the number of each message and its kind. */
-export function reading(kinds: Record<number, string> = {}, phases: object[] = []): string {
-  const blank = { part: '', time: '', owner: '', due: '', ticket: '', done: false }
-  const lines = Object.entries(kinds).map(([item, kind]) => ({ ...blank, item: Number(item), kind }))
-  return JSON.stringify({ lines, phases, fields: [] })
-}
-export const ITS_LINES = reading({ 2: 'cause', 4: 'action' })
+export const ITS_LINES = finds({
+  lines: [
+    { kind: 'cause', from: 'okapi' },
+    { kind: 'action', from: 'zebra' },
+  ],
+})
 
 interface Message {
   readonly text: string
@@ -49,6 +49,7 @@ function tokenIn({ text, labels, tokenOf }: Message, start: string): string {
 const factsOf = (name: string) => ({ name, isPrivate: name.includes('private'), isShared: name.includes('partner') })
 
 export async function openTeam({ hasModel = true, isOpen = false, home = 'shop' } = {}) {
+  model.reads()
   const config = process.env.MIGRATED_STORE ? emptyStore() : await freshSqlite()
   const posts: (Message & { type: string; place: string; thread: string | undefined })[] = []
   const failures: PostOutcome[] = []
@@ -103,8 +104,8 @@ export async function openTeam({ hasModel = true, isOpen = false, home = 'shop' 
         model.says(...script)
         return send({ say: words })
       }
-      function press(message: Message, start: string, script: Script = reading()) {
-        model.says(script)
+      function press(message: Message, start: string, script: Script = finds({})) {
+        model.reads(script)
         return send({ press: tokenIn(message, start), on: 'public' })
       }
       /** Presses a button, and sends its form if it opens one. */
@@ -119,14 +120,11 @@ export async function openTeam({ hasModel = true, isOpen = false, home = 'shop' 
         press,
         fill,
         log: (message: Message) => fill(message, 'Log', {}, ITS_LINES),
-        /** Asks for the cost, and the model counts these outages. */
-        count: (...all: string[]) =>
-          say(
-            'what did this cost?',
-            calls('slo ask'),
-            calls((all[0] ? all : [ITS_PHASES]).map((each) => `slo outage ${each}`).join('; ')),
-            wrote('That much.'),
-          ),
+        /** Asks for the cost, and the model finds these outages. */
+        count(...outages: (FoundOutage | string)[]) {
+          model.reads(finds({ outages: outages[0] ? outages : [ITS_PHASES] }))
+          return say('what did this cost?', calls('slo ask'), wrote('That much.'))
+        },
       }
     }
     const usual = hasModel ? first.withModel : first.plain

@@ -26,7 +26,7 @@ type Outage = ReturnType<typeof outageAt>
 
 async function counted(team: Team, { talk, phases }: Outage, place?: string) {
   const thread = team.thread(talk, place)
-  return { ...thread, answer: await thread.count(`phases="${phases}"${place === 'ops' ? ' name=checkout' : ''}`) }
+  return { ...thread, answer: await thread.count(phases) }
 }
 async function pressed(team: Team, outage: Outage) {
   const thread = await counted(team, outage)
@@ -81,7 +81,7 @@ const STORIES = {
   async 'corrected in the talk'(team, it) {
     const thread = await pressed(team, it)
     thread.add(`${it.time(70)} Raj it was 100% of users, and lasted until ${it.time(it.minutes + 5)}`)
-    await thread.count(`phases="${it.time(0)}-${it.time(it.minutes + 5)} 100%"`)
+    await thread.count(`${it.time(0)}-${it.time(it.minutes + 5)} 100%`)
     return it.minutes + 5
   },
   async 'corrected without a yes'(team, it) {
@@ -93,7 +93,7 @@ const STORIES = {
   async 'with a counted relapse'(team, it) {
     const thread = await counted(team, it)
     thread.add(`${it.time(70)} Raj down again for everybody from ${it.time(60)} to ${it.time(68)}`)
-    await thread.count(`phases="${it.time(60)}-${it.time(68)} 100%"`)
+    await thread.count(`${it.phases}; ${it.time(60)}-${it.time(68)} 100%`)
     return it.cost + 8
   },
   async 'with an open relapse'(team, it) {

@@ -185,6 +185,16 @@ function listAsJoined(own: Review, joined: NonNullable<Listing['joined']>, conte
   )
 }
 
+/** The platform's id of the thread in which a review's outage was handled. */
+export async function findRoom(review: Review, context: Context): Promise<string | undefined> {
+  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(review.key))
+  const { origin }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  // A logged outage has no row, but its card is in its thread.
+  const names = cardNames({ review: review.key.review, incidents: incidentKeys(review) })
+  const cards = await withStore(context, ({ reviewCards }) => reviewCards.named(review.key.workspace, names))
+  return (origin ?? cards.find((it) => it.place === review.key.place && it.room && !it.privateTo))?.room
+}
+
 export const continueIncident = subcommand({
   about: "Make this thread continue one of the channel's incidents",
   traits: { switchesReview: true, matchesIncident: true },
@@ -230,12 +240,7 @@ export const continueIncident = subcommand({
     const { after } = reply.receipts?.[0] ?? {}
     const review = { ...known.review, ...after }
     const subject = { ...review.subject, isContinued: true } as const
-    const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(review.key))
-    const { origin }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
-    // A logged outage has no row, but its card is in its thread.
-    const names = cardNames({ review: review.key.review, incidents: incidentKeys(review) })
-    const cards = await withStore(context, ({ reviewCards }) => reviewCards.named(review.key.workspace, names))
-    const { room } = origin ?? cards.find((it) => it.place === review.key.place && it.room && !it.privateTo) ?? {}
+    const room = await findRoom(review, context)
     const looksBackOn = room ? { review: review.key.review, room } : undefined
     const thread = { ...threadAboutReview({ ...review, subject }), undo: apart, waiting: undefined, looksBackOn }
     return withParts(
@@ -317,7 +322,7 @@ export const separate = subcommand({
     const { own, isClean } = isOwn
       ? await part(raw, context)
       : { own: undefined, isClean: await partListed(review, context) }
-    const thread = own ? { ...threadAboutReview(own), waiting: undefined } : {}
+    const thread = own ? { ...threadAboutReview(own), waiting: undefined, read: undefined } : {}
     const reply = linesReply("OK, I'll keep that as a separate incident.", 'none', [], thread, context)
     const left =
       !isClean && 'The other review has changed since, so check it for lines or figures that belong to this one.'

@@ -52,7 +52,7 @@ export async function teamSloChoice(context: Context): Promise<Choice | undefine
     : undefined
 }
 
-export const isNamedAsIncident = async ({ asker }: Context): Promise<boolean> =>
+const isNamedAsIncident = async ({ asker }: Context): Promise<boolean> =>
   beginsAsIncident((await asker.channelReader?.describe())?.name ?? '')
 
 /** Says in an incident's channel that its outage is on no SLO. It's the same if the channel is named after one, which may be private. */

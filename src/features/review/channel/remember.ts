@@ -3,16 +3,17 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { SavedTurn } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ChannelReviewRow, Ms, Phase } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
 import { hasReview, type Listing, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { barePhase, sortedPhases } from '../../slo/phases.ts'
-import { overlap } from '../../slo/same-outage.ts'
+import { FULLY_COVERED, overlap, uncoveredPart } from '../../slo/same-outage.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { loadListed, withoutLogged } from '../record/channel.ts'
@@ -21,9 +22,18 @@ import { type Facts, placeMoment, placeSpells } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
 import { byService, type Review, unloggedIncidents } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
-import { dropCounted, figuresOf, loadCounted, storeCount } from './counted.ts'
+import { dropCounted, figuresOf, loadCounted, putCounted } from './counted.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
-import { findOwner, findRow, isMember, keepEarlierGuess, linkOf, nextWeekdayMorning, originOf } from './rows.ts'
+import {
+  findOwner,
+  findRow,
+  isMember,
+  keepEarlierGuess,
+  linkOf,
+  nextWeekdayMorning,
+  originOf,
+  removeRow,
+} from './rows.ts'
 
 const NOON = { minutes: 12 * 60 }
 
@@ -48,12 +58,13 @@ export function listingOf(review: Review): Listing {
 
 /** A review whose outage was removed keeps its day. An Undo only takes back the times, which are then unknown. */
 function withdrawalOf(
-  { incidents, clock }: Review,
+  { incidents, facts = [], clock }: Review,
   listed: ChannelReviewRow | undefined,
   form: string | undefined,
   { thread }: Context,
 ): Partial<Listing> {
-  if (!listed || incidents[0] || form === 'undo-lines') return {}
+  // A reading may take the thread on to another outage, which has no end yet.
+  if (!listed || incidents[0] || facts.some(({ read }) => read) || form === 'undo-lines') return {}
   const { isWithdrawn, about }: Listing = JSON.parse(listed.subject)
   const [removed] = incidentsOfOutages(toldIn(thread).slice(0, 1), clock)
   return removed || isWithdrawn ? { isWithdrawn: true, about: removed?.startsAt ?? about } : {}
@@ -137,6 +148,10 @@ function isChannelsOutage(review: Review, { about, isDirect, isWithdrawn }: List
   return !isDirect && !isWithdrawn && (isDated || review.incidents.some(({ clocked }) => clocked))
 }
 
+/** What a reading has noted in a row only holds until people set the figures. */
+const whileRead = ({ seenAt, during }: Partial<Listing>, { incidents, facts = [] }: Review): Partial<Listing> =>
+  (incidents[0] ? incidents : facts).some(({ read }) => read) ? { seenAt, during } : {}
+
 /** Puts a review on the list as it is now. It takes over whatever was counted of its time. */
 export async function listReview(
   review: Review,
@@ -156,6 +171,7 @@ export async function listReview(
     ...listingOf(review),
     origin: old.origin ?? originOf(asker),
     link: asker.direct ? undefined : await linkOf(old, asker),
+    ...whileRead(old, review),
     namesake,
     isDirect: isOutsideChannels(asker),
     dismissed: isDismissed ? old.dismissed : undefined,
@@ -203,7 +219,18 @@ async function countRest({ dismissed }: Listing, review: Review, context: Contex
     const endOf = (phase: Phase) =>
       phase.endsAt ?? sortedPhases(incidents).find((each) => overlap(each, phase))?.endsAt ?? null
     const known = dismissed.map((phase) => ({ ...first, ...phase, endsAt: endOf(phase), phases: null }))
-    await storeCount({ slo: service.slo, incidents }, known, {}, review.clock, context)
+    const counted = (await loadCounted(context)).filter(
+      ({ thread, name }) => thread === context.asker.conversation?.id && name === service.name,
+    )
+    const settled = [...known, ...compact(counted.map(({ isDismissed, incident }) => isDismissed && incident))]
+    const keys: string[] = []
+    for (const rest of compact(
+      incidents.map((each) => !each.planned && uncoveredPart(each, settled, review.clock, FULLY_COVERED)),
+    ))
+      keys.push(await putCounted(rest, service.slo, {}, review.clock, context))
+    for (const { key, isDismissed, incident } of counted)
+      if (!isDismissed && !keys.includes(key) && incident && incidents.some((each) => overlap(each, incident)))
+        await removeRow(key, context)
   }
 }
 

@@ -6,15 +6,17 @@ import { randomUUID } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { beginsAsIncident, namesWhole } from '../../../declarations/history.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
+import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
-import { isOutsideChannels, loadChannelList } from '../../slo/pending/channel-list.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { Listing } from '../../slo/pending/impact.ts'
+import { figuresKey } from '../../slo/pending/impact.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
-import type { Review } from '../record/review.ts'
+import type { Review, Snapshot } from '../record/review.ts'
 
 export const isMember = async (asker: Asker): Promise<boolean> =>
   !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
@@ -149,4 +151,14 @@ export async function keepEarlierGuess(
   const { during, seenAt = 0 }: Listing = JSON.parse(row.subject)
   if (!during || !startsAt || startsAt <= Math.max(seenAt, during.to)) return
   await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, review: randomUUID() }))
+}
+
+/** Once people change an outage, the update that was offered for it is settled. An Undo then doesn't bring it back. */
+export async function settleUpdates(before: Snapshot, after: Snapshot, context: Context): Promise<void> {
+  const changed = new Set(before.incidents.map(figuresKey)).difference(new Set(after.incidents.map(figuresKey)))
+  for (const { key, of = '', isDismissed } of changed.size > 0 ? await loadChannelList(context) : [])
+    if (changed.has(of) && !isDismissed)
+      await withStore(context, ({ channelReviews }) =>
+        channelReviews.count({ ...placeKey(context.asker), review: key }, false, context.asker.now.epochMilliseconds),
+      )
 }

@@ -19,7 +19,7 @@ import { withPendingShown } from './budgets.ts'
 import { dropCounted, loadCounted } from './counted.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { openListed, rememberReview } from './remember.ts'
-import { checkMember, isMember } from './rows.ts'
+import { checkMember, isMember, settleUpdates } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
 import { updateDoubtsOf } from './waiting-rows.ts'
 
@@ -84,8 +84,10 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
   const run: Run = async (call, each) => {
     const reply = await subcommand.call(call.raw, each).catch(offeringTeamSlo(each))
     // Once a logged incident changes, an earlier count of it mustn't come back. The change is stored, whatever happens here.
-    for (const { before } of call.form === 'undo-lines' ? [] : (reply.receipts ?? []))
+    for (const { before, after } of call.form === 'undo-lines' ? [] : (reply.receipts ?? [])) {
       await dropCounted({ ...before, incidents: loggedIncidents(before) }, each).catch(() => {})
+      await settleUpdates(before, after, each).catch(() => {})
+    }
     return withPendingShown(reply, call, each, subcommand.changes === true)
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))

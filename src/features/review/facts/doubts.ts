@@ -21,10 +21,10 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { likeliestLine, namedLines } from '../record/cause-and-fix.ts'
 import type { Facts } from '../record/facts.ts'
 import { missingSlots, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { noOutage, pointerTo } from '../record/find.ts'
-import { likeliestLine, namedLines } from '../record/findings.ts'
 import type { Review } from '../record/review.ts'
 import { affectedService, hasSeveralServices, isShareDoubted, linesOfKind } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
@@ -50,7 +50,7 @@ const doubtFields = z.strictObject({
 
 export type FactDoubt = z.infer<typeof doubtFields> & { readonly choice?: Choice }
 
-const weightedMs = (incident: Incident, { now }: Clock): Ms =>
+export const weightedMs = (incident: Incident, { now }: Clock): Ms =>
   splitIntoPhases(incident).reduce(
     (sum, phase) => sum + incidentLength(phase, now.epochMilliseconds) * toNumber(shareAsRatio(phase)),
     0,

@@ -10,7 +10,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { trafficText } from '../../../values/traffic.ts'
-import { isShareOpen, percentText } from '../../slo/assumptions.ts'
+import { isShareOpen, percentText, roughText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
@@ -180,7 +180,7 @@ export function basisText(incident: Incident, clock: Clock, isAssumed = false): 
     return incident.failed ? when : `${when} at ${isShareOpen(incident) && isFullOutage(phase) ? 'up to ' : ''}${share}`
   })
   const shown = phases.length > MOST_PHASES ? [...phases.slice(0, 2), `${phases.length - 2} more phases`] : phases
-  return `${weekdayOf(dateOf(incident.startsAt, zone), clock)}${isAssumed ? ' (assumed)' : ''}, ${listText(shown)}`
+  return `${weekdayOf(dateOf(incident.startsAt, zone), clock)}${isAssumed ? ' (assumed)' : ''}, ${roughText(incident)}${listText(shown)}`
 }
 
 /** Empty if the failures of the thread's earlier sum are the outage's own. */

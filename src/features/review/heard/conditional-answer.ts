@@ -35,6 +35,7 @@ import {
   timeText,
 } from './quotes.ts'
 import { ADD_LINES } from './thread-lines.ts'
+import { showsLines } from './which-calls.ts'
 
 /** What `answer.doubts` has for a figure that rests on the thread. */
 const CONDITION = "That's if I've read this thread right."
@@ -252,9 +253,6 @@ function withReading(reply: Reply, call: Call, question: Question | undefined, c
     quotes,
   )
 }
-
-/** Whether a reply may show a line that the record doesn't have. */
-const showsLines = ({ form }: Call): boolean => !['measure', 'what-if', 'would', 'balance', 'why'].includes(form)
 
 /** @param run makes the call on the copy. Unless it's `bare`, the reply also gets the record's usual conditions. */
 export async function answerFromCopy(

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadTalk } from '../../../declarations/team-thread.ts'
 import type { Thread } from '../../../declarations/thread.ts'
@@ -122,8 +123,10 @@ export function contextOf(review: Review, record: Review, context: Context): Con
   }
 }
 
-/** The same context, but only with the buttons that pass a test. */
-export function withButtonsFor(context: Context, isOffered: (call: Call) => boolean): Context {
+/** The same context without the buttons that change the review or open its form, which would find none of a copy in the record. */
+export function withoutChanges(context: Context): Context {
+  const isOffered = (call: Call): boolean =>
+    !findSubcommand(context.commands, call)?.changes && !['record', 'add', 'publish', 'share-lines'].includes(call.form)
   const filtered =
     (make: Context['button']): Context['button'] =>
     (label, call) =>
@@ -132,7 +135,11 @@ export function withButtonsFor(context: Context, isOffered: (call: Call) => bool
 }
 
 /** What the real thread keeps of an answer from the copy: its topic, and a target that the asker has named. */
-export function withoutHeard(changes: Thread, { review, record }: Copy, { subject: real }: Thread): Thread {
+export function withoutHeard(
+  changes: Thread,
+  { review, record }: Pick<Copy, 'review' | 'record'>,
+  { subject: real }: Thread,
+): Thread {
   const { subject, question, scenario, about, calculation, listed, ...topic } = changes
   const { target, window } = subject ?? review.subject
   const hasNewTarget = target !== review.subject.target && !record.slo

@@ -192,7 +192,9 @@ async function reviewOn(
   context: Context,
 ) {
   const { subject, incidents } = review
-  if (review.slo && incidents[0]) return review
+  // An outage that nobody has logged moves to the SLO that somebody names for it.
+  const isMoved = slo && slo.key !== review.slo?.key && args.another === 'no' && !incidents[1] && !incidents[0]?.number
+  if (review.slo && incidents[0] && !isMoved) return review
   const target = args.target && Number(targetToPercent(args.target))
   const own = slo ?? (target && target !== Number(review.slo?.target) ? undefined : review.slo)
   if (!own)

@@ -2,7 +2,6 @@
 //
 // The built-in reader can't tell a relapse from a remark, so it only quotes them. The record waits for a press.
 
-import { isDeepStrictEqual } from 'node:util'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed } from '../../../declarations/option.ts'
@@ -18,7 +17,6 @@ import { type ChatValue, chatValuesIn } from '../../../values/scan/chat.ts'
 import { HOUR_MS, localOf } from '../../../values/time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
-import { loadCounted } from '../channel/counted.ts'
 import { mayList, removeRow, threadRow } from '../channel/rows.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import type { Item } from '../imports/message-quotes.ts'
@@ -63,39 +61,25 @@ function isNewValue(value: ChatValue, { incidents, clock }: Review): boolean {
   })
 }
 
-/** The thread's outage as far as it's known, which may only be from a count. */
-async function withCountedHere(review: Review, context: Context): Promise<Review> {
-  const rows = context.thread.countedAt ? await loadCounted(context) : []
-  const own = rows.filter(({ thread }) => thread === context.asker.conversation?.id)
-  const counted = own.flatMap(({ incident }) => (incident ? { ...incident, id: 0 } : []))
-  return {
-    ...review,
-    slo: review.slo ?? own[0]?.slo,
-    incidents: [...review.incidents, ...counted].sort((a, b) => a.startsAt - b.startsAt),
-  }
-}
-
 /** The messages that put a known outage in doubt, the oldest first. With `isTroubleOnly`, a new time or share isn't enough. */
 export async function findLaterTalk(copy: Copy, context: Context, isTroubleOnly = false): Promise<Item[]> {
   const { record, heard } = copy
-  const { caughtUp = 0, settledAt = caughtUp, countedAt = 0, subject } = context.thread
-  const review = await withCountedHere(record.incidents[0] ? copy.review : record, context)
+  const { caughtUp = 0, settledAt = caughtUp, read, subject } = context.thread
+  const { until: readUntil = 0 } = read ?? {}
+  const review = record.incidents[0] ? copy.review : record
   const items = copy.items.filter(({ isEarlier }) => !isEarlier)
   const phases = sortedPhases(review.incidents)
   const end = phases.at(-1)?.endsAt ?? Infinity
   if (!phases[0]?.clocked) return []
   const isLookingBack = (items[0]?.at ?? 0) > end
   // What people told Nines themselves has all that they knew until it was over.
-  const since: Ms = Math.max(settledAt, countedAt) || (isLookingBack && !subject?.isContinued ? Infinity : end)
+  const since: Ms = Math.max(settledAt, readUntil) || (isLookingBack && !subject?.isContinued ? Infinity : end)
   const used = record.incidents[0] ? sourceItems(copy) : []
   const later = items.filter((item) => (item.editedAt ?? item.at) > since && !item.isOutsider && !used.includes(item))
-  // However soon it comes, and whatever a count has made of it. Only a retro may be retelling one that the outage has.
+  // However soon it comes. Only a retro may be retelling one that the outage has.
   const { downAgain } = heard
   const relapse =
-    downAgain &&
-    downAgain.at > Math.max(end, settledAt) &&
-    !(phases[1] && (isLookingBack || downAgain.at <= countedAt)) &&
-    downAgain
+    downAgain && downAgain.at > Math.max(end, settledAt, readUntil) && !(phases[1] && isLookingBack) && downAgain
   const isOutside = ({ at }: Item): boolean =>
     !phases.some(({ startsAt, endsAt }) => startsAt <= at && at <= (endsAt ?? Infinity) + ECHO_MS)
   const unexplained = later.filter(isOutside)
@@ -118,16 +102,16 @@ export async function findLaterTalk(copy: Copy, context: Context, isTroubleOnly 
 
 /** Whatever was asked or told here, other threads' verdicts learn whether the record now lacks something. */
 export async function updateLaterTalk({ receipts, thread }: Reply, copy: Copy, context: Context): Promise<void> {
-  const { before, after } = receipts?.at(-1) ?? {}
+  const { after } = receipts?.at(-1) ?? {}
   const record = { ...copy.record, ...after }
   const next = { ...context, thread: { ...context.thread, ...thread } }
-  if (!record.incidents[0] && !next.thread.countedAt) return
+  if (!record.incidents[0]) return
   const now = after ? { ...copy, record, review: record } : copy
-  const later = await findLaterTalk(now, next, context.model !== undefined)
-  if (later[0]) return listLaterTalk(await withCountedHere(record, next), { seenAt: lastChange(later) }, context)
-  // A language model may have seen more in the talk than these rules do.
-  const mayEnd = !(context.model || next.thread.countedAt) || !isDeepStrictEqual(before?.incidents, after?.incidents)
-  if (mayEnd && !copy.isPart && (await mayList(context))) await removeRow(threadRow('later', context), context)
+  const later = await findLaterTalk(now, next)
+  if (later[0]) return listLaterTalk(record, { seenAt: lastChange(later) }, context)
+  // 1.9 kept a language model's corrections in that row, which these rules may not see.
+  if (!next.thread.countedAt && !copy.isPart && (await mayList(context)))
+    await removeRow(threadRow('later', context), context)
 }
 
 const SENTENCE = 'That leaves out what people have written since:'
@@ -181,6 +165,8 @@ function compareSources({ heard, record }: Copy): { agreeing: Item[]; differing:
  * channel gets the doubt, since nobody may ever ask in this thread again.
  */
 export async function checkTalkSinceButton(receipt: Reply, before: Context): Promise<Reply> {
+  // A language model reads the thread again for its lines, and sees any correction then.
+  if (before.model && receipt.nextCalls?.some(({ form }) => form === 'add-lines')) return receipt
   const context = { ...before, thread: { ...before.thread, ...receipt.thread } }
   const { settledAt } = context.thread
   const read = settledAt && lastChange(await loadTalk(context)) > settledAt && (await readWithoutModel(context))

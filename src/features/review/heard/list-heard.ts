@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Context } from '../../../declarations/context.ts'
 import { isAtTopLevel, namesWhole } from '../../../declarations/history.ts'
-import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import { loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
@@ -12,12 +12,9 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview, type Listing } from '../../slo/pending/impact.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
-import { isWorseThan } from '../../slo/same-outage.ts'
-import { figuresOf, storeCount } from '../channel/counted.ts'
 import { findRow, keepEarlierGuess, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { mayBeOutage } from '../imports/picked.ts'
-import type { Counted } from '../questions/model-answer.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
@@ -101,13 +98,15 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
 /**
  * Trouble in a thread that couldn't be read in full has no bound. A whole read ends that, and so does logging or dismissing it.
  * @param copy what could be read
- * @param isOfIncident the question itself says that there was an outage
+ * @param isOfIncident the question itself says that there was an outage, or a language model has found one
+ * @param hasTalk some of its messages could be read
  */
 export async function listUnread(
   record: Review,
   copy: Copy | undefined,
   isOfIncident: boolean,
   context: Context,
+  hasTalk = copy !== undefined,
 ): Promise<void> {
   const { asker, thread } = context
   const { missing } = (await asker.recent?.()) ?? {}
@@ -118,10 +117,10 @@ export async function listUnread(
   const report = copy && (copy.isOutage || mayBeOutage(copy.heard)) ? copy.heard.lastReport : undefined
   const isTrouble = report !== undefined || isOfIncident || asker.incidentChannel !== undefined
   // If a read fails, what the thread last showed still counts.
-  const isKnown = loggedIncidents(record)[0] || (!copy && (thread.wasHeard || record.incidents[0]))
+  const isKnown = loggedIncidents(record)[0] || (!hasTalk && (thread.wasHeard || record.incidents[0]))
   if (isKnown || (!isTrouble && (missing === 'refused' || isAtTopLevel(asker)))) return
   const { seenAt: before }: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
-  const about = report?.at ?? before ?? copy?.items.at(-1)?.at ?? asker.now.epochMilliseconds
+  const about = report?.at ?? before ?? (await loadTalk(context)).at(-1)?.at ?? asker.now.epochMilliseconds
   if (isTrouble ? about <= Math.max(before ?? 0, thread.settledAt ?? 0) : before) return
   const listing = {
     zone: record.clock.zone,
@@ -135,40 +134,4 @@ export async function listUnread(
     await namedSlo(record.slo, context),
     context,
   )
-}
-
-/** Remembers what a language model has had counted. Returns false if that was no outage of the team's, or may not be listed. */
-export async function listCounted({ record, review, counts }: Counted, context: Context): Promise<boolean> {
-  const { clock } = review
-  const talk = await loadTalk(context)
-  const hasSlos = (await loadSlos(context)).some(({ place }) => place === placeOf(context.asker))
-  // With a target of its own, or with neither an SLO nor a thread, it's a sum.
-  const real = counts.filter(
-    ({ slo, incidents, openStart }) => (incidents[0] || openStart) && (slo || (talk[0] && !(hasSlos && review.target))),
-  )
-  if (!real[0] || !(await mayList(context))) return false
-  const seenAt = lastChange(talk) || clock.now.epochMilliseconds
-  for (const count of real) {
-    const known = record.incidents.filter((each) => affectedService(record, each).slo?.key === count.slo?.key)
-    const isFirst = !record.incidents[0] && count.slo?.key === real[0].slo?.key
-    const source = { seenAt, ...(isFirst && { review: record.key.review }) }
-    await storeCount(
-      { ...count, slo: count.isNamed ? count.slo : await namedSlo(count.slo, context) },
-      known,
-      source,
-      clock,
-      context,
-    )
-  }
-  if ((await findRow(record.key.review, context))?.kind === 'guess') await removeRow(record.key.review, context)
-  // Added time is an outage of its own by now. A larger share or count of the same time is a correction.
-  const parts = record.incidents.flatMap((old): Partial<Listing> | [] => {
-    const next = review.incidents.find(({ id }) => id === old.id) ?? old
-    const subject = { ...NO_SUBJECT, slo: affectedService(record, old).slo?.name }
-    return isWorseThan(next, old) || Number(next.failed) > Number(old.failed ?? 0) || next.planned < old.planned
-      ? { subject, open: 'correction', reported: figuresOf(next, clock), replaces: [old.startsAt] }
-      : []
-  })
-  await (parts[0] ? listLaterTalk(record, { parts }, context) : removeRow(threadRow('later', context), context))
-  return true
 }

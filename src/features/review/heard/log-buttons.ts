@@ -2,6 +2,7 @@
 //
 // A button carries the values that it shows, and nobody's words.
 
+import type { Choice } from '../../../declarations/call.ts'
 import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { ranked } from '../../../declarations/parts.ts'
@@ -16,7 +17,7 @@ import { printPhase } from '../../../values/outage/phases.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { dateTimeText, lengthText } from '../../../values/time.ts'
-import { isShareOpen, percentText } from '../../slo/assumptions.ts'
+import { isShareOpen, percentText, roughText } from '../../slo/assumptions.ts'
 import { channelToShareWith, loadSlos } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
@@ -40,7 +41,7 @@ const LONGEST_LABEL = 75
 const SHARES = ' and share with its team'
 
 /** One outage that the ledger lacks or has otherwise. */
-export interface Loggable {
+interface Loggable {
   /** As a button shows it, phase by phase. */
   readonly shown: readonly string[]
   /** The options of the call that logs it. */
@@ -65,7 +66,12 @@ export function toLoggable(outage: Incident, name: string | undefined, clock: Cl
     const end = from && timeBeside(from + 1000 * seconds, from, zone)
     const time = start ? (running ? `since ${start}` : `${start}–${end}`) : lengthText(seconds)
     const count = failed && at === phases.length - 1 && `${countText(Number(failed))} failed`
-    return compact([time, !(failed && percent === 100) && percentText(percent), count, planned && 'planned']).join(', ')
+    return compact([
+      `${at > 0 ? '' : roughText(outage)}${time}`,
+      !(failed && percent === 100) && percentText(percent),
+      count,
+      planned && 'planned',
+    ]).join(', ')
   })
   const printed = clocked && !planned ? phases.map((each) => printPhase(each, zone)) : [printOutages(phases)]
   return { shown, raw: { phases: printed.join('; '), failed: failed ?? undefined, name }, isOpen: isShareOpen(outage) }
@@ -117,18 +123,28 @@ export async function destinationOf(review: Review, context: Context): Promise<{
 export const logCalls = (all: readonly Loggable[], common: Loggable['raw']): Call =>
   allOf(all.map(({ raw }, at) => sloCall('log-outage', { ...raw, ...common, more: all[at + 1] && 'yes' })))
 
-export async function logButtons(all: readonly Loggable[], review: Review, context: Context): Promise<Maybe<Button>[]> {
+/** **Log** and **Change**, or only the form if a value is open. */
+export async function logChoices(all: readonly Loggable[], review: Review, context: Context): Promise<Choice[]> {
   if (!all[0] || context.asker.readOnly) return []
   const talk = await loadTalk(context)
   const { target, window } = review.slo ? {} : review.subject
   const { suffix, sharing } = await destinationOf(review, context)
-  const common = { target: target?.toString(), window, until: talk[0] && `${lastChange(talk)}`, sharing }
+  // The thread may have gone on to another outage by the time of the press.
+  const own = context.thread.read && !loggedIncidents(review)[0] ? review.key.review : undefined
+  const common = { target: target?.toString(), window, until: talk[0] && `${lastChange(talk)}`, sharing, review: own }
   const open = all.find(({ isOpen }) => isOpen)
   const form = sloCall('change-outage', { ...(open ?? all[0]).raw, ...common, logs: 'yes' })
-  if (open) return [context.button(logLabel([open]), form)]
-  const calls = logCalls(all, common)
-  return [context.answerButton(logLabel(all, suffix), calls), !all[1] && context.button('Change', form)]
+  if (open) return [{ label: logLabel([open]), call: form }]
+  return compact([
+    { label: logLabel(all, suffix), call: logCalls(all, common) },
+    !all[1] && { label: 'Change', call: form },
+  ])
 }
+
+export const logButtons = async (...[all, review, context]: Parameters<typeof logChoices>): Promise<Maybe<Button>[]> =>
+  (await logChoices(all, review, context)).map(({ label, call }) =>
+    (call.form === 'change-outage' ? context.button : context.answerButton)(label, call),
+  )
 
 /** Opens the form with a stored outage's phases. Sending it settles the talk until then. */
 export function changeCall(record: Review, incident: ReviewedIncident, until: string): Call {
@@ -143,13 +159,13 @@ export function changeCall(record: Review, incident: ReviewedIncident, until: st
   })
 }
 
+const isOwnLog = (label: string): boolean => label.startsWith('Log ') || ['Log…', 'Change'].includes(label)
+
 /** Puts the row first, in place of a reply's own button that logs. */
 export function withLogButtons(reply: Reply, row: readonly Maybe<Button>[]): Reply {
   if (!compact(row)[0]) return reply
   const withoutLog = <T extends object>(each: T): T =>
-    'buttons' in each
-      ? { ...each, buttons: (each.buttons as Button[]).filter(({ label }) => !label.startsWith('Log ')) }
-      : each
+    'buttons' in each ? { ...each, buttons: (each.buttons as Button[]).filter(({ label }) => !isOwnLog(label)) } : each
   return {
     ...reply,
     blocks: reply.blocks.map(withoutLog),

@@ -21,7 +21,7 @@ import { hasReview } from '../../slo/pending/impact.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
 import { overlap } from '../../slo/same-outage.ts'
-import { dropRecounted } from '../channel/counted.ts'
+import { dropCounted } from '../channel/counted.ts'
 import { listReview } from '../channel/remember.ts'
 import { checkMember } from '../channel/rows.ts'
 import { confirmLogged, logIncidents } from '../editing/log-incidents.ts'
@@ -221,8 +221,11 @@ export const logOutage = subcommand({
     const review = await loadReview(saved.thread?.subject ?? NO_SUBJECT, context)
     // The form's values replace those that it opened with, so the old ones mustn't stay on the channel's list.
     if (was && !given.isEndUnknown) {
-      const slo = findName(args.name ?? '', await loadSlos(context)) ?? review.slo
-      await dropRecounted({ slo, incidents: parseGiven(was, review).incidents }, review.clock, context)
+      const incidents = parseGiven(was, review).incidents.map((each) => ({ ...each, id: 0 }))
+      await dropCounted(
+        { ...review, slo: findName(args.name ?? '', await loadSlos(context)) ?? review.slo, incidents },
+        context,
+      )
     }
     const isMeant = (incident: ReviewedIncident): boolean =>
       // A "?" doesn't confirm that it's still down, which would count all the time since.

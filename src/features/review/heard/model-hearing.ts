@@ -1,44 +1,220 @@
-// Lets a language model answer or draft from a thread by itself.
+// Answers a call in a team's thread from what the language model has read there.
 
-import { type Call, withArguments } from '../../../declarations/call.ts'
-import type { Hearing } from '../../../declarations/command.ts'
+import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
+import { findSubcommand, type Hearing } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Model } from '../../../declarations/model.ts'
+import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { hasNewTalk } from '../../../declarations/team-thread.ts'
+import { compact, type Reply, text } from '../../../declarations/reply.ts'
+import { hasNewTalk, lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { isVerdict } from '../channel/budgets.ts'
 import { NEW } from '../record/find.ts'
+import { threadReview } from '../record/load.ts'
+import { hasSeveralServices, loggedIncidents } from '../record/review.ts'
+import type { Wanted } from '../talk/request.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
-import { afterModel } from './after-model.ts'
-import { readWithoutModel } from './copy.ts'
+import { afterModel, withButtonsUnder } from './after-model.ts'
+import { contextOf, withoutChanges, withoutHeard } from './copy.ts'
+import { listUnread } from './list-heard.ts'
+import { findLoggable, logChoices } from './log-buttons.ts'
+import { readThread, type ThreadReading } from './thread-reading.ts'
+import { withoutOutage } from './unseen.ts'
+import {
+  concerns,
+  forReview,
+  isOfIncident,
+  needsFigures,
+  needsKeeping,
+  showsLines,
+  withoutOwnName,
+} from './which-calls.ts'
+
+/** These add to a review or correct it, so the thread has to know which one that is. */
+const EDITS = ['note', 'line', 'edit', 'end', 'facts']
+
+/** Whether a call is for the model's own words. */
+const isForWriter = ({ command, form }: Call, context: Context): boolean =>
+  command === 'slo' && (form === 'ask' || form === 'write') && writerOf(context) !== undefined
+
+/** @param isPressed the button of a typed command's answer stays with the ledger, as that answer did */
+function needsReading(call: Call, isPressed: boolean, context: Context): boolean {
+  const { thread, commands } = context
+  if (concerns(call, context)) return !isPressed || thread.wasHeard === true || isOfIncident(call, context)
+  if (isPressed || call.command !== 'slo' || Number.parseInt(call.raw.incident ?? '', 10)) return false
+  const { changes, waits, hidden } = findSubcommand(commands, call) ?? {}
+  return changes ? EDITS.includes(call.form) && !thread.subject?.review : !waits && hidden !== 'fixed'
+}
+
+/** A writer reads the thread's words by itself. Any other reply that shows lines needs them picked. */
+async function wantedFor(call: Call, model: Model, context: Context): Promise<Wanted> {
+  const isWorded = isForWriter(call, context) || (model.mayWrite && context.exchange?.message)
+  const needsLines = !isWorded && concerns(call, context) && !needsKeeping(call, context) && showsLines(call)
+  const hasNews = needsLines && lastChange(await loadTalk(context)) > (context.thread.caughtUp ?? 0)
+  return hasNews ? (model.mayWrite ? 'worded' : 'quoted') : 'figures'
+}
+
+/** "Log that" shows what it would log, since nobody may have seen the reading yet. Undefined if the call can be made as it is. */
+async function askFirst(
+  { form, raw }: Call,
+  { record, review }: ThreadReading,
+  context: Context,
+): Promise<Reply | undefined> {
+  const asking = (words: string, call: Call): Reply => ({
+    blocks: [text(words)],
+    parts: compact([ranked('answer', context.answerButton('Yes', call))]),
+    answer: { type: 'review-offer' },
+    awaits: { kind: 'confirm', call },
+  })
+  if (form === 'line')
+    return record.lines[0]
+      ? undefined
+      : asking(
+          "This thread's lines aren't in the record yet, so I can't change them. Should I add them? Then tell me again.",
+          sloCall('add-lines'),
+        )
+  // A call that names its review comes from a press of Log.
+  if (review === record && (raw.review ?? raw.share ?? raw.note ?? raw.planned)) return undefined
+  const slo =
+    !hasSeveralServices(review) && !loggedIncidents(review)[0] && findName(raw.name ?? '', await loadSlos(context))
+  const meant = slo ? { ...review, slo, subject: { ...review.subject, slo: slo.name } } : review
+  const loggable = findLoggable(meant, record)
+  const [log, change] = await logChoices(loggable, meant, context)
+  if (!log) return undefined
+  const changing = ranked('answer', context.button((change ?? log).label, (change ?? log).call))
+  if (!loggable.some(({ isOpen }) => isOpen))
+    return withParts(
+      asking(`Should I ${log.label.replace(/^\w/, (it) => it.toLowerCase())}?`, log.call),
+      change && changing,
+    )
+  const lead = "I can't find its end or how many it hit, so check its values first."
+  return withParts({ blocks: [text(lead)], answer: { type: 'review-offer' } } as Reply, changing)
+}
+
+type Run = Parameters<Hearing['answer']>[2]
+
+/** Makes a call on the thread's review with what waits for a press, of which the thread keeps nothing. */
+async function runOnReading(
+  { record, review }: ThreadReading,
+  known: Context,
+  run: Run,
+  bare: boolean,
+): Promise<Reply> {
+  const isStored = review === record && record.key.review === known.thread.subject?.review
+  // A change that waits for a yes outranks the talk.
+  if (isStored || known.thread.waiting?.some(({ proposal }) => proposal)) return run(known, bare)
+  const reply = await run({ ...withoutChanges(contextOf(review, record, known)), isInWords: true }, bare)
+  return { ...reply, thread: withoutHeard(reply.thread ?? {}, { review, record }, known.thread) }
+}
+
+function inOwnWords(
+  reading: ThreadReading | undefined,
+  hasTalk: boolean,
+  hearAlone: HearAlone,
+  context: Context,
+): Hearing {
+  const model = context.model as Model
+  return {
+    context,
+    meant(given) {
+      const call = reading ? withoutOwnName(given, reading.review) : given
+      // Whoever chose the call hasn't seen the thread, and would point it at some logged incident.
+      const isOwn = call.raw.incident === undefined || (reading?.hasOutage && call.raw.incident === 'last')
+      return hasTalk && isOwn ? withArguments(call, { incident: NEW, name: '' }) : call
+    },
+    async answer(call, given, run) {
+      const known = { ...given, asker: reading?.context.asker ?? given.asker }
+      const isPostmortem = call.form === 'write' && (call.raw.for ?? known.thread.drafted?.reader) === POSTMORTEM
+      const bare = !isPostmortem || (await hasNewTalk(known)) || reading?.review !== reading?.record
+      const isOwn = reading?.hasOutage && (call.raw.incident ?? NEW) === NEW
+      const reply = await (isOwn ? runOnReading(reading, known, run, bare) : run(known, bare)).catch((error) => {
+        if (!(error instanceof Refusal && hasTalk && model.failure())) throw error
+      })
+      if (reply && !(hasTalk && model.failure())) return afterModel(reply, isOwn ? reading : undefined, known)
+      // The figures are known, so only the words are missing.
+      const alone = await hearAlone({ ...known, model: undefined })
+      return alone ? alone.answer(call, known, run) : run(known, false)
+    },
+  }
+}
+
+function withReading(reading: ThreadReading): Hearing {
+  const { record, review, context } = reading
+  function takes(call: Call): boolean {
+    const { name = review.slo?.name } = call.raw
+    const isOnIt =
+      !review.slo ||
+      review.incidents.some(({ service = review.slo }) => findName(name ?? '', [{ name: '', ...service, key: '' }]))
+    return concerns(call, context) && (isOnIt || needsKeeping(call, context) || !review.incidents[0])
+  }
+  return {
+    context,
+    meant(given) {
+      const dated = withoutOwnName(given, review)
+      const call =
+        dated.raw.incident === 'last' && record.key.review === context.thread.subject?.review
+          ? withArguments(dated, { incident: '' })
+          : dated
+      if (!takes(call)) return undefined
+      return reading.isListed ? call : forReview(call, review)
+    },
+    async answer(call, known, run) {
+      if (!takes(call)) return run(known, false)
+      if (needsKeeping(call, known)) return (await askFirst(call, reading, known)) ?? run(known, false)
+      // A verdict also weighs the figures that an update would replace.
+      const isOfList = reading.isListed && (isVerdict(call) || call.form === 'show')
+      const reply = await (isOfList ? run(known, false) : runOnReading(reading, known, run, false))
+      const hasLines = showsLines(call) && review.lines.length > record.lines.length
+      const marked = withParts(reply, hasLines && note("That's from this thread, and isn't in the record yet."))
+      return needsFigures(call) || hasLines ? withButtonsUnder(marked, reading, known) : marked
+    },
+  }
+}
+
+type HearAlone = (context: Context) => Promise<Hearing | undefined>
 
 /**
- * Undefined unless the call is for the model's own words, and the model is there.
+ * Undefined unless the model is there, and the call is for its own words or may depend on the thread's talk.
  * @param hearAlone how the thread is read if the model fails
  */
 export async function hearForModel(
-  { command, form, raw }: Call,
+  call: Call,
+  isPressed: boolean,
   context: Context,
-  hearAlone: () => Promise<Hearing | undefined>,
+  hearAlone: HearAlone,
 ): Promise<Hearing | undefined> {
-  const writer = writerOf(context)
-  const isOwn = form === 'ask' || (form === 'write' && (raw.incident ?? NEW) === NEW)
-  if (command !== 'slo' || !isOwn || !writer || writer.failure()) return undefined
-  // This is all that other threads learn if the answer has no cost.
-  const guess = await readWithoutModel(context)
+  const { model, asker } = context
+  if (!model || model.failure()) return undefined
+  const hasTalk = asker.conversation !== undefined && (await loadTalk(context)).length > 0
+  const isOwn = isForWriter(call, context)
+  if (!isOwn && !(hasTalk && needsReading(call, isPressed, context))) return undefined
+  const reading = hasTalk ? await readThread(model, await wantedFor(call, model, context), context) : undefined
+  if (hasTalk && !reading) {
+    model.overrule('guards')
+    return undefined
+  }
+  if (context.overhears && (hasTalk ? isOwn || concerns(call, context) : context.asksDeploy || asker.incidentChannel))
+    await listUnread(
+      reading?.record ?? (await threadReview(context)),
+      undefined,
+      reading?.hasOutage === true,
+      context,
+      hasTalk,
+    )
+  if (!reading) return inOwnWords(undefined, false, hearAlone, context)
+
+  const { known, parts, hasOutage, record } = reading
+  const hearing = isOwn
+    ? inOwnWords(reading, true, hearAlone, reading.context)
+    : hasOutage
+      ? withReading(reading)
+      : withoutOutage('none', record, false, reading.context)
   return {
-    context,
-    // Whoever chose the call hasn't seen the thread, and would point it at some logged incident.
-    meant: (call) =>
-      guess && !Number.parseInt(raw.incident ?? '', 10) ? withArguments(call, { incident: NEW, name: '' }) : call,
-    async answer(call, known, run) {
-      const isPostmortemOfRecord =
-        (raw.for ?? context.thread.drafted?.reader) === POSTMORTEM && form === 'write' && !(await hasNewTalk(context))
-      const reply = await run({ ...known, guessedReview: guess?.review }, !isPostmortemOfRecord).catch((error) => {
-        if (!(error instanceof Refusal && guess && writer.failure())) throw error
-      })
-      if (reply && !(guess && writer.failure()))
-        return afterModel(reply, guess, { ...context, asksDeploy: known.asksDeploy })
-      return ((await hearAlone()) as Hearing).answer(call, known, run)
-    },
+    ...hearing,
+    known,
+    answer: async (...given) => withParts(await hearing.answer(...given), ...parts),
   }
 }

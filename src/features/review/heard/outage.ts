@@ -1,4 +1,4 @@
-// `slo outage`: the lookup with which a language model has Nines count the outage that it has read in a thread. It works on a copy of the review.
+// `slo outage`: the lookup with which a language model has Nines work out what other figures for the thread's outage would cost. It stores nothing.
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -9,26 +9,23 @@ import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import type { Incident } from '../../../store/slos.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { yesOrNo } from '../../slo/options.ts'
-import type { Count } from '../../slo/pending/impact.ts'
-import { sortedPhases } from '../../slo/phases.ts'
 import { ownPolicyText } from '../../slo/policy.ts'
-import { overlap } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { lengthLines, sentencesOf, standingLines } from '../cost/model-lines.ts'
 import { basisText } from '../facts/facts-text.ts'
-import { pendingFacts } from '../facts/told-outage.ts'
+import { pendingFacts, toldOutageOf } from '../facts/told-outage.ts'
 import { threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
-import { daysInThread, findUnbacked, findUnbackedCount, findUnbackedObjective } from './backing.ts'
+import { daysInThread, findUnbacked, findUnbackedObjective } from '../talk/backing.ts'
+import { figuresOfFacts, figuresOfIncident } from '../talk/findings.ts'
 import { contextOf } from './copy.ts'
 import {
   type Given,
@@ -60,11 +57,17 @@ async function checkBacked({ incidents }: Given, args: OutageArguments, record: 
   const { talk = [] } = context
   const objective = { target: args.target && targetToPercent(args.target), window: args.window }
   const known = compact([record.subject, findName(args.name ?? '', await loadSlos(context)) ?? record.slo])
-  const phases = incidents.flatMap(({ reported }) => reported)
+  const { clock } = record
+  const lines = record.lines.map(({ text, happenedAt }) => ({ author: '', text, at: happenedAt ?? 0 }))
+  const told = [
+    ...record.incidents.map((each) => figuresOfIncident(each, clock)),
+    figuresOfFacts(toldOutageOf(record).facts, clock),
+  ]
   const unbacked = [
-    ...findUnbacked(phases, args.phases, talk, record),
+    ...incidents.flatMap((each) =>
+      findUnbacked(figuresOfIncident(each, clock), args.phases, [...talk, ...lines], told, clock),
+    ),
     ...findUnbackedObjective(objective, known, talk),
-    ...findUnbackedCount(args.failed, talk, record),
   ]
   if (unbacked.length === 0) return
   const hint = 'Use what people wrote, with a quotient as "120 of 400", or add what-if=yes and say what you assume.'
@@ -95,30 +98,8 @@ async function measure(review: Review, { target, window }: OutageArguments, inCo
   return { answer: (review.slo ? withLedgerFigures(cost) : cost).answer, lines }
 }
 
-/** The given phases as the review now has them, which may be with a share that it knew already. */
-function countOf(
-  { incidents: all, isEndUnknown }: Given,
-  review: Review,
-  { phases, another, name }: OutageArguments,
-): Count {
-  const isGiven = (each: Incident): boolean => all.some((one) => overlap(one, each))
-  const incidents = review.incidents.filter(
-    (each) => isGiven(each) && (each.clocked || valuesIn(phases).some(namesDay)),
-  )
-  const openStart = isEndUnknown ? sortedPhases(all).at(-1)?.startsAt : undefined
-  return {
-    slo: review.slo,
-    isNamed: name !== undefined,
-    incidents,
-    openStart,
-    openPercent: all.at(-1)?.reported.at(-1)?.percent,
-    isApart: another === 'yes',
-    replacesAll: another === 'no',
-  }
-}
-
 export const outageLookup = subcommand({
-  about: "What the thread's outage cost, the balance with the other incidents, and the policy",
+  about: "What the thread's outage would cost with other values than the record's, and the balance then",
   hidden: 'plumbing',
   forModel: 'lookup',
   options: {
@@ -126,24 +107,11 @@ export const outageLookup = subcommand({
     'what-if': optional(yesOrNo, "yes: it's imagined, your own estimate, or only a vendor's outage"),
   },
   async run({ 'what-if': whatIf, ...args }, context): Promise<Reply> {
-    const { talk = [], counted: earlier } = context
     const isImagined = whatIf === 'yes'
-    // A further outage or service comes on top of the one that was just counted.
     const stored = await threadReview(context)
-    const given = withFailed(parseInThread(args.phases, stored, talk, isImagined), args.failed)
-    const isApart = (old: Incident): boolean =>
-      given.incidents.every((each) => each.clocked && old.clocked && !overlap(each, old))
-    const isFurther = args.another
-      ? args.another === 'yes'
-      : !isImagined && earlier?.counts.every(({ incidents }) => incidents.every(isApart))
-    const addsUp = earlier && (isFurther || (args.name && args.name !== earlier.review.slo?.name))
-    const base = addsUp ? contextOf(earlier.review, earlier.record, context) : context
-    const before = await threadReview(base)
-    if (!isImagined) await checkBacked(given, args, before, context)
-    const plan = await planOutage(given, args, base)
-    const [{ review }, record] = [plan, addsUp ? earlier.record : plan.record]
-    const isMoved = plan.oldObjective !== undefined || Boolean(addsUp && earlier.isMoved)
-    const hasNews = plan.edits.length > 0 || isMoved || Boolean(addsUp && earlier.hasNews)
+    const given = withFailed(parseInThread(args.phases, stored, context.talk ?? [], isImagined), args.failed)
+    if (!isImagined) await checkBacked(given, args, stored, context)
+    const { record, review } = await planOutage(given, args, context)
     const service = hasSeveralServices(review) && (serviceNamed(args.name, review) ?? byService(review)[0])
     const own = service ? onlyService(review, service) : review
     const inCopy = { ...contextOf(own, record, context), isInWords: true }
@@ -161,12 +129,10 @@ export const outageLookup = subcommand({
         !own.slo?.indicator &&
         'That assumes even traffic.',
     ])
-    const counts = [...(earlier?.counts ?? []), countOf(given, own, args)]
     return {
       blocks: [],
       forModel: text.join('\n'),
       answer: { ...answer, ...(isImagined && { hypothetical: true }) },
-      ...(!isImagined && { counted: { record, review, hasNews, isMoved, counts } }),
     }
   },
 })

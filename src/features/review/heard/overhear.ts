@@ -1,77 +1,31 @@
 // Decides which calls are answered from what people wrote to each other in a thread, and what the others have to say about it.
 
-import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
-import {
-  findSubcommand,
-  type Hearing,
-  hasTrait,
-  type Overhearing,
-  type Subcommand,
-} from '../../../declarations/command.ts'
+import { type Call, withArguments } from '../../../declarations/call.ts'
+import { type Hearing, hasTrait, type Overhearing } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { isAtTopLevel, isJoinedLate } from '../../../declarations/history.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
-import { printOutages } from '../../../values/outage/print.ts'
-import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import { RUNNING } from '../facts/slots.ts'
-import { isUnderReview, toldOutageOf } from '../facts/told-outage.ts'
+import { toldOutageOf } from '../facts/told-outage.ts'
 import type { Item } from '../imports/message-quotes.ts'
 import { mayBeOutage } from '../imports/picked.ts'
-import { isGeneralMeasure } from '../questions/measure.ts'
-import { dateOf, placeSpells } from '../record/facts.ts'
-import { NEW } from '../record/find.ts'
+import { placeSpells } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
-import { isRunning, joinedCauses, type Review } from '../record/review.ts'
+import { isRunning, joinedCauses } from '../record/review.ts'
 import { answerFromCopy, askToKeepFirst } from './conditional-answer.ts'
-import { type Copy, contextOf, copyOf, openEnd, withButtonsFor, withoutHeard } from './copy.ts'
+import { type Copy, contextOf, copyOf, openEnd, withoutChanges, withoutHeard } from './copy.ts'
 import { findLaterTalk, updateLaterTalk, withLaterTalk } from './later-talk.ts'
 import { listGuess, listUnread } from './list-heard.ts'
-import { type Findings, listen, withModelReading } from './listen.ts'
+import { type Findings, listen } from './listen.ts'
 import { hearForModel } from './model-hearing.ts'
 import { findRetro } from './retro.ts'
-import { type Unseen, unseenIncident, withUnreadNews, withUnseen } from './unseen.ts'
-
-const inThread = (call: Call, { commands }: Context): Subcommand['inThread'] => findSubcommand(commands, call)?.inThread
-
-function isOfIncident(call: Call, context: Context): boolean {
-  const { what, part, another } = call.raw
-  return inThread(call, context) === 'assumes-outage' && !isGeneralMeasure(what) && part !== 'actions' && !another
-}
-
-const needsKeeping = (call: Call, context: Context): boolean =>
-  inThread(call, context) === 'needs-review' && !(call.raw.when ?? call.raw.phases)
-
-function concerns(call: Call, context: Context): boolean {
-  const own = context.thread.subject?.incidents.join()
-  const { incident = own, part, unsure, count } = call.raw
-  const isOwn = [NEW, own].includes(incident) && part !== 'card' && !unsure && !count
-  const use = inThread(call, context)
-  return isOwn && (use === 'needs-review' ? needsKeeping(call, context) : use !== undefined)
-}
-
-/** The ledger's own calls would leave out an outage that isn't logged. */
-function forReview(call: Call, { subject }: Review): Call {
-  const { form, raw } = call
-  if (form === 'would' && !raw.outages && !raw.as && subject.told[0])
-    return withArguments(call, { outages: printOutages(subject.told) })
-  if (form === 'show') return sloCall('measure', { what: 'left', period: raw.period })
-  return form === 'deploy' || form === 'freeze' ? sloCall('measure', { what: form }) : call
-}
-
-const wasKept = ({ incidents }: Review, { thread }: Context): boolean =>
-  incidents[0] !== undefined && (thread.settledAt ?? thread.caughtUp) !== undefined
-
-/** "Yesterday's outage" is the thread's own if that was yesterday. */
-function withoutOwnDay(call: Call, { incidents: [first], clock }: Review): Call {
-  const { incident, ...raw } = call.raw
-  return first && incident && pastDayOf(incident, clock)?.equals(dateOf(first.startsAt, clock.zone))
-    ? { ...call, raw }
-    : call
-}
+import { wasKept, withoutOutage, withUnreadNews } from './unseen.ts'
+import { concerns, forReview, isOfIncident, needsFigures, needsKeeping, withoutOwnName } from './which-calls.ts'
 
 /** A start without a day means the last 24 hours. But within an hour of when an older thread's outage began, it corrects that start. */
 function dayOfThread({ raw }: Call, { review: { incidents, clock } }: Copy): { day?: string; assumed?: string } {
@@ -83,39 +37,6 @@ function dayOfThread({ raw }: Call, { review: { incidents, clock } }: Copy): { d
   if (Math.abs(told.minutes - heard.hour * 60 - heard.minute) > 60) return {}
   return { day: heard.toPlainDate().toString(), assumed: `${raw.assumed ?? ''} day`.trim() }
 }
-
-/** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
-function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, context: Context): Hearing {
-  const isKnown = isUnderReview(record, context.thread) || record.incidents.length > 0
-  const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call, context)
-  const facts = [{ ...toldOutageOf(record).facts, service: '' }]
-  // At the top level, "the outage" may be the channel's latest, as it is where nothing is read.
-  const isLastResort = isAtTopLevel(context.asker) && (why === 'none' || why === 'top')
-  return {
-    isLastResort,
-    context: isKnown ? context : contextOf({ ...record, facts }, record, context),
-    meant: (call) => (takes(call) ? call : undefined),
-    async answer(call, known, run) {
-      if ((why === 'slow' || why === 'refused') && concerns(call, context))
-        await listUnread(record, undefined, isOfIncident(call, context), context)
-      if (takes(call) && !isLastResort) throw await unseenIncident(why, call, record, context)
-      const reply = await run(known, false).catch(async (error: unknown) => {
-        const isUnknown = takes(call) && error instanceof Refusal && ['no-incident', 'no-slo'].includes(error.code)
-        throw isUnknown ? await unseenIncident(why, call, record, context) : error
-      })
-      if ((why === 'slow' || why === 'refused') && wasKept(record, context) && !isRunning(record))
-        return withUnreadNews(reply, why, context)
-      const hasEnded = reply.receipts?.some(({ before, after }) => isRunning(before) && !isRunning(after))
-      const mayDiffer = isWorthSaying && !hasEnded && (isRunning(record) || !isKnown)
-      return mayDiffer ? withUnseen(reply, why, call, isRunning(record), context) : reply
-    },
-  }
-}
-
-/** Whether a call's reply has one of the outage's figures, and not only lines. */
-const needsFigures = ({ form, raw }: Call): boolean =>
-  ['deploy', 'freeze', 'measure', 'what-if', 'would', 'balance', 'why', 'postmortem', 'write'].includes(form) ||
-  raw.part === 'summary'
 
 /** Once the outage has its end in the record, the later talk is quoted in place of a question about phases. */
 const withoutRelapses = (copy: Copy): Copy =>
@@ -159,13 +80,10 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
     if (hasTrait(context.commands, call, 'findsSimilar') && joinedCauses(review) !== joinedCauses(record)) return true
     return isOutage || (isOfIncident(call, context) && (isInsisted || mayBeOutage(heard)))
   }
-  /** A button that changes the review or opens its form would find none of this in the record. */
-  const isOffered = (call: Call): boolean =>
-    !findSubcommand(context.commands, call)?.changes && !['record', 'add', 'publish', 'share-lines'].includes(call.form)
   return {
     context: there,
     meant(given) {
-      const call = withoutOwnDay(given, record)
+      const call = withoutOwnName(given, record)
       if (takes(call)) return copy.filled[0] || !record.incidents[0] ? forReview(call, review) : call
       // What somebody tells Nines after an answer is stored, and Nines has no need to ask for the rest.
       if (call.form === 'facts' && isOutage && copy.filled[0])
@@ -186,7 +104,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
       const doubt = needsFigures(call) && doubtFrom(later, copy, context)
       const inCopy = {
         ...known,
-        ...withButtonsFor(there, isOffered),
+        ...withoutChanges(there),
         omitsYesOrNo: known.omitsYesOrNo,
         mayMeanOtherService: known.mayMeanOtherService,
         isInWords: true,
@@ -206,6 +124,8 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
 
 /** One message may make several calls, and each would read the thread again. A told start changes what the picker finds. */
 const findingsOf = cachePerObject((_: Asker) => new Map<string, Promise<Findings>>())
+
+const hasWorkingModel = ({ model }: Context): boolean => model !== undefined && !model.failure()
 
 async function hear(context: Context, isInsisted: boolean, named?: string): Promise<Hearing | undefined> {
   const { asker, overhears, thread } = context
@@ -227,13 +147,10 @@ async function hear(context: Context, isInsisted: boolean, named?: string): Prom
   if (isEmpty) return withoutOutage('none', record, false, context)
   if (!recent.messages[0])
     return withoutOutage(recent.missing === 'refused' ? 'refused' : 'slow', record, true, context)
-  async function find(): Promise<Findings> {
-    const found = await listen(recent, record, context, named)
-    return found.isOutage || mayBeOutage(found.heard) ? withModelReading(found, record, context) : found
-  }
-  const start = context.model ? undefined : placeSpells(toldOutageOf(record).facts)[0].from
-  const key = `${start} ${named} ${!context.model}`
-  const found = findingsOf(asker).get(key) ?? find()
+  // A language model that works reads the thread itself, for the calls that need that.
+  if (hasWorkingModel(context)) return undefined
+  const key = `${placeSpells(toldOutageOf(record).facts)[0].from} ${named}`
+  const found = findingsOf(asker).get(key) ?? listen(recent, record, context, named)
   findingsOf(asker).set(key, found)
   const copy = await copyOf(await found, record, context)
   const hearing = withOutage(copy, isInsisted, context)
@@ -256,5 +173,5 @@ export const overhearing: Overhearing = {
   isOfIncident,
   hear,
   findRetro,
-  hearForModel: (call, context) => hearForModel(call, context, () => hear({ ...context, model: undefined }, false)),
+  hearForModel: (call, isPressed, context) => hearForModel(call, isPressed, context, (alone) => hear(alone, false)),
 }

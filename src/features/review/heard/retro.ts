@@ -100,7 +100,9 @@ export async function findRetro(question: string, context: Context): Promise<Ret
   const own = await threadReview(context)
   const { start, end, seconds } = toldOutageOf(own).facts
   const all =
-    (context.thread.countedAt ?? start ?? end ?? seconds ?? own.service) ? [] : await loadRecentIncidents(own, context)
+    (context.thread.countedAt ?? context.thread.read ?? start ?? end ?? seconds ?? own.service)
+      ? []
+      : await loadRecentIncidents(own, context)
   const talk = all[0] && !(await context.asker.isRestricted()) ? await loadTalk(context) : []
   const opening = talk.filter(({ isOutsider }) => !isOutsider).slice(0, OPENING)
   const said = [{ text: question, at: own.clock.now.epochMilliseconds }, ...opening].map(({ text, at }) => ({

@@ -15,6 +15,7 @@ import { buttonsOrMenu, loadSlos, OPEN, withStore } from '../../slo/command-cont
 import { promiseText, saveSlo } from '../../slo/set.ts'
 import { checkMember, moveRowsTo } from '../channel/rows.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
+import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT } from '../record/review.ts'
 import { buttonsUnder } from './after-model.ts'
@@ -99,10 +100,11 @@ export const openSlo = subcommand({
       { subject },
       context,
     )
-    const row = await buttonsUnder(reply, undefined, { ...context, thread: { ...thread, subject } })
+    const there = { ...context, thread: { ...thread, subject } }
+    const review = await threadReview(there)
+    const row = await buttonsUnder(review, review, there)
     // Without a count, the thread has to be read again, and that answer has the button.
-    const nextCalls =
-      !row[0] && !context.model && (await loadTalk(context))[0] ? [sloCall('measure', { what: 'cost' })] : []
+    const nextCalls = !row[0] && (await loadTalk(context))[0] ? [sloCall('measure', { what: 'cost' })] : []
     return withLogButtons(
       { ...reply, nextCalls, notices: isNew ? [{ place, blocks: [notice] }] : [], saysWhoSees: true },
       row,

@@ -1,8 +1,9 @@
 // What an answer says if the thread may tell of an outage that it doesn't count: the thread can't be read, or seems to have none.
 
 import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
+import type { Hearing } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { talkText } from '../../../declarations/history.ts'
+import { isAtTopLevel, talkText } from '../../../declarations/history.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply, spans, text } from '../../../declarations/reply.ts'
@@ -13,13 +14,18 @@ import { incidentText } from '../../slo/incident.ts'
 import { BY_LEDGER } from '../../slo/remaining.ts'
 import { isVerdict } from '../channel/budgets.ts'
 import { continueCall } from '../channel/find-same.ts'
+import { isUnderReview, toldOutageOf } from '../facts/told-outage.ts'
 import { opened } from '../offers/conditions.ts'
 import { NEW, RECENT_DAYS, whichIncident } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
+import { isRunning } from '../record/review.ts'
+import { contextOf } from './copy.ts'
+import { listUnread } from './list-heard.ts'
 import { loadRecentIncidents } from './retro.ts'
+import { concerns, isOfIncident } from './which-calls.ts'
 
-export type Unseen = 'off' | 'top' | 'slow' | 'refused' | 'part' | 'none'
+type Unseen = 'off' | 'top' | 'slow' | 'refused' | 'part' | 'none'
 
 function whyText(why: Unseen, { asker }: Context): string {
   const talk = talkText(asker)
@@ -36,7 +42,7 @@ function whyText(why: Unseen, { asker }: Context): string {
 const THERE_WAS_ONE = { label: 'There was one', call: sloCall('measure', { what: 'cost' }) }
 
 /** The reply to a question about "this" incident. The ledger's figure would be taken for the incident's. */
-export async function unseenIncident(why: Unseen, call: Call, record: Review, context: Context): Promise<Refusal> {
+async function unseenIncident(why: Unseen, call: Call, record: Review, context: Context): Promise<Refusal> {
   const { clock } = record
   const now = clock.now.epochMilliseconds
   const recent = await loadUnplannedIncidents(await loadSlos(context), now - RECENT_DAYS * DAY_MS, now + 1, context)
@@ -81,18 +87,18 @@ function byLedger(
 }
 
 /** Adds to a budget that it leaves out whatever the thread tells. Unread messages are only mentioned once in a thread. */
-export function withUnseen(reply: Reply, why: Unseen, call: Call, isRunning: boolean, context: Context): Reply {
+function withUnseen(reply: Reply, why: Unseen, call: Call, runs: boolean, context: Context): Reply {
   const hasBudget = ['error-budget', 'review-measure', 'slos'].includes(reply.answer.type)
   // Prometheus has counted the outage, whoever has talked about it.
   if (!hasBudget || reply.restsOn?.status?.measured) return reply
-  const outcome = isRunning ? "so tell me when it's back" : "so an outage that people talk about here isn't counted"
+  const outcome = runs ? "so tell me when it's back" : "so an outage that people talk about here isn't counted"
   const sentence =
     why === 'none' ? `${whyText(why, context)}, so I haven't counted one.` : `${whyText(why, context)}, ${outcome}.`
   const isSaid = why === 'off' && context.thread.knowsUnseen
   const doubts = [...(reply.answer.doubts ?? []), { slot: 'thread', text: sentence }]
   const whole: Reply = {
     ...reply,
-    blocks: (!isRunning && byLedger(reply, call)) || reply.blocks,
+    blocks: (!runs && byLedger(reply, call)) || reply.blocks,
     answer: { ...reply.answer, doubts },
     thread: { ...reply.thread, ...(why === 'off' && { knowsUnseen: true }) },
   }
@@ -116,4 +122,35 @@ export function withUnreadNews(reply: Reply, why: Unseen, context: Context): Rep
     { ...reply, blocks: [text(...lead), ...rest], answer: { ...reply.answer, doubts } },
     caveat(sentence),
   )
+}
+
+export const wasKept = ({ incidents }: Review, { thread }: Context): boolean =>
+  incidents[0] !== undefined && (thread.settledAt ?? thread.caughtUp) !== undefined
+
+/** A thread that can't be read, or has no outage. It takes the questions about its incident, only to say so. */
+export function withoutOutage(why: Unseen, record: Review, isWorthSaying: boolean, context: Context): Hearing {
+  const isKnown = isUnderReview(record, context.thread) || record.incidents.length > 0
+  const takes = (call: Call): boolean => !isKnown && concerns(call, context) && isOfIncident(call, context)
+  const facts = [{ ...toldOutageOf(record).facts, service: '' }]
+  // At the top level, "the outage" may be the channel's latest, as it is where nothing is read.
+  const isLastResort = isAtTopLevel(context.asker) && (why === 'none' || why === 'top')
+  return {
+    isLastResort,
+    context: isKnown ? context : contextOf({ ...record, facts }, record, context),
+    meant: (call) => (takes(call) ? call : undefined),
+    async answer(call, known, run) {
+      if ((why === 'slow' || why === 'refused') && concerns(call, context))
+        await listUnread(record, undefined, isOfIncident(call, context), context)
+      if (takes(call) && !isLastResort) throw await unseenIncident(why, call, record, context)
+      const reply = await run(known, false).catch(async (error: unknown) => {
+        const isUnknown = takes(call) && error instanceof Refusal && ['no-incident', 'no-slo'].includes(error.code)
+        throw isUnknown ? await unseenIncident(why, call, record, context) : error
+      })
+      if ((why === 'slow' || why === 'refused') && wasKept(record, context) && !isRunning(record))
+        return withUnreadNews(reply, why, context)
+      const hasEnded = reply.receipts?.some(({ before, after }) => isRunning(before) && !isRunning(after))
+      const mayDiffer = isWorthSaying && !hasEnded && (isRunning(record) || !isKnown)
+      return mayDiffer ? withUnseen(reply, why, call, isRunning(record), context) : reply
+    },
+  }
 }

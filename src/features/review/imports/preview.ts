@@ -34,8 +34,8 @@ import { clockText, isoText } from '../../slo/incident-time.ts'
 import { addedReply, editReply, linesReply } from '../editing/save-and-reply.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
+import { guessTitle } from '../record/cause-and-fix.ts'
 import { addLine, applyEdits, type Edit, type LineDraft } from '../record/edits.ts'
-import { guessTitle } from '../record/findings.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -106,7 +106,7 @@ export async function reviewHere(context: Context): Promise<Review> {
   return review
 }
 
-function proposalToDrafts(
+export function proposalToDrafts(
   { kind, text, happenedAt, author, link, at, action, role, isWorded }: SuggestedLine,
   { clock: { zone } }: Review,
 ): LineDraft[] {
@@ -135,7 +135,10 @@ const DISTINCT_TEXT = 25
  * Finds the review's line that already has a proposal's words. In the timeline, the same words at another time are
  * another event.
  */
-function findSameLine({ kind, text, link, happenedAt }: SuggestedLine, { lines }: Review): ReviewLine | undefined {
+export function findSameLine(
+  { kind, text, link, happenedAt }: SuggestedLine,
+  { lines }: Pick<Review, 'lines'>,
+): ReviewLine | undefined {
   return lines.find((line) => {
     const hasWords = text.includes(line.text) || line.text.includes(text)
     const isSameMessage = line.link === link || !link || text === line.text

@@ -15,7 +15,6 @@ import { type ModelWords, marked, repeatCall, uncheckedText, withoutUnchecked } 
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { citationButtons, citationsToJson, sourcesText, withVersions } from '../../documents/citations.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
-import { countedFor } from '../questions/model-answer.ts'
 import { pointerTo, type Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
@@ -137,7 +136,7 @@ const shorterButton = ({ name, wishes, which }: Order, context: Context): Button
 /** A text for a colleague is an answer like any other. Scripts and "shorter" still find it as a draft. */
 export async function asDraft(reply: Reply, order: Order, context: Context): Promise<Reply> {
   const { words = '', documents } = reply.answer
-  const fields = await answerFor(order.name, reply.counted?.review ?? context.guessedReview ?? order.record, context)
+  const fields = await answerFor(order.name, order.record, context)
   const answer = { ...fields, words, draft: words, ...(documents && { documents }) }
   const thread = {
     ...(order.record.incidents[0] && threadAfter(order.record, context)),
@@ -154,7 +153,8 @@ async function nextButtons(written: Written, order: Order, isKept: boolean, cont
   if (name !== POSTMORTEM) return [ownWords, shorterButton(order, context)]
   const hasCost = isKept && knownCosts(await costsOfReview(record, context))[0]
   return [
-    isKept && (await publishButton(written, record, context)),
+    // Nobody has checked the figures that a reading wrote.
+    isKept && !record.incidents.some(({ read }) => read) && (await publishButton(written, record, context)),
     hasCost && context.button('Show the working', sloCall('working', pointerTo(record))),
     ownWords,
     isKept && draftButton(MANAGERS, which, context, 'For managers'),
@@ -164,13 +164,11 @@ async function nextButtons(written: Written, order: Order, isKept: boolean, cont
 
 export async function draftReply(written: Written, order: Order, context: Context): Promise<Reply> {
   const { name, record } = order
-  const counted = countedFor(written)
-  const isKept = record.incidents.length > 0 && !counted?.hasNews
+  const isKept = record.incidents.length > 0 && !record.subject.isHeard
   const isPrivate = isPrivateFor(name, context)
-  const review = counted?.review ?? context.guessedReview ?? record
   const { answer, ...shown } = await (name === POSTMORTEM
-    ? asPostmortem(written, review, context)
-    : asText(written, name, await answerFor(name, review, context), context))
+    ? asPostmortem(written, record, context)
+    : asText(written, name, await answerFor(name, record, context), context))
   // Under a short text, the model's note is only for a wish that it couldn't meet.
   const remark = (shown.file ?? order.wishes[0]) && written.note
   const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), remark]).join(' ')
@@ -187,7 +185,6 @@ export async function draftReply(written: Written, order: Order, context: Contex
     blocks: [...blocks, ...row],
     parts: compact([...parts, note(...sourcesText(written))]),
     answer,
-    counted,
     again: repeatCall(words),
     remembered: withVersions(withoutUnchecked(prose, written), written.versions),
     thread: { ...threadAfter(record, context), drafted: lastDraft(order, prose) },

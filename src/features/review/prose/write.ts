@@ -7,7 +7,7 @@ import { optional, type ValueKind } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { opensConversation } from '../../../declarations/team-thread.ts'
+import { loadTalk, opensConversation } from '../../../declarations/team-thread.ts'
 import type { LastDraft } from '../../../declarations/thread.ts'
 import { mentionsIn } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
@@ -152,7 +152,7 @@ async function offerPrivately({ name, wishes, record, which }: Order, context: C
   const show = context.button('Show me the draft', sloCall('write', { ...which, for: name, wish: printWishes(wishes) }))
   return {
     blocks: [text(`Only you should see a draft for ${name} until you share it.`), ...buttons([show])],
-    answer: await answerFor(name, context.guessedReview ?? record, context),
+    answer: await answerFor(name, record, context),
     thread: threadAfter(record, context),
   }
 }
@@ -182,12 +182,12 @@ export const writeSubcommand = subcommand({
     if (!writer) return inOwnWords('off', name, meant, context)
     const message = context.isInWords && !isPostmortem(inside) ? context.exchange?.message : undefined
     const record = await reviewFor(meant, message, context, sloCall('write', raw))
-    const { guessedReview } = context
-    const hasOutage = record.incidents.length > 0 || guessedReview !== undefined
+    const hasTalk = (await loadTalk(context)).length > 0
+    const hasOutage = record.incidents.length > 0 || hasTalk
     // Only the message says what such a text is about, so its buttons carry that as a wish.
     const wish = hasOutage || !message ? typedWish : shortened(message, LONGEST_WISH / 2)
     if (!hasOutage && (!wish || isPostmortem(inside))) throw noOutage()
-    const isOfThread = guessedReview && meant.incident === NEW
+    const isOfThread = hasTalk && meant.incident === NEW
     const which = isOfThread || !hasOutage ? { incident: NEW } : optionsToFindReview(record)
     if (isPrivateFor(name, context) && asker.canWhisper === false)
       return offerPrivately({ name, wishes: withWish(wish, asker.person), record, which }, context)

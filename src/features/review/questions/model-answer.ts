@@ -3,7 +3,6 @@
 import type { Entry } from '../../../content/entry.ts'
 import { allOf, type Call, conceptCall, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import type { Counted } from '../../../declarations/domain/pending.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { quoted } from '../../../declarations/refusal.ts'
@@ -23,11 +22,6 @@ import {
 } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
 import { proposalBlocks } from './proposal-text.ts'
-
-export type { Counted } from '../../../declarations/domain/pending.ts'
-
-export const countedFor = ({ lookups }: Written): Counted | undefined =>
-  lookups.findLast(({ counted }) => counted)?.counted
 
 // Every further wish here becomes a paragraph that nobody has asked for.
 const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. If they want a text for somebody else, give only that text, ready to paste. Give due days as dates, and a target that you only suggest or compare with as {= 99.5% as target}.
@@ -86,7 +80,7 @@ export async function answerInWords(
   if (!written) return 'failed'
   const { blocks, proposed, gaps, citations, versions } = written
   if (blocks.length + proposed.length === 0) {
-    if (!countedFor(written) && !(term && context.exchange?.message)) return 'silent'
+    if (!written.lookups.some(({ forModel }) => forModel) && !(term && context.exchange?.message)) return 'silent'
     // It had a cost to tell, or a term to explain.
     writer.overrule('silent')
     return 'failed'
@@ -116,7 +110,6 @@ export async function answerInWords(
     lookedUp:
       written.lookups.at(-1)?.answer ??
       (term && !isReview(context.thread) ? await termFields(term, entries[0], context) : undefined),
-    counted: countedFor(written),
     remembered: withVersions(withoutUnchecked([...cited, ...proposal].map(plainBlock).join('\n'), written), versions),
     thread: {
       ...threadAfterCiting(citations, context.thread),

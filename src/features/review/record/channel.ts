@@ -1,6 +1,6 @@
 // The channel's unlogged reviews as a part of its history, and the calls that lead to one from another thread.
 
-import { sloCall } from '../../../declarations/call.ts'
+import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Button } from '../../../declarations/reply.ts'
@@ -16,12 +16,14 @@ import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import {
   hasReview,
   isAccountedFor,
+  isHeldCost,
   isOnSlo,
   outageText,
   referenceTo,
@@ -118,8 +120,30 @@ export const openButton = (outage: UnloggedOutage, label: string, context: Conte
     ? undefined
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
+/** The choices for the figures that a reading has found for an outage which people have set. */
+function updateChoices(offer: UnloggedOutage, clock: Clock): Choice[] {
+  const { key, name, incident, number, of } = offer
+  const keep = { label: 'Keep it as it is', call: sloCall('count-listed', { review: key, counts: 'no' }) }
+  if (!incident) return [keep]
+  const values = { name, when: printOutages(incidentToOutages(incident, clock)), failed: incident.failed ?? undefined }
+  const call =
+    offer.review === key && !number
+      ? sloCall('once', { ...values, after: WHOLE_LEDGER })
+      : sloCall(of ? 'edit' : 'tell', { ...values, incident: number ? `${number}` : referenceTo(offer) })
+  return [{ label: cut(`Update to ${incidentText({ ...incident, proposed: undefined }, clock)}`, 75), call }, keep]
+}
+
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
+  if (outage.isUpdate)
+    return updateChoices(outage, { now: context.asker.now, zone: outage.zone }).map(({ label, call }) =>
+      context.answerButton(label, call),
+    )
+  if (isHeldCost(outage))
+    return [
+      undefined,
+      context.answerButton('Drop the old figures', sloCall('count-listed', { review: outage.key, counts: 'no' })),
+    ]
   const { key, review, name, incident, doubt, isDismissed, isElsewhere, zone } = outage
   if (isDismissed && !incident) return []
   const when = incident && printOutages(incidentToOutages(incident, { now: context.asker.now, zone }))

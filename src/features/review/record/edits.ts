@@ -12,12 +12,14 @@ import { detailsOf } from '../../../store/schema.ts'
 import { rewritten } from '../../../values/outage/change.ts'
 import { saysAllFailed } from '../../../values/outage/extent.ts'
 import { badWhen } from '../../../values/outage/report.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { leftOverIn } from '../../../values/timeline/left-over.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { incidentToOutages, outageToIncident, withReportedValues } from '../../slo/incident-time.ts'
-import { overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
+import { haveSameCost, overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
 import { placeFacts } from './facts.ts'
 import { NOTE_EXAMPLE } from './options.ts'
 import type { ServiceFacts } from './review.ts'
@@ -43,10 +45,10 @@ export type PhaseChange =
   | { readonly corrected: readonly (Partial<Phase> | undefined)[] }
   | { readonly droppedIndex: number }
 export type IncidentChange = Partial<
-  Pick<ReviewedIncident, 'detected' | 'planned' | 'note' | 'slo' | 'service' | 'openShare' | Detail>
+  Pick<ReviewedIncident, 'detected' | 'planned' | 'note' | 'slo' | 'service' | 'openShare' | 'read' | Detail>
 >
 export type LineChange = Partial<
-  Pick<ReviewLine, 'text' | 'isWorded' | 'happenedAt' | 'done' | 'owner' | 'due' | 'ticket'>
+  Pick<ReviewLine, 'text' | 'isWorded' | 'happenedAt' | 'done' | 'owner' | 'due' | 'ticket' | 'reading'>
 >
 /** A line that is yet to be added. */
 export type LineDraft = Pick<ReviewLine, 'kind' | 'text'> &
@@ -150,10 +152,7 @@ function applyEdit(review: Review, edit: Edit): Review {
     case 'set':
       return withFields(review, edit.set)
     case 'set-facts':
-      return {
-        ...review,
-        facts: [...(review.facts ?? []).filter(({ service }) => service !== edit.facts.service), edit.facts],
-      }
+      return withFacts(review, edit.facts)
     case 'drop-facts':
       return { ...review, facts: review.facts?.filter(({ service }) => service !== edit.service) }
     case 'add-incident':
@@ -185,6 +184,18 @@ function applyEdit(review: Review, edit: Edit): Review {
       }
     case 'drop-line':
       return { ...review, lines: replaceById(lines, edit.id, () => []) }
+  }
+}
+
+/** Once a person has told one of an outage's figures, they're no longer a reading's, even if they're the same. */
+function withFacts(review: Review, facts: ServiceFacts): Review {
+  const isTold = facts.last !== undefined && facts.last !== 'detected' && facts.last !== 'name'
+  const told = isTold && review.incidents.findLast(({ service }) => nameKey(service?.name ?? '') === facts.service)
+  const others = (review.facts ?? []).filter(({ service }) => service !== facts.service)
+  return {
+    ...review,
+    incidents: review.incidents.map((each) => (each === told && each.read ? { ...each, read: undefined } : each)),
+    facts: [...others, isTold && facts.read ? { ...facts, read: undefined } : facts],
   }
 }
 
@@ -294,8 +305,12 @@ function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
  * the incident is stored as.
  */
 function normalizeIncident(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
-  const incident = withPhases(edited, splitIntoPhases(edited))
-  const old = incidents.find(({ id }) => id === incident.id)
+  const ordered = withPhases(edited, splitIntoPhases(edited))
+  const old = incidents.find(({ id }) => id === edited.id)
+  // A reading gives each of its changes a new mark, so this is a person's.
+  const isTakenOver =
+    old?.read && old.read === edited.read && !(haveSameCost(old, ordered) && isShareOpen(old) === isShareOpen(ordered))
+  const incident = isTakenOver ? { ...ordered, read: undefined } : ordered
   const isLogged = incident.number > 0
   const broughtItsOutages = !old && incident.reported && !incident.service
   if (isLogged || broughtItsOutages) return incident

@@ -67,7 +67,7 @@ export const sharesLinesWith = async ({ slo, key, incidents }: Review, asker: As
 const isNewLine = ({ id }: ReviewLine): boolean => id < 0
 
 // Of n people who save at once, one wins each round. Without a queue that's n² / 2 rounds, and the last ones time out.
-const inTurn = createQueue()
+export const inTurn = createQueue()
 
 /**
  * Saves all of the edits, or throws a Refusal and saves none.
@@ -82,7 +82,7 @@ export async function saveEdits(
   const { asker } = context
   const slos = await loadSlos(context)
   const sharedWith = (await sharesLinesWith(review, asker)) && review.slo?.place
-  const { before, after, written, unlogged, newestId } = await withStore(context, async (store) => {
+  const planned = await withStore(context, async (store) => {
     await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
     return inTurn(asker.workspace, async () => {
       // The commit fails if somebody else has written since these reads, and then we start again.
@@ -91,32 +91,48 @@ export async function saveEdits(
         const rows = await readRows(store, review, slos)
         const before = { ...review, ...readableRecord(rows, review, asker) }
         check?.(before)
-        const after = applyEdits(before, withoutRepeats(edits, review, before))
-        checkTimes(before, after)
-        const { lines, added } = lineWrites(rows, before, after, edits, asker)
-        const next = unloggedAfter(rows, before, after)
-        const written = {
-          incidents: incidentWrites(rows, after, asker),
-          unlogged: unloggedWrites(next, asker.now),
-          lines,
-          added: added.map((line, at) => ({
-            ...line,
-            id: lastId + 1 + at,
-            ...(sharedWith && !line.privateTo && line.kind !== 'facts' && { sharedWith }),
-          })),
-        }
-        const unlogged = next.filter((row) => !rows.unlogged.includes(row))
-        if (await store.reviews.commit(written))
-          return {
-            before,
-            after,
-            written,
-            unlogged,
-            newestId: Math.max(lastId + added.length, ...rows.lines.map(({ id }) => id)),
-          }
+        const plan = planSave(rows, before, withoutRepeats(edits, review, before), { asker, lastId, sharedWith })
+        if (await store.reviews.commit(plan.written)) return plan
       }
     })
   })
+  return loadSaved(planned, context)
+}
+
+interface Saving {
+  readonly asker: Asker
+  /** The highest id of a line before `rows` were read. */
+  readonly lastId: number
+  /** The other channel that gets the new lines. */
+  readonly sharedWith: string | undefined
+}
+
+export type SavePlan = ReturnType<typeof planSave>
+
+/** Works out the rows that these edits write. Throws a Refusal if they can't be made. */
+export function planSave(rows: Rows, before: Review, edits: readonly Edit[], { asker, lastId, sharedWith }: Saving) {
+  const after = applyEdits(before, edits)
+  checkTimes(before, after)
+  const { lines, added } = lineWrites(rows, before, after, edits, asker)
+  const next = unloggedAfter(rows, before, after)
+  const written = {
+    incidents: incidentWrites(rows, after, asker),
+    unlogged: unloggedWrites(next, asker.now),
+    lines,
+    added: added.map((line, at) => ({
+      ...line,
+      id: lastId + 1 + at,
+      ...(sharedWith && !line.privateTo && line.kind !== 'facts' && { sharedWith }),
+    })),
+  }
+  const unlogged = next.filter((row) => !rows.unlogged.includes(row))
+  const newestId = Math.max(lastId + added.length, ...rows.lines.map(({ id }) => id))
+  return { before, after, written, unlogged, newestId }
+}
+
+/** Call it once the plan's rows are written. */
+export async function loadSaved(plan: SavePlan, context: Context): Promise<SavedReview> {
+  const { before, after, written, unlogged, newestId } = plan
   const added = written.added.filter(({ kind }) => !FIELDS.includes(kind))
   const loaded = await loadReview({ ...withNextService(after.subject, after), told: [] }, context)
   return {
@@ -126,7 +142,7 @@ export async function saveEdits(
     changes: changesBetween(before, { ...after, lines: [...after.lines.filter((line) => !isNewLine(line)), ...added] }),
     incidents: written.incidents,
     unlogged,
-    lines: [...written.added, ...written.lines].filter((line) => mayRead(audienceOf(asker), line)),
+    lines: [...written.added, ...written.lines].filter((line) => mayRead(audienceOf(context.asker), line)),
   }
 }
 
@@ -159,7 +175,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
   rows.incidents.flatMap((row) => {
     const incident = after.incidents.find(({ id }) => id === incidentId(row, rows, after.slo))
     // The ledger has no assumptions, so an unknown share is logged as a full outage.
-    const { id, detected, reported, service, openShare, proposed, ...columns } = incident ?? {}
+    const { id, detected, reported, service, openShare, proposed, read, ...columns } = incident ?? {}
     const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
     if (changedColumns(row, next, INCIDENT_COLUMNS).length === 0) return []
     writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
@@ -180,6 +196,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): UnloggedIncid
     const next = rowValues(incident)
     const isSame =
       outagesFingerprint(row.outages) === outagesFingerprint(next.outages) &&
+      isDeepStrictEqual(row.outages[0]?.read, next.outages[0]?.read) &&
       row.service === next.service &&
       row.target === next.target
     return isSame ? row : revisedUnlogged(row, next)

@@ -4,18 +4,30 @@ import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
-import { buttons, type Card, compact, heading, list, type Reply, spans, text } from '../../../declarations/reply.ts'
+import {
+  type Block,
+  bold,
+  buttons,
+  type Card,
+  compact,
+  heading,
+  link,
+  list,
+  type Reply,
+  spans,
+  text,
+} from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
+import type { Incident, ReadMark } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { type Precision, precisionFor } from '../../slo/amounts.ts'
-import { isShareOpen } from '../../slo/assumptions.ts'
-import { loadSlos } from '../../slo/command-context.ts'
+import { isShareOpen, roughText } from '../../slo/assumptions.ts'
+import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -35,6 +47,7 @@ import { knownFactsText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
+import { missingSlots } from '../record/facts.ts'
 import { detailTexts } from '../record/fields.ts'
 import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
@@ -45,6 +58,7 @@ import {
   byService,
   hasSeveralServices,
   incidentKeys,
+  isRunning,
   joinedCauses,
   linesOfKind,
   loggedIncidents,
@@ -81,7 +95,8 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
     [!isOfSeveral && detectedAt(review, incident), 'detected'],
     [endsAt, 'ended'],
   ] as const
-  const length = endsAt === null ? 'still down' : minutesText(incidentLength(incident, now.epochMilliseconds))
+  const length =
+    endsAt === null ? 'still down' : roughText(incident) + minutesText(incidentLength(incident, now.epochMilliseconds))
   return (
     [
       ...(clocked ? milestones.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
@@ -161,8 +176,53 @@ function headerFacts(review: Review): string[] {
   ])
 }
 
+/** What a language model has read of its figures, unless people have set them since. */
+const marksOf = ({ incidents, facts = [] }: Review): ReadMark[] =>
+  compact((incidents[0] ? incidents : facts).map(({ read }) => read))
+
+/** Asks for what a reading couldn't find, and links to the messages that it rests on. */
+function readingBlocks(review: Review, isDismissed: boolean): Block[] {
+  const marks = marksOf(review)
+  if (!marks[0]) return []
+  const missing = missingSlots(toldOutageOf(review).facts).find((slot) => slot === 'end' || slot === 'share')
+  const question = !isDismissed && missing && (missing === 'end' ? 'When did it end?' : 'How many requests failed?')
+  const links = [...new Set(marks.flatMap((mark) => mark.links))].flatMap((url, at) => [
+    at > 0 ? ', ' : ' (',
+    link(`${at + 1}`, url),
+  ])
+  const lead = isDismissed ? "I don't count this. " : ''
+  return [
+    text(
+      lead,
+      question && bold(`${question} `),
+      'A language model read this in your messages',
+      ...links,
+      links[0] ? ').' : '.',
+    ),
+  ]
+}
+
+function readingChoices(review: Review, isDismissed: boolean): (Choice & { isPublic?: true })[] {
+  const { review: key } = review.key
+  const count = sloCall('count-listed', { review: key, counts: isDismissed ? 'yes' : 'no' })
+  if (isDismissed) return [{ label: 'Count it again', call: count, isPublic: true }]
+  const isWhole = review.incidents[0] && !missingSlots(toldOutageOf(review).facts)[0] && !isRunning(review)
+  return [
+    isWhole
+      ? { label: 'Log', call: sloCall('log-listed', { review: key }), isPublic: true }
+      : { label: 'Log…', call: sloCall('log-form', { review: key }) },
+    { label: 'Change', call: sloCall('record', pointerTo(review)) },
+    { label: "Don't count it", call: count, isPublic: true },
+  ]
+}
+
+const isDismissedReading = async (review: Review, context: Context): Promise<boolean> =>
+  marksOf(review).length > 0 &&
+  (await withStore(context, ({ channelReviews }) => channelReviews.find(review.key)))?.isCounted === 0
+
 /** Lists the card's buttons. `isPublic` marks those whose reply the whole thread sees. */
 async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
+  if (marksOf(review)[0]) return readingChoices(review, await isDismissedReading(review, context))
   const { thread, channel } = context.asker
   const pointer = pointerTo(review)
   const isUnlogged = loggedIncidents(review).length < review.incidents.length
@@ -251,6 +311,7 @@ export const card = subcommand({
         heading(shortened(reviewTitle(review), 120)),
         text(compact(lines).join('\n')),
         ...(items.length > 0 ? [list(items)] : []),
+        ...readingBlocks(stored, await isDismissedReading(stored, context)),
         ...buttons(
           choices.map(({ label, call, isPublic }) => (isPublic ? context.answerButton : context.button)(label, call)),
         ),
@@ -277,6 +338,8 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   if (subject.isBurn && !subject.review) return reply
   const review = await loadReview(subject, context)
   if (review.incidents.length + review.lines.length === 0) return reply
+  // A question has only had it read, and its answer has the buttons.
+  if (marksOf(review)[0] && !reply.receipts?.[0] && !reply.changed) return reply
   // Logging is where a misreading does harm.
   const hasLogged = reply.receipts?.some(
     ({ before, after }) => loggedIncidents(after).length > loggedIncidents(before).length,

@@ -35,9 +35,9 @@ import { costItems } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
 import { isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
+import { isGuessed, namedLines } from '../record/cause-and-fix.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
-import { isGuessed, namedLines } from '../record/findings.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
   affectedService,

@@ -6,7 +6,7 @@ import { capitalized, oneLine, shortened, withStop } from '../../../format/text.
 import { actionText } from '../../../replies/action-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, kindOfLabel, type LineKind, SUSPECTS } from '../../../values/review/kinds.ts'
-import { guessTitle, isGuessed, namedLines, titleOfLine } from '../record/findings.ts'
+import { guessTitle, isGuessed, namedLines, titleOfLine } from '../record/cause-and-fix.ts'
 import {
   hasSeveralServices,
   incidentNotes,

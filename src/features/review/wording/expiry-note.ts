@@ -3,7 +3,7 @@
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { isOutsideChannels } from '../../slo/pending/channel-list.ts'
+import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import { logButton } from '../record/log-choice.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 

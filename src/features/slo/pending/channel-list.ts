@@ -1,8 +1,9 @@
 // Reads a channel's list of what isn't confirmed, and decides who sees what of it.
 
 import { hash } from 'node:crypto'
-import type { Asker, Context } from '../../../declarations/context.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ListedOutage } from '../../../store/channel-reviews.ts'
 import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
@@ -26,8 +27,14 @@ export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place:
   return usual.length > 1 || isOtherTarget ? undefined : usual[0]
 }
 
-function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloRow | undefined, quietMs: Ms) {
-  if (!hasReview(row)) return 'nobody has confirmed it'
+function doubtAbout(
+  row: ListedOutage,
+  incident: Incident | undefined,
+  slo: SloRow | undefined,
+  quietMs: Ms,
+  isUpdate = false,
+) {
+  if (!hasReview(row) && !isUpdate) return 'nobody has confirmed it'
   if (!incident) return "I don't know its length"
   if (!slo) return "I don't know its SLO"
   if (incident.endsAt === null && quietMs >= DAY_MS) return 'nobody has said when it ended'
@@ -71,7 +78,7 @@ function parseRow(
     isUnrelated: !slo && !stranger && (name !== '' || subject.target !== undefined),
     isJoined: joined !== undefined,
     isApart: subject.isApart,
-    doubt: doubtAbout(row, incident, slo, now - (seenAt ?? now)),
+    doubt: doubtAbout(row, incident, slo, now - (seenAt ?? now), rest.isUpdate),
   }))
   if (row.place === place) return all
   if (!slo || joined) return []
@@ -171,9 +178,6 @@ export async function loadChannelList(context: Context): Promise<UnloggedOutage[
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
   return all.filter(({ review }) => !barred.some((each) => each.review === review))
 }
-
-/** A form may count as direct though it was opened in a channel. */
-export const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
 
 /**
  * Only the outages, as lists and searches show them.

@@ -1,5 +1,6 @@
 // A pending impact: anything that may have spent budget and isn't logged, such as an unconfirmed outage, a correction or a relapse.
 
+import { hash } from 'node:crypto'
 import type { Listing, PendingImpact } from '../../../declarations/domain/pending.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
@@ -12,7 +13,7 @@ import { exclusiveEnd, isLogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { isSameDay, overlap } from '../same-outage.ts'
 
-export type { Count, Listing, PendingImpact } from '../../../declarations/domain/pending.ts'
+export type { Listing, PendingImpact } from '../../../declarations/domain/pending.ts'
 
 /** A pending impact that is on a channel's list. */
 export interface UnloggedOutage
@@ -48,8 +49,19 @@ export const referenceTo = ({ review }: { readonly review: string }): string => 
 export const referredKey = (incident: string | undefined): string | undefined =>
   incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
 
+/** Whether it's what an outage cost before a reading lowered or withdrew it. */
+export const isHeldCost = ({ holdsOld, isUpdate }: PendingImpact): boolean => holdsOld === true && !isUpdate
+
 export const isOnSlo = ({ slo }: Pick<PendingImpact, 'slo'>, { place, key }: SloRow): boolean =>
   slo?.place === place && slo.key === key
+
+/** Differs whenever the cost does. A length without a time of day has no fixed start, so that's left out. */
+export function figuresKey(incident: Incident): string {
+  const phases = splitIntoPhases(incident).map(({ startsAt, endsAt, clocked, share }) =>
+    clocked ? [startsAt, endsAt, share] : [(endsAt ?? 0) - startsAt, share],
+  )
+  return hash('sha256', JSON.stringify([phases, incident.planned, incident.failed || '']), 'base64url').slice(0, 12)
+}
 
 /** Whether one of these incidents is the outage of an impact that has no size. */
 export function isAccountedFor(impact: PendingImpact, others: readonly Incident[], clock: Clock): boolean {

@@ -14,7 +14,7 @@ import { type AssessOptions, assessBudget } from './verdict.ts'
  * What is left of an earlier count once the outage has been counted again. A new phase replaces those that it overlaps, and anything
  * without a time of day goes by its day.
  */
-export function withoutRecounted(old: Incident, counted: readonly Incident[], clock: Clock): Incident | undefined {
+function withoutRecounted(old: Incident, counted: readonly Incident[], clock: Clock): Incident | undefined {
   const isRecounted = (phase: Incident): boolean =>
     sortedPhases(counted).some((each) =>
       each.clocked && phase.clocked ? overlap(each, phase) : isSameDay(each.startsAt, phase.startsAt, clock),
@@ -36,7 +36,8 @@ export async function loadPendingImpacts(context: Context, isOfLedger = true): P
     if (isAlreadyInBudget) return []
     if (each.thread !== asker.conversation?.id) return each
     // The remaining rows are about this thread. Drop whatever this turn has a fresher version of.
-    const isOfThread = each.kind === 'correction' || each.kind === 'doubt' || (each.kind === 'report' && !isOfLedger)
+    const isOfThread =
+      (each.kind === 'correction' && each.replaces) || each.kind === 'doubt' || (each.kind === 'report' && !isOfLedger)
     if (isInWords && thread.subject && isOfThread) return []
     if (each.kind === 'talk' && context.talkDoubt !== undefined) return []
     if (each.kind !== 'counted' || !each.incident || !heardReview || heardReview.hasGuessedTimes) return each

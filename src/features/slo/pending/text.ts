@@ -9,7 +9,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { leftText } from '../amounts.ts'
 import { tookText } from '../incident.ts'
 import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
-import { hasReview, isListed, outageText, type UnloggedOutage } from './impact.ts'
+import { hasReview, isHeldCost, isListed, outageText, type UnloggedOutage } from './impact.ts'
 import { type Assessed, type Assessment, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
 /** Such as "a correction that nobody has confirmed". */
@@ -51,7 +51,9 @@ export const countsPending = ({ incidents }: SloStatus): boolean => incidents.so
 
 /** What follows a figure that isn't only of logged incidents, as in ", counting one unconfirmed outage". Empty for any other. */
 export function countingText({ incidents }: { readonly incidents: readonly Incident[] }): string {
-  const count = incidents.filter(isUnconfirmed).length
+  const all = incidents.filter(isUnconfirmed)
+  const count = all.length
+  if (count === 1 && all[0]?.proposed?.instead[0]) return ', counting one unconfirmed update'
   return count > 0 ? `, counting ${count > 1 ? `${count} unconfirmed outages` : 'one unconfirmed outage'}` : ''
 }
 
@@ -83,6 +85,8 @@ function countedText(status: SloStatus, lead: string): string {
   const partial = counted.some(({ isPartial }) => isPartial)
     ? ' A part whose times nobody has given is missing either way.'
     : ''
+  if (counted[0]?.isUpdate && !counted[1] && countsPending(status))
+    return `People have corrected an outage since (now ${outagesText(counted, status.clock)}). Without that, ${standingText(logged)}.`
   if (countsPending(status) && lead.includes(countingText(status)))
     return `Without the unconfirmed outage${counted[1] ? 's' : ''}${where} (${outagesText(counted, status.clock)}), ${standingText(logged)}.${partial}`
   return countsPending(status)
@@ -106,6 +110,8 @@ function uncountedText(outage: UnloggedOutage, clock: Clock, thread: string | un
   const { kind, open, doubt, isElsewhere } = outage
   const which = `(${outageText(outage, clock)})`
   const where = isElsewhere ? 'another channel' : outage.thread === thread ? 'this thread' : 'another thread'
+  if (isHeldCost(outage))
+    return `An outage has become cheaper by words that I can't check, so the worst case keeps its old figures ${which}.`
   if (open === 'correction') return `I haven't counted a correction ${which}, because nobody has confirmed it.`
   if (open) return `I haven't counted a part of an outage ${which}, because nobody has given its times.`
   if (kind === 'talk') return `People have written more in ${where} about its outage ${which}, which I haven't counted.`

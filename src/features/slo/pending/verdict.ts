@@ -11,6 +11,7 @@ import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases, withPhases } from '../phases.ts'
 import { FULLY_COVERED, isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
+import { withCorrectionsPlaced, withoutUpdated } from './corrections.ts'
 import { hasReview, isAccountedFor, isInPeriod, isListed, isOnSlo, type PendingImpact } from './impact.ts'
 
 /** What a verdict may depend on: a share that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
@@ -49,7 +50,7 @@ export interface AssessOptions {
 /** Whether a pending impact could change this budget: it's unplanned, not dismissed, in the period, and not on another SLO. */
 function affectsBudget(impact: PendingImpact, { slo, period, measured }: SloStatus): boolean {
   const { startsAt, incident, during, replaces } = impact
-  const time = { startsAt, endsAt: incident?.endsAt ?? during?.to ?? null }
+  const time = { startsAt, endsAt: incident?.endsAt ?? (impact.kind === 'review' ? null : during?.to) ?? null }
   const isMeasured = measured?.blind.every(({ from, to }) => !overlap(time, { startsAt: from, endsAt: to }))
   // Prometheus wins for the time that it has data for. Only a correction can still say that this time wasn't planned.
   if (incident?.planned || (isMeasured && !replaces)) return false
@@ -122,7 +123,11 @@ function groupImpacts(status: SloStatus, pending: readonly PendingImpact[], { re
     uncounted: [],
     margins: [],
   }
-  const known = [...status.incidents, ...real]
+  const impacts = withCorrectionsPlaced(
+    status.incidents,
+    pending.filter((each) => affectsBudget(each, status)),
+  )
+  const known = [...withoutUpdated(status.incidents, impacts), ...real]
   // The outages that somebody has called separate from all others.
   const apart = new Set(isApart ? known.filter(isUnlogged) : [])
   // Adding an incident would drop what a what-if has supposed on top of the measurements.
@@ -132,7 +137,10 @@ function groupImpacts(status: SloStatus, pending: readonly PendingImpact[], { re
     // Even outages that somebody has told apart can't spend the same minutes twice.
     const rivals = known.filter((each) => (each.clocked && told.clocked) || !(impact.isApart || apart.has(each)))
     const part = uncoveredPart(told, rivals, clock, FULLY_COVERED)
-    const rest = { ...impact, incident: part && { ...part, proposed: { instead: [], isOfChannel: true } } }
+    const rest = {
+      ...impact,
+      incident: part && { ...part, proposed: { instead: told.proposed?.instead ?? [], isOfChannel: true } },
+    }
     // The ledger settles a share for its own channel. Between any other two accounts, the larger one may be right.
     const mayBeUnderstated = (each: Incident) => each.proposed?.isOfChannel || (isListed(impact) && impact.isElsewhere)
     const hasTimesAndShare = told.clocked && !told.failed && !isShareOpen(told)
@@ -140,7 +148,7 @@ function groupImpacts(status: SloStatus, pending: readonly PendingImpact[], { re
       hasTimesAndShare && rivals.some((each) => mayBeUnderstated(each) && each.clocked && isWorseThan(told, each))
     // As when 14:00-14:50 is reported, and 14:02-14:49 is known.
     const addsOnlyMargin = (): boolean => !impact.open && part !== told && !uncoveredPart(told, rivals, clock)
-    const isOnlyForWorstCase = impact.doubt || !hasReview(impact) || isSupposed
+    const isOnlyForWorstCase = impact.doubt || !(hasReview(impact) || impact.isUpdate) || isSupposed
     if (claimsLargerShare)
       groups.uncounted.push({ ...impact, incident: told, doubt: 'another account of that time has a smaller share' })
     else if (!rest.incident) {
@@ -157,7 +165,7 @@ function groupImpacts(status: SloStatus, pending: readonly PendingImpact[], { re
       groups.counted.push(rest)
     }
   }
-  for (const impact of pending.filter((each) => affectsBudget(each, status)).sort((a, b) => rankOf(b) - rankOf(a))) {
+  for (const impact of impacts.sort((a, b) => rankOf(b) - rankOf(a))) {
     const told = withKnownEnd(impact, known)
     if (told && !impact.replaces) addToGroup(impact, told)
     else if (!isAccountedFor(impact, known, clock)) groups.uncounted.push(impact)
@@ -169,7 +177,10 @@ const bySpent = (all: readonly SloStatus[]): SloStatus[] => all.toSorted((a, b) 
 
 export const withImpacts = (status: SloStatus, impacts: readonly PendingImpact[]): SloStatus =>
   impacts[0]
-    ? withIncidents(status, inOrder([...status.incidents, ...compact(impacts.map((it) => it.incident))]))
+    ? withIncidents(
+        status,
+        inOrder([...withoutUpdated(status.incidents, impacts), ...compact(impacts.map((it) => it.incident))]),
+      )
     : status
 
 /**
@@ -215,7 +226,11 @@ export function assessBudget(
     confirmed && { kind: 'proposal' },
     isUpperBound(logged) && { kind: 'share' },
   ])
-  const best = bySpent(compact([logged, confirmed]).map(atSmallestShare))[0] as SloStatus
+  const updated = withImpacts(
+    logged,
+    counted.filter(({ isUpdate }) => isUpdate),
+  )
+  const best = bySpent(compact([logged, confirmed, updated]).map(atSmallestShare))[0] as SloStatus
   // A few minutes more are only worth a word if they could matter.
   const mentioned = worst && hasEnough(worst) ? uncounted : [...uncounted, ...margins]
   return { logged, best, likely, worst, counted, duplicates, uncounted: mentioned, reasons }
@@ -258,7 +273,8 @@ export type Decision = 'enough' | 'budget' | 'running' | 'unconfirmed'
  * @param minimum the percentage of the budget that has to be left, even in the worst case
  */
 export function decideDeploy(assessment: Assessment, minimum?: number): Decision {
-  if (currentTrouble(assessment.logged)) return 'running'
+  const { logged, counted } = assessment
+  if (currentTrouble({ ...logged, incidents: withoutUpdated(logged.incidents, counted) })) return 'running'
   const isEnough = holdsEitherWay(assessment, (status) => hasEnough(status, minimum))
   return isEnough === undefined ? 'unconfirmed' : isEnough ? 'enough' : 'budget'
 }

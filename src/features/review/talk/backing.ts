@@ -1,12 +1,11 @@
-// Checks that each value which a language model gives for the thread's outage comes from the record or the thread.
+// Checks that each value which a language model gives for an outage comes from the record or from people's messages.
 //
 // It can't tell whether a value has the right role. That's why the Log button shows what was counted.
 
 import type { ThreadMessage } from '../../../declarations/history.ts'
-import type { Outage } from '../../../declarations/outage.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
-import { toNumber } from '../../../math/rational.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
 import { scan } from '../../../values/scan/scan.ts'
@@ -14,11 +13,9 @@ import { sharesIn } from '../../../values/scan/shares.ts'
 import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
-import { toldOutageOf } from '../facts/told-outage.ts'
-import { dateOf, placeSpells } from '../record/facts.ts'
-import type { Review } from '../record/review.ts'
+import { dateOf } from '../record/facts.ts'
+import { areAtOnce, type Figures, lengthOf, type Said, type TalkPhase } from './findings.ts'
 
 const MINUTE_MS = 60_000
 const HALF_DAY = 720
@@ -127,29 +124,26 @@ export function findUnbackedObjective(given: Objective, known: readonly Objectiv
 }
 
 /**
- * Names the values that nothing backs. A time is the record's, typed, a message's own, or a typed length away from one. A share is the
- * record's, typed in some spelling, the rest of one, the quotient of typed counts, or 100%.
- * @param written the phases as the model wrote them, which may hold a quotient
+ * Names the values that nothing backs. A time is known, typed, a message's own, or a typed length away from one. A share is known,
+ * typed in some spelling, the rest of one, the quotient of typed counts, or 100%.
+ * @param written the shares as the model wrote them, between semicolons, since one may be a quotient
+ * @param known the figures that the record has
  */
 export function findUnbacked(
-  phases: readonly Outage[],
+  figures: Figures,
   written: string,
   talk: readonly ThreadMessage[],
-  record: Review,
+  known: readonly Figures[],
+  { zone }: Clock,
 ): string[] {
-  const { zone } = record.clock
-  const { facts } = toldOutageOf(record)
-  const known = record.incidents.flatMap(splitIntoPhases)
-  const lines = record.lines.map(({ text, happenedAt }) => ({ author: '', text, at: happenedAt ?? 0 }))
-  const sources = [...talk, ...lines].map((message): Source => ({ message, values: valuesOf(message) }))
-  const recorded = compact([
-    ...known.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt]),
-    ...placeSpells(facts).flatMap(({ from, to }) => [from, to]),
-  ])
+  const { phases, failed } = figures
+  const old = known.flatMap((each) => each.phases)
+  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
+  const recorded = compact(old.flatMap(({ from, to }) => [from, to]))
   const instants = [...recorded, ...compact(sources.flatMap(({ message }) => [message.at, message.editedAt]))]
   const typedLengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
   const lengths = [...new Set(typedLengths)].filter((seconds) => seconds >= 60)
-  const zones = [...new Set([zone, 'UTC', ...phases.flatMap((each) => each.zone ?? [])])]
+  const zones = [...new Set([zone, 'UTC'])]
 
   const isGiven = (at: Ms): boolean =>
     instants.some((each) => isSameMinute(each, at)) || sources.some((source) => isTyped(at, source, zones))
@@ -157,8 +151,6 @@ export function findUnbacked(
     isGiven(at) ||
     talk.some((message) => zones.some((each) => wordsOf(message).includes(`${clockText(at, each)}:`))) ||
     lengths.some((seconds) => isGiven(at - 1000 * seconds) || isGiven(at + 1000 * seconds))
-  const isLength = (seconds: number): boolean =>
-    [...typedLengths, ...known.map(({ startsAt, endsAt }) => ((endsAt ?? 0) - startsAt) / 1000)].includes(seconds)
 
   const everything = talk.map(wordsOf).join('\n').replaceAll(',', '')
   const numbers = new Set(everything.match(/\d+(?:\.\d+)?/g))
@@ -168,35 +160,52 @@ export function findUnbacked(
   })
   const shares = [
     1,
-    ...known.map((phase) => toNumber(shareAsRatio(phase))),
-    ...[facts.share?.percent ?? 100].map((percent) => percent / 100),
+    ...old.map(({ percent = 100 }) => percent / 100),
     ...[...sources.map(({ message }) => wordsOf(message).slice(0, LONGEST_SCANNED)), ...quotients].flatMap(sharesIn),
   ]
   // "33%" stands for a third, but "30%" doesn't.
   const isShare = (percent: number): boolean =>
     shares.some((share) => Math.abs(100 * share - percent) <= (Number.isInteger(percent) ? 0.5 : 0.05))
 
-  const unbacked = phases.flatMap(({ from, seconds, running, percent }) => [
-    ...(from === undefined ? [] : [from, ...(running ? [] : [from + 1000 * seconds])])
-      .filter((at) => !isTime(at))
-      .map((at) => clockText(at, zone)),
-    ...(from === undefined && !isLength(seconds) ? [lengthText(seconds)] : []),
-    ...(percent !== undefined && !isShare(percent) ? [percentText(percent)] : []),
+  const unbacked = compact([
+    ...phases.flatMap(({ from, to, seconds, percent }) => [
+      ...compact([from, to]).map((at) => !isTime(at) && clockText(at, zone)),
+      seconds !== undefined && ![...typedLengths, ...old.map(lengthOf)].includes(seconds) && lengthText(seconds),
+      percent !== undefined && !isShare(percent) && percentText(percent),
+    ]),
+    failed && !known.some((each) => each.failed === failed) && !hasCount(failed, talk) && `${failed} failed`,
   ])
   const start = phases[0]?.from
-  const days = compact([...recorded, facts.day && Date.parse(`${facts.day}T12:00Z`)])
+  const days = [...recorded, ...old.map(({ day }) => Date.parse(`${day}T12:00Z`))]
   if (start !== undefined && unbacked.length === 0 && !isOnKnownDay(start, sources, days, zones))
     return [`the date ${dateOf(start, zone)}`]
   return [...new Set(unbacked)]
 }
 
-/** Names a count of failed events that neither the record nor a message has, in any spelling such as "21k". */
-export function findUnbackedCount(
-  failed: string | undefined,
-  talk: readonly ThreadMessage[],
-  record: Review,
-): string[] {
-  if (!failed || record.incidents.some((each) => each.failed === failed)) return []
-  const typed = talk.flatMap((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)))
-  return typed.some(({ value }) => value === Number(failed)) ? [] : [`${failed} failed`]
+/** In any spelling, such as "21k". */
+const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
+  talk.some((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ value }) => value === Number(count)))
+
+/** Whether members have typed each value that `old` lacks in their own words. A message's own time isn't enough here. */
+export function areTypedByMembers(next: Figures, old: Figures, said: readonly Said[], { zone }: Clock): boolean {
+  const talk = said.flatMap(({ ownWords: text, at }) => (text ? { author: '', text, at } : []))
+  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
+  const lengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
+  const shares = talk.flatMap(({ text }) => sharesIn(text.slice(0, LONGEST_SCANNED)))
+  const edgesOf = ({ phases }: Figures): Ms[] => compact(phases.flatMap(({ from, to }) => [from, to]))
+  const isTime = (at: Ms): boolean => sources.some((source) => isTyped(at, source, [zone, 'UTC']))
+  const hasLength = (phase: TalkPhase): boolean => lengths.includes(lengthOf(phase))
+  const isOld = (phase: TalkPhase): boolean =>
+    old.phases.some((each) => each.percent === phase.percent && areAtOnce([each], [phase]))
+  const values = next.phases.flatMap((phase) => [
+    ...compact([phase.from, phase.to]).flatMap((at) =>
+      edgesOf(old).includes(at) ? [] : isTime(at) || hasLength(phase),
+    ),
+    ...(phase.seconds && phase.seconds !== old.phases[0]?.seconds ? [hasLength(phase)] : []),
+    ...(isOld(phase) ? [] : [shares.some((share) => Math.abs(100 * share - (phase.percent ?? 100)) <= 0.5)]),
+  ])
+  if (next.failed !== old.failed) values.push(hasCount(next.failed ?? '', talk))
+  // Leaving out a phase changes no value, and nothing shows that a member meant it.
+  const dropsPhase = old.phases[1] && old.phases.some((each) => !areAtOnce([each], next.phases))
+  return values.length > 0 && values.every(Boolean) && !dropsPhase && next.isPlanned === old.isPlanned
 }

@@ -13,17 +13,16 @@ import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
 import { listText } from '../../../format/text.ts'
+import { toNumber } from '../../../math/rational.ts'
 import { fileOffer, READ_WITH_MODEL } from '../../../replies/file-offer.ts'
 import { groupBySize } from '../../../replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readTranscript } from '../../../values/transcript.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
-import { freeText, oneOf } from '../record/options.ts'
-import type { Review } from '../record/review.ts'
-import { itemsOf, splitIntoItems } from './message-quotes.ts'
-import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from './picked.ts'
+import { shareAsRatio } from '../../slo/phases.ts'
+import { itemsOf, splitIntoItems } from '../imports/message-quotes.ts'
+import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from '../imports/picked.ts'
 import {
   buildOfferAnswer,
   type ImportPreview,
@@ -32,7 +31,12 @@ import {
   newProposals,
   previewBlocks,
   reviewHere,
-} from './preview.ts'
+} from '../imports/preview.ts'
+import { freeText, oneOf } from '../record/options.ts'
+import type { Review } from '../record/review.ts'
+import { readForPreview } from '../talk/for-preview.ts'
+import { MOST_EARLIER, toSaid } from '../talk/read.ts'
+import { FOR_MODEL, roomForItems, sizeForModel } from '../talk/request.ts'
 import { loadUploadForModel, modelFailed } from './read-file.ts'
 
 /**
@@ -72,7 +76,7 @@ interface ThreadFindings extends Pick<ImportPreview, 'facts' | 'proposals' | 'sc
 
 /**
  * Picks lines and facts from the messages, with the model if there is one that answers, and otherwise with the picker. The
- * model also gets old messages while there's room, because a new message may retract one of them.
+ * model also gets old messages for context.
  */
 async function read(
   stretch: Stretch,
@@ -86,15 +90,15 @@ async function read(
   const fresh = messages.filter((message) => changedAt(message) > since)
   const [fitting = [], [unread] = []] = groupBySize(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
-  const [latest = []] = groupBySize(upToThere.toReversed(), room, size)
-  const items = await itemsOf(upToThere.filter((message) => latest.includes(message) || fitting.includes(message)))
-  const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
+  const earlier = await toSaid(upToThere.filter((message) => !fitting.includes(message)).slice(-MOST_EARLIER), context)
+  const picked =
+    model && fitting[0] && (await readForPreview(earlier, await toSaid(fitting, context), review, model, context))
+  if (picked) return { ...picked, by: 'model', unread }
   const all = await itemsOf(messages)
   const found = await pickFor(all, review, context)
   // A part of a thread has neither its start nor its end for sure.
   const heard = after === 0 && cutAt === undefined && !isPart && mayBeOutage(found) ? found : undefined
   const scope = heard ? await scopeOf(all, heard, review, context) : {}
-  if (picked) return { ...picked, by: 'model', unread, heard, scope }
   const facts = heard ? [likeliestOutage(heard, review)] : []
   return { facts, proposals: await pickedProposals(all, found, review), by: 'rules', heard, scope }
 }
@@ -104,6 +108,13 @@ const heardAnswer = ({ starts, ends, shares }: Heard) => ({
   ends: ends.map(({ at }) => isoText(at)),
   shares: shares.map(({ percent }) => percent / 100),
 })
+
+function readAnswer({ facts = [] }: ThreadFindings): ReturnType<typeof heardAnswer> | undefined {
+  const phases = facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
+  const [first, last] = [phases[0], phases.at(-1)]
+  const ends = last?.endsAt ? [isoText(last.endsAt)] : []
+  return first && { starts: [isoText(first.startsAt)], ends, shares: [toNumber(shareAsRatio(first))] }
+}
 
 /** The messages that are read in one pass. */
 interface Stretch extends History {
@@ -147,7 +158,10 @@ async function replyTo(stretch: Stretch, findings: ThreadFindings, here: Review,
   }
 
   const count = messages.filter(({ at }) => at <= (stoppedAt ?? at)).length
-  const answer = { ...buildOfferAnswer(offer, review, count, by), ...(heard && { heard: heardAnswer(heard) }) }
+  const answer = {
+    ...buildOfferAnswer(offer, review, count, by),
+    heard: heard ? heardAnswer(heard) : readAnswer(findings),
+  }
   const rest =
     stoppedAt && `, but not those after ${isoText(stoppedAt).slice(0, 10)} ${clockText(stoppedAt, 'UTC')} UTC`
   const lead = `I read ${plural(count, since > 0 && after > 0 ? 'more message' : 'message')}${rest ?? (stretch.isPart ? ", which isn't all of them" : '')}`

@@ -1,19 +1,16 @@
 // Read with the model: sends an uploaded postmortem to the language model, and offers what it finds as edits of the review.
 
-import { randomBytes } from 'node:crypto'
-import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { needed } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { type Block, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
 import { clean } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
-import { READ_WITH_MODEL } from '../../../replies/file-offer.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
-import { type Postmortem, readPostmortem } from '../../../values/review/document.ts'
+import { readPostmortem } from '../../../values/review/document.ts'
 import { BULLET } from '../../../values/review/labels.ts'
 import { readLayout } from '../../../values/timeline/layout.ts'
 import { leftOverIn } from '../../../values/timeline/left-over.ts'
@@ -23,13 +20,15 @@ import { NOT_REMEMBERED } from '../../documents/document.ts'
 import { loadDocument } from '../../documents/stored.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
+import type { Item } from '../imports/message-quotes.ts'
+import { isVersion } from '../imports/offer-to-model.ts'
+import { buildOfferAnswer, newProposals, previewBlocks, reviewHere } from '../imports/preview.ts'
+import { leftOverText } from '../imports/readings.ts'
+import type { IncidentFact } from '../imports/stated-facts.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import type { Item } from './message-quotes.ts'
-import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { buildOfferAnswer, newProposals, previewBlocks, reviewHere } from './preview.ts'
-import { leftOverText } from './readings.ts'
-import type { IncidentFact } from './stated-facts.ts'
+import { readForPreview } from '../talk/for-preview.ts'
+import { FOR_MODEL, roomForItems, sizeForModel } from '../talk/request.ts'
 
 /**
  * Matches the line break before a paragraph, a heading, a list item, a table row, or a line with a time or a label. Any
@@ -58,9 +57,6 @@ const cannot = (why: string): Refusal => new Refusal('unread-file', why, '/slo i
 export const modelFailed = (): Refusal =>
   cannot("I couldn't get an answer from the language model, so nothing has changed. Try again later.")
 
-/** The id of a file that only waits for a press has no dot. */
-const isVersion = (id: string): boolean => id.includes('.')
-
 /**
  * Returns the stored document or the file that was held for a press on Read with the model, and the model that will read it. Throws a
  * Refusal if either is gone.
@@ -86,21 +82,6 @@ ${text}`
   const content = await withStore(context, ({ imports }) => imports.held(key, asker.now.epochMilliseconds))
   if (content === undefined) throw cannot('I only keep a file for a day. Upload it again.')
   return { model, content }
-}
-
-/**
- * Stores a pasted postmortem, and returns a button that lets the model read it. There's no button without a model or
- * outside a conversation. An uploaded file gets this offer in `bot/layout/file-offer.ts`.
- */
-export async function offerToModel({ source, kept }: Postmortem, context: Context): Promise<Block[]> {
-  const { workspace, place, now, conversation } = context.asker
-  if (!context.model || !conversation) return []
-  if (kept && isVersion(kept)) return buttons([context.button(READ_WITH_MODEL, sloCall('read-file', { upload: kept }))])
-  const id = randomBytes(9).toString('base64url')
-  await withStore(context, ({ imports }) =>
-    imports.hold({ workspace, place, id, at: now.epochMilliseconds, text: maskSecrets(source) }),
-  )
-  return buttons([context.button(READ_WITH_MODEL, sloCall('read-file', { upload: id }))])
 }
 
 /**
@@ -150,7 +131,7 @@ export const readFile = subcommand({
       throw cannot(
         "That file doesn't fit the model's context. Upload its main part, or ask whoever runs me to raise NINES_MODEL_CONTEXT.",
       )
-    const reading = await readWithModel(items, review, model)
+    const reading = await readForPreview([], items, review, model, context)
     if (!reading) throw modelFailed()
     const kept = isVersion(upload) ? upload : undefined
     // It may have been removed while the model was reading.

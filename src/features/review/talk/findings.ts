@@ -1,0 +1,185 @@
+// The outages and lines that a language model is shown and returns, and how their figures become a review's incidents and facts.
+
+import type { Item } from '../../../declarations/domain/heard.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
+import { checkTime, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
+import { withPhases } from '../../slo/phases.ts'
+import { SAME_OUTAGE } from '../../slo/same-outage.ts'
+import type { SuggestedLine } from '../imports/message-quotes.ts'
+import { dateOf, type Facts, factsOfIncident, placeFacts, placeSpells } from '../record/facts.ts'
+
+/** A message, or a part of one, as a reading gets it. */
+export interface Said extends Item {
+  readonly isToNines?: boolean
+  /** It's from a guest or another company, or it was forwarded. */
+  readonly isForeign?: boolean
+  /** What a member wrote in that message themselves, without quotes and code. */
+  readonly ownWords?: string
+}
+
+export interface TalkPhase {
+  /** 'YYYY-MM-DD'. It's all that is known of the start if there's no `from`. */
+  readonly day: string
+  readonly from?: Ms | undefined
+  /** Null while it's still down, and undefined if nobody has told of an end. */
+  readonly to?: Ms | null | undefined
+  /** Its length, if it has no times. */
+  readonly seconds?: number | undefined
+  /** Undefined if nobody has given a share. */
+  readonly percent?: number | undefined
+}
+
+export interface Figures {
+  readonly phases: readonly TalkPhase[]
+  readonly isPlanned: boolean
+  /** The count of failed requests. */
+  readonly failed?: string | undefined
+}
+
+/** What one incident did to one SLO. */
+export interface TalkOutage extends Figures {
+  readonly id: string
+  /** The name of its SLO. Empty if that's unclear. */
+  readonly slo: string
+  /** What failed, if that has no saved SLO, and the objective that people gave for it. */
+  readonly service?: string | undefined
+  readonly target?: number | undefined
+  readonly window?: string | undefined
+  /** The id of the outage that the same incident caused on another SLO. */
+  readonly with?: string | undefined
+  readonly isWithdrawn?: boolean | undefined
+  readonly title?: string | undefined
+  readonly detected?: Ms | undefined
+  readonly severity?: string | undefined
+  readonly lead?: string | undefined
+  /** For the model: who set its figures, and when. */
+  readonly remark?: string | undefined
+  /** The messages that it rests on. The record's own items have none. */
+  readonly sources: readonly Said[]
+  /** The values that those messages don't have, as they're printed. */
+  readonly rough: readonly string[]
+  /** It only holds by the words of a guest, another company or a forward. */
+  readonly isForeign?: boolean
+}
+
+export interface TalkLine extends SuggestedLine {
+  readonly id: string
+  /** The id of its outage. Empty for the thread's own review. */
+  readonly outage: string
+  readonly isDropped?: boolean
+  readonly sources: readonly Said[]
+}
+
+/** A team's record as the model sees it, or the items of it that a reading has changed. */
+export interface Findings {
+  /** The id of the outage that the asker's thread is about. */
+  readonly about?: string | undefined
+  /** The oldest first. */
+  readonly outages: readonly TalkOutage[]
+  readonly lines: readonly TalkLine[]
+}
+
+/** Replaces the items that have changed, and adds the new ones. */
+export function withFindings<T extends Findings>(all: T, changed: Findings): T {
+  const merge = <I extends { id: string }>(a: readonly I[], b: readonly I[]): I[] => [
+    ...new Map([...a, ...b].map((each) => [each.id, each])).values(),
+  ]
+  const about = changed.about ?? all.about
+  return { ...all, about, outages: merge(all.outages, changed.outages), lines: merge(all.lines, changed.lines) }
+}
+
+export const lastSourceAt = ({ sources }: Pick<TalkOutage, 'sources'>): Ms =>
+  Math.max(0, ...sources.flatMap(({ at, editedAt = at, isToNines }) => (isToNines ? [] : editedAt)))
+
+export function figuresOfIncident(incident: Incident, clock: Clock): Figures {
+  const phases = incidentToOutages(incident, clock).map(({ day = '', from, seconds, running, percent }) => ({
+    day,
+    ...(from === undefined ? { seconds } : { from, to: running ? null : from + 1000 * seconds }),
+    percent: percent ?? (isShareOpen(incident) || incident.failed ? undefined : 100),
+  }))
+  return { phases, isPlanned: incident.planned === 1, failed: incident.failed ?? undefined }
+}
+
+/** For an outage that lacks its start or its last end. */
+export function figuresOfFacts(facts: Facts, clock: Clock): Figures {
+  const asRunning = placeFacts({ ...facts, isRunning: true })
+  const { phases = [] } = asRunning ? figuresOfIncident(asRunning, clock) : {}
+  const [{ to }] = placeSpells(facts)
+  const day = facts.day ?? (to && `${dateOf(to, clock.zone)}`)
+  const untimed = day ? [{ day, to, percent: facts.share && (facts.share.percent ?? 100) }] : []
+  const timed = phases.map((phase) => ({ ...phase, to: phase.to ?? undefined }))
+  return { phases: timed[0] ? timed : untimed, isPlanned: false, failed: facts.failed }
+}
+
+/** A phase without an end is given as a running one. */
+export const toOutages = ({ phases, isPlanned }: Figures, { now }: Clock): Outage[] =>
+  phases.map(({ day, from, to, seconds, percent }) =>
+    omitUndefined({
+      ...{ day, from, percent, planned: isPlanned || undefined },
+      seconds: from === undefined ? (seconds ?? 0) : ((to ?? now.epochMilliseconds) - from) / 1000,
+      running: (from !== undefined && !to) || undefined,
+    }),
+  )
+
+/**
+ * What a review stores for these figures. It has facts if the start or the last end is unknown, and an incident as far as the rest makes
+ * one. Throws a Refusal if they can't have happened.
+ */
+export function placeFigures(figures: Figures, clock: Clock): { incident?: Incident | undefined; facts?: Facts } {
+  const { phases, failed } = figures
+  const [first, last] = [phases[0], phases.at(-1)] as [TalkPhase, TalkPhase]
+  if (first.from === undefined && !first.seconds) {
+    const share = first.percent === undefined ? undefined : { percent: first.percent }
+    const known = { day: first.day, end: first.to ? { at: first.to } : undefined, share, failed }
+    return { facts: { toldAt: clock.now.epochMilliseconds, zone: clock.zone, ...omitUndefined(known) } }
+  }
+  const parts = toOutages(figures, clock).map((each) => outageToIncident(each, clock))
+  for (const part of parts) checkTime({ ...part, planned: 0 }, clock.now.epochMilliseconds)
+  const openShare = phases.some(({ percent }) => percent === undefined) && !failed ? {} : undefined
+  const incident = withPhases({ ...(parts[0] as Incident), failed: failed ?? null, openShare }, parts)
+  if (last.from === undefined || last.to !== undefined) return { incident }
+  const facts = { ...factsOfIncident(incident, clock), isRunning: false, failed }
+  const ended = placeFacts(facts)
+  return { facts, incident: ended && { ...ended, planned: incident.planned } }
+}
+
+/** The figures as a review would give them back, so that they can be compared with those that it has. */
+export function asStored(figures: Figures, clock: Clock): Figures {
+  const { incident, facts } = placeFigures(figures, clock)
+  return facts ? figuresOfFacts(facts, clock) : figuresOfIncident(incident as Incident, clock)
+}
+
+/** Whether they're the same, whichever fields are missing or undefined. */
+export function haveSameFigures(a: Figures, b: Figures): boolean {
+  const print = ({ phases, isPlanned, failed }: Figures): string =>
+    JSON.stringify([
+      phases.map(({ day, from, to, seconds, percent }) => [from ?? day, `${to}`, seconds, percent]),
+      [isPlanned, failed],
+    ])
+  return print(a) === print(b)
+}
+
+/** Whether two accounts have any time in common. Without a time of day, that's the same day and much the same length. */
+export const areAtOnce = (a: readonly TalkPhase[], b: readonly TalkPhase[]): boolean =>
+  a.some((one) =>
+    b.some((other) => {
+      if (one.from === undefined || other.from === undefined) {
+        const [length, otherLength] = [lengthOf(one), lengthOf(other)]
+        return one.day === other.day && !(Math.min(length, otherLength) < SAME_OUTAGE * Math.max(length, otherLength))
+      }
+      const endOf = ({ from = 0, to }: TalkPhase): Ms => to ?? from + WITHOUT_END_MS
+      return one.from < endOf(other) && other.from < endOf(one)
+    }),
+  )
+
+/** In seconds. NaN if it's unknown. */
+export const lengthOf = ({ from, to, seconds }: TalkPhase): number =>
+  seconds ?? (from && to ? (to - from) / 1000 : Number.NaN)
+
+/** An outage whose end nobody has told mustn't swallow the next one, so it only covers this long. */
+export const WITHOUT_END_MS = 30 * 60_000

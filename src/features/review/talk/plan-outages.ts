@@ -1,0 +1,342 @@
+// Decides what a reading's findings may change of a record's outages. People win, and budget isn't given back lightly. It's all pure.
+
+import { hash } from 'node:crypto'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident, ReadMark } from '../../../store/slos.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { figuresKey } from '../../slo/pending/impact.ts'
+import { weightedMs } from '../facts/doubts.ts'
+import { otherService, type ToldOutage, toldOutageOf } from '../facts/told-outage.ts'
+import type { Edit } from '../record/edits.ts'
+import { planEdits } from '../record/planner.ts'
+import { affectedService, NO_SUBJECT, type Review } from '../record/review.ts'
+import { areTypedByMembers } from './backing.ts'
+import {
+  areAtOnce,
+  asStored,
+  type Figures,
+  type Findings,
+  figuresOfIncident,
+  haveSameFigures,
+  lastSourceAt,
+  placeFigures,
+  type TalkOutage,
+  type TalkPhase,
+} from './findings.ts'
+import { type Draft, draftOf, edit, figureEdits, type Plan, type Scope } from './plan.ts'
+import type { Entry, RecordOutage, TalkRecord } from './record.ts'
+
+const MOST_LINKS = 4
+
+const digest = (value: unknown, length = 10): string =>
+  hash('sha256', JSON.stringify(value), 'base64url').slice(0, length)
+
+const markOf = (finding: TalkOutage, { thread }: Scope): ReadMark => ({
+  ...{ at: lastSourceAt(finding), thread, slo: finding.slo, rough: finding.rough },
+  links: [...new Set(compact(finding.sources.map(({ link }) => link)))].slice(-MOST_LINKS),
+})
+
+/** The same review on the finding's SLO. */
+function onSlo({ review, rows }: Entry, { slo: name, service, target, window }: TalkOutage, plan: Plan): Entry {
+  const { sloRows } = plan.record
+  const slo = findName(name, sloRows)
+  // A service's name is somebody's word, which waits for a press.
+  const named = plan.scope.isCopy ? service : undefined
+  const isOpen = !slo && !(named && sloRows[0]) && review.slo
+  if (isOpen) return { review, rows }
+  const objective: Partial<Subject> = slo
+    ? { slo: slo.name, service: undefined, target: undefined, window: undefined }
+    : {
+        service: review.subject.service ?? named,
+        target: review.subject.target ?? target,
+        window: review.subject.window ?? window,
+      }
+  const subject = { ...review.subject, slo: undefined, ...objective }
+  return { rows, review: { ...review, subject, slo, service: subject.service, target: subject.target?.toString() } }
+}
+
+/** The review that a new outage goes into: that of the same incident on another SLO, the thread's own if that's free, or a new one. */
+function homeFor(finding: TalkOutage, { about }: Findings, plan: Plan): Draft {
+  const { record, homes, drafts } = plan
+  const [own] = record.entries
+  const { told, holder } = record.outages.find(({ id }) => id === finding.with) ?? {}
+  const joined = homes.get(finding.with ?? '') ?? (told && holder !== 'gone' ? draftOf(plan, told.review) : undefined)
+  const isOtherSlo =
+    joined?.review.slo &&
+    finding.slo &&
+    !record.outages.some((it) => it.told?.review === joined.entry.review && it.slo === finding.slo)
+  // Only a review's first service may lack its end.
+  if (
+    isOtherSlo &&
+    finding.phases.at(-1)?.to !== undefined &&
+    joined.review.incidents[0] &&
+    affectedService(joined.review).name !== finding.slo
+  )
+    return joined
+  const isTaken =
+    drafts.get(own.review.key.review)?.finding ??
+    own.review.incidents[0] ??
+    record.outages.find((each) => each.told?.review === own.review) ??
+    record.list.find(({ key, isDismissed }) => isDismissed && key === own.review.key.review)
+  if (!isTaken && (about ?? finding.id) === finding.id && plan.scope.thread)
+    return draftOf(plan, own.review, onSlo(own, finding, plan))
+
+  // Two replicas that find the same outage at once agree on its key, so one of them fails and looks again.
+  const { workspace, place } = own.review.key
+  const key = {
+    workspace,
+    place,
+    review: digest([place, finding.slo, finding.phases[0], lastSourceAt(finding), record.gone.length]),
+  }
+  const { clock, slo } = own.review
+  const subject = { ...NO_SUBJECT, review: key.review, firstZone: own.review.subject.firstZone }
+  const review: Review = {
+    key,
+    subject,
+    slo: own.review.subject.slo ? undefined : slo,
+    incidents: [],
+    lines: [],
+    waiting: [],
+    clock,
+  }
+  return draftOf(
+    plan,
+    review,
+    onSlo({ review, rows: { ...own.rows, incidents: [], unlogged: [], lines: [] } }, finding, plan),
+  )
+}
+
+function addOutage(finding: TalkOutage, findings: Findings, plan: Plan): Draft | undefined {
+  const { record, scope } = plan
+  const { key, slo } = record.entries[0].review
+  // An incident's channel may be about an SLO that it can't see.
+  const hasSlo = slo ?? record.sloRows.find(({ place }) => place === key.place)
+  const isUnrelated = !finding.slo && (finding.service ?? finding.target) !== undefined && hasSlo
+  if (isUnrelated && !scope.isCopy) return undefined
+  const draft = homeFor(finding, findings, plan)
+  const service = draft.review.incidents[0] && otherService(finding.slo, draft.review, record.sloRows)
+  const outage = { ...toldOutageOf(draft.review, service), incident: undefined }
+  if (edit(draft, figureEdits(outage, finding, markOf(finding, scope)))) draft.finding = finding
+  return draft
+}
+
+const isLower = (next: Incident | undefined, old: Incident, clock: Clock): boolean =>
+  !next?.endsAt ||
+  next.planned === 1 ||
+  weightedMs(next, clock) < weightedMs(old, clock) ||
+  Number(next.failed) < Number(old.failed)
+
+/** If an outage that had ended gets cheaper, the worst case keeps its old cost, unless a member has typed the new values. */
+function holdOldCost(finding: TalkOutage, known: RecordOutage, draft: Draft, isMoved: boolean, plan: Plan): void {
+  const { clock, list, sloRows } = plan.record
+  const key = `lowered/${draft.review.key.review}/${nameKey(known.told?.service?.name ?? '')}`
+  const held = list.find((row) => row.key === key && !row.isDismissed)
+  const old = held?.incident ?? known.incident
+  if (held) plan.unlisted.push(key)
+  if (!old?.endsAt || old.planned) return
+  const slo = held ? held.slo : findName(known.slo, sloRows)
+  const isElsewhere = slo && slo.name !== (isMoved ? finding.slo : known.slo)
+  const next = finding.isWithdrawn || isElsewhere ? undefined : placeFigures(finding, clock).incident
+  const isTyped = isElsewhere
+    ? finding.sources.some(({ ownWords = '' }) => ownWords.toLowerCase().includes(finding.slo.toLowerCase()))
+    : areTypedByMembers(finding, figuresOfIncident(old, clock), finding.sources, clock)
+  if (!isLower(next, old, clock) || (isTyped && !finding.isWithdrawn)) return
+  const of = next?.endsAt && !next.planned ? figuresKey(next) : undefined
+  plan.unlisted.push(key)
+  plan.corrections.push({ key, review: draft.review.key.review, slo, incident: old, listing: { of, holdsOld: true } })
+}
+
+type InReview = RecordOutage & { readonly told: ToldOutage }
+
+/** Only a review with one outage changes its SLO. If it isn't on the one that a reading gave it, a person has moved it. */
+const mayMove = ({ slo, mark, told: { review, service } }: InReview): boolean =>
+  !review.incidents[1] && !service && (mark?.slo ? mark.slo === slo : !review.subject.slo)
+
+function isNews(finding: TalkOutage, known: RecordOutage, clock: Clock): boolean {
+  if (finding.isWithdrawn || known.isWithdrawn) return !(finding.isWithdrawn && known.isWithdrawn)
+  // What has no end yet goes by its last sign, so a newer one is news.
+  const isNewSign = !known.phases.at(-1)?.to && lastSourceAt(finding) > (known.mark?.at ?? 0)
+  return isNewSign || !haveSameFigures(asStored(finding, clock), known) || `${finding.rough}` !== `${known.rough}`
+}
+
+function changeOwn(finding: TalkOutage, known: InReview, plan: Plan): Draft {
+  const { review: stored, service, incident } = known.told
+  const mark = markOf(finding, plan.scope)
+  const isMoved = !finding.isWithdrawn && finding.slo !== '' && finding.slo !== known.slo && mayMove(known)
+  const entry = plan.record.entries.find(({ review }) => review === stored) as Entry
+  const draft = draftOf(plan, stored, isMoved ? onSlo(entry, finding, plan) : undefined)
+  if (!isMoved && !isNews(finding, known, plan.record.clock)) return draft
+
+  const told = { ...known.told, review: draft.review, incident: known.isWithdrawn ? undefined : incident }
+  const edits = finding.isWithdrawn
+    ? compact<Edit>([
+        incident && { op: 'drop-incident', id: incident.id },
+        stored.facts && { op: 'drop-facts', service: service ? nameKey(service.name) : '' },
+      ])
+    : figureEdits(told, finding, { ...mark, slo: isMoved ? finding.slo : (known.mark?.slo ?? '') })
+  if (!edit(draft, edits)) return draft
+  if (finding.isWithdrawn && incident) draft.withdrawn.set(incident.id, { ...mark, slo: known.slo, isWithdrawn: true })
+  draft.finding = finding
+  holdOldCost(finding, known, draft, isMoved, plan)
+  return draft
+}
+
+/** People's figures stay, and the finding becomes an offer to update them. */
+function offerUpdate(finding: TalkOutage, known: RecordOutage, findings: Findings, plan: Plan): void {
+  const { clock, list, sloRows } = plan.record
+  const isNew = (phase: TalkPhase): boolean => !areAtOnce([phase], known.phases)
+  const isLate = lastSourceAt(finding) <= known.since
+  if (finding.isWithdrawn || (isLate && !(known.mayLackPhase && finding.phases.some(isNew)))) return
+  const given = isLate
+    ? [...known.phases, ...finding.phases.filter(isNew)].sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
+    : finding.phases
+  // A share that the talk lacks takes nothing away from the one that people gave.
+  const all = given.map((phase) => ({
+    ...phase,
+    percent: phase.percent ?? known.phases.find((each) => areAtOnce([each], [phase]))?.percent,
+  }))
+  const open = all.find(({ to, seconds }) => to === undefined && !seconds)
+  const losesTimes = all[0]?.from === undefined && known.phases[0]?.from !== undefined
+  if (losesTimes || (open && !isNew(open))) return
+  // A relapse without an end has no cost to offer yet, so it's an outage by itself.
+  if (open) planOutage({ ...finding, id: `${finding.id}/open`, with: undefined, phases: [open] }, findings, plan)
+
+  const phases = all.filter((each) => each !== open)
+  const incident =
+    phases[0] &&
+    unlessRefused(() => placeFigures({ ...finding, failed: finding.failed ?? known.failed, phases }, clock).incident)
+  if (!incident) return
+  const of = known.incident && figuresKey(known.incident)
+  const key = `update/${digest([known.slo, figuresKey(incident)], 12)}`
+  const isDismissed = list.some((row) => row.key === key && row.isDismissed)
+  if (isDismissed || known.update?.key === key) return
+  if (known.update) plan.unlisted.push(known.update.key)
+  if (of === figuresKey(incident)) return
+  const { links, at: seenAt } = markOf(finding, plan.scope)
+  const { incident: old } = known
+  // Against the figures that the model was shown, so that an earlier update's typed values still count.
+  const isTyped = !known.update?.holdsOld && areTypedByMembers({ ...finding, phases }, known, finding.sources, clock)
+  const holdsOld = (old?.endsAt && isLower(incident, old, clock) && !isTyped) || undefined
+  plan.corrections.push({
+    ...{ key, incident, review: known.told?.review.key.review, slo: findName(known.slo, sloRows) },
+    listing: { of, isUpdate: true, holdsOld, number: known.incident?.number || undefined, seenAt, link: links.at(-1) },
+  })
+}
+
+/** Leaves out the time that people have dismissed. What goes on for far longer than that is another outage from then on. */
+function withoutGone(finding: TalkOutage, gone: readonly TalkPhase[]): TalkPhase[] {
+  return finding.phases.flatMap((phase) => {
+    const ends = gone.flatMap((each) => (areAtOnce([each], [phase]) ? (each.to ?? Infinity) : []))
+    if (ends.length === 0) return phase
+    const from: Ms = Math.max(...ends)
+    const to = phase.to === null ? lastSourceAt(finding) : phase.to
+    return phase.from && to && to - from > from - phase.from ? { ...phase, from } : []
+  })
+}
+
+/** Whether a finding is near enough to an outage to correct it: within half a day, or at its time of day on another. */
+function mayCorrect({ phases }: Figures, known: Figures): boolean {
+  const gaps = phases.flatMap((one) =>
+    known.phases.map(({ from }) => Math.abs((one.from ?? Number.NaN) - (from ?? Number.NaN))),
+  )
+  return gaps.some((gap) => !(gap > DAY_MS / 2) || gap % DAY_MS === 0)
+}
+
+function planOutage(given: TalkOutage, findings: Findings, plan: Plan): void {
+  const { record, homes, scope } = plan
+  const isOnSameSlo = ({ slo }: TalkOutage): boolean => slo === given.slo || !slo || !given.slo
+  const isSame = (other: TalkOutage): boolean =>
+    isOnSameSlo(other) && other.isPlanned === given.isPlanned && areAtOnce(other.phases, given.phases)
+  const named = record.outages.find(
+    (each) => each.id === given.id && (each.id === record.about || mayCorrect(given, each)),
+  )
+  const live = record.outages.filter(({ holder }) => holder !== 'gone')
+  // The record may have changed while the model read, and a model may give a known outage a new id.
+  const known = live.find((each) => each === named) ?? live.findLast(isSame)
+  const twin = findings.outages.find(
+    // A relapse that was split off has an id that begins with its outage's, and isn't a twin of that.
+    (each) =>
+      !given.id.startsWith(`${each.id}/open`) &&
+      each !== given &&
+      homes.has(each.id) &&
+      !each.isWithdrawn &&
+      isSame(each),
+  )
+  const home = twin && !named ? homes.get(twin.id) : known?.told && draftOf(plan, known.told.review)
+  if (home) homes.set(given.id, home)
+  if ((twin && !named) || scope.isReadOnly || (given.isForeign && !scope.isCopy)) return
+  if (named?.holder === 'gone' && lastSourceAt(given) <= named.since) return
+
+  const gone = [...record.outages, ...record.gone].filter(
+    (each) =>
+      each.holder === 'gone' && (each === named || isOnSameSlo(each)) && !areAtOnce(each.phases, known?.phases ?? []),
+  )
+  const finding = {
+    ...given,
+    phases: withoutGone(
+      given,
+      gone.flatMap(({ phases }) => phases),
+    ),
+  }
+  if (!finding.phases[0] || !unlessRefused(() => placeFigures(finding, record.clock))) return
+  if (known?.holder === 'people') offerUpdate(finding, known, findings, plan)
+  if (known && (known.holder === 'people' || lastSourceAt(finding) <= known.since)) return
+  // 1.9 kept what a model had counted in a row of the list. A review takes its place.
+  if (known?.row) plan.unlisted.push(known.row.key)
+  const draft = known?.told
+    ? changeOwn(finding, { ...known, told: known.told }, plan)
+    : !finding.isWithdrawn && addOutage(finding, findings, plan)
+  if (draft) homes.set(given.id, draft)
+}
+
+/** Gives an outage the details that it lacks. */
+function fillGaps({ slo, title, detected, severity, lead, isForeign }: TalkOutage, draft: Draft): void {
+  const { review } = draft
+  const incident = review.incidents.find((each) => affectedService(review, each).name === slo) ?? review.incidents[0]
+  if (isForeign) return
+  if (title && !draft.entry.rows.lines.some(({ kind }) => kind === 'title') && !review.title)
+    edit(draft, [{ op: 'set', set: { title } }])
+  if (!incident) return
+  const isInside =
+    detected && incident.clocked && detected >= incident.startsAt && detected <= (incident.endsAt ?? detected)
+  const fields = {
+    ...(isInside && review.incidents.every((each) => each.detected === undefined) && { detected }),
+    // These two are a part of the incident's own row, which only people change once it's theirs.
+    ...(incident.read && severity && !incident.severity && { severity }),
+    ...(incident.read && lead && !incident.lead && { lead }),
+  }
+  edit(draft, planEdits(review, { existing: [incident], fields }))
+}
+
+/** Plans what the findings do to the record's outages. */
+export function planOutages(record: TalkRecord, findings: Findings, scope: Scope): Plan {
+  const plan: Plan = { record, scope, drafts: new Map(), homes: new Map(), corrections: [], unlisted: [] }
+  const about = findings.about ?? record.about
+  const inOrder = findings.outages.toSorted((a, b) => Number(a.with !== undefined) - Number(b.with !== undefined))
+  // If the thread is about the second service of an incident, its review begins with the first.
+  const first = findings.outages.find(({ id }) => id === about)?.with ?? about
+  const meant = { ...findings, about: findings.outages.some(({ id }) => id === first) ? first : findings.about }
+  for (const finding of inOrder) planOutage(finding, meant, plan)
+  for (const finding of inOrder) {
+    const draft = plan.homes.get(finding.id)
+    if (draft && !finding.isWithdrawn) fillGaps(finding, draft)
+  }
+
+  const known = record.outages.find(({ id }) => id === about)
+  const { row, holder } = (known && !plan.homes.has(known.id) && known) || {}
+  // An outage that is only a row of the list needs a review to be answered from.
+  if (known && row && holder !== 'gone' && (scope.isCopy || !(row.isElsewhere || scope.isReadOnly))) {
+    const update = plan.corrections.find(({ listing }) => known.incident && listing.of === figuresKey(known.incident))
+    const figures = update && figuresOfIncident(update.incident, record.clock)
+    const sources = [{ author: '', text: '', at: row.seenAt ?? 0, link: row.link }]
+    const draft = addOutage({ ...known, ...figures, sources, service: undefined }, { ...findings, about }, plan)
+    if (draft) plan.homes.set(known.id, draft)
+    if (draft && !row.isElsewhere) plan.unlisted.push(row.key)
+  }
+  return plan
+}

@@ -1,0 +1,104 @@
+// The one reading that turns a team's talk into changes of its record. It stores nothing.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { ThreadMessage } from '../../../declarations/history.ts'
+import type { Model } from '../../../declarations/model.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { personOf } from '../../../format/mentions.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
+import { peopleLines } from '../../../replies/people-lines.ts'
+import { groupBySize } from '../../../replies/plain-text.ts'
+import { itemsOf } from '../imports/message-quotes.ts'
+import { decodeReply } from './decode.ts'
+import { type Findings, type Said, withFindings } from './findings.ts'
+import {
+  FOR_MODEL,
+  fitRequest,
+  printRequest,
+  replyTokens,
+  roomForItems,
+  type Shown,
+  schemaFor,
+  sizeForModel,
+  systemPrompt,
+  TIMEOUT_MS,
+  type Wanted,
+} from './request.ts'
+
+export interface Reader {
+  readonly model: Model
+  readonly wanted: Wanted
+  readonly clock: Clock
+  readonly context: Context
+}
+
+/** Longer talk counts as a failure, since each part may take minutes. */
+export const MOST_PARTS = 12
+export const MOST_EARLIER = 40
+
+const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”/gm
+
+/** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. */
+export async function toSaid(messages: readonly ThreadMessage[], { asker }: Context): Promise<Said[]> {
+  const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
+  const areGuests = await Promise.all(people.map((person) => asker.isRestricted(person)))
+  const marked = messages.map(({ text, forwarded, ...message }) => ({
+    ...message,
+    text: maskSecrets(text),
+    forwarded: forwarded && maskSecrets(forwarded),
+    ownWords: text.slice(0, 4000).replace(QUOTED, '\n'),
+  }))
+  // A model needs no help with a message's lists and labels, so only one that it can't get whole is split.
+  const isWhole = ({ text, forwarded, isApp }: ThreadMessage): boolean =>
+    text !== '' && text.length <= FOR_MODEL.item && !forwarded && !isApp
+  const items = [...marked.filter(isWhole), ...(await itemsOf(marked.filter((each) => !isWhole(each))))]
+  return items
+    .sort((a, b) => a.at - b.at)
+    .map(({ ownWords = '', ...item }: Said): Said => {
+      // Forwarded words have no author.
+      const isForeign =
+        !item.author || item.isOutsider || areGuests[people.indexOf(personOf(item.author) ?? '')] === true
+      return { ...item, isForeign, ...(!isForeign && !item.isApp && !item.isLog && { ownWords }) }
+    })
+}
+
+/** One request, and one more if the figures in its reply can't be used. */
+async function readPart(shown: Shown, { model, wanted, clock, context }: Reader): Promise<Findings | undefined> {
+  const text = printRequest(shown, clock)
+  const turns = [[...(await peopleLines(text, context)), text].join('\n')]
+  const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
+  for (let tries = 0; tries < 2; tries++) {
+    const written = await model.ask({ system: systemPrompt(wanted), turns, schema: schemaFor(wanted), limits })
+    if (!written) return undefined
+    const { findings, faults } = decodeReply(written, shown, clock, wanted === 'worded')
+    if (!faults[0]) return findings
+    for (const fault of faults) model.explain(`one more try: ${fault}`)
+    turns.push(JSON.stringify({ outages: written.outages }), [...faults, 'Give the whole reply again.'].join('\n'))
+  }
+  // Leaving that outage out would pass for a reading that found none.
+  model.overrule('guards')
+  return undefined
+}
+
+/**
+ * Returns the outages and lines that the new messages add or change, each one whole. Long talk is read in parts, in order. Undefined if
+ * the model fails on any part, and then nothing has changed.
+ * @param earlier messages that were read before, for context
+ */
+export async function readTalk(
+  record: Findings & Pick<Shown, 'slos' | 'remark'>,
+  earlier: readonly Said[],
+  fresh: readonly Said[],
+  reader: Reader,
+): Promise<Findings | undefined> {
+  const parts = groupBySize(fresh, roomForItems(reader.model), (item) => sizeForModel([item]))
+  if (parts.length > MOST_PARTS) return undefined
+  let changed: Findings = { outages: [], lines: [] }
+  for (const [nth, part] of parts.entries()) {
+    const before = [...earlier, ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
+    const findings = await readPart(fitRequest(withFindings(record, changed), before, part, reader), reader)
+    if (!findings) return undefined
+    changed = withFindings(changed, findings)
+  }
+  return changed
+}

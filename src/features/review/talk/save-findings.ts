@@ -1,0 +1,129 @@
+// Saves what a reading may change of a team's record, in one transaction.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { Listing } from '../../../declarations/domain/pending.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Writes } from '../../../store/reviews.ts'
+import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
+import { untilWritten } from '../../slo/history.ts'
+import { tellOtherThreads } from '../channel/other-threads.ts'
+import { listingOf } from '../channel/remember.ts'
+import { findOwner, findRow, nextWeekdayMorning, originOf } from '../channel/rows.ts'
+import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
+import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
+import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
+import { loadRecord, type TalkRecord } from './record.ts'
+
+/** The starts of these outages, for `loadRecord`. */
+export const startsOf = ({ outages }: Findings): Ms[] =>
+  outages.flatMap(({ phases: [first] }) => (first ? (first.from ?? Date.parse(first.day)) : []))
+
+function newRow(review: string, { asker }: Context) {
+  const [now, thread] = [asker.now.epochMilliseconds, asker.conversation?.id ?? '']
+  return { ...placeKey(asker), review, thread, isCounted: 1, isLasting: 1, listedAt: now, changedAt: now } as const
+}
+
+/** The review's row on the channel's list, which is all that lets other threads count it. */
+async function reviewRow(
+  { review, finding }: Draft,
+  { clock }: TalkRecord,
+  context: Context,
+): Promise<ChannelReviewRow | undefined> {
+  if (!finding) return undefined
+  const found = await findRow(review.key.review, context)
+  const listed = found?.kind === 'guess' ? undefined : found
+  const old: Partial<Listing> = JSON.parse(listed?.subject ?? '{}')
+  const { countsIn, namesake } = await findOwner(review.subject.slo === undefined ? undefined : review.slo, context)
+  const isWithdrawn = (finding.isWithdrawn && !review.incidents[0]) || undefined
+  const from = !review.incidents[0] && finding.phases[0]?.from
+  const listing: Listing = {
+    ...listingOf(review),
+    ...(isWithdrawn && { isWithdrawn, about: startsOf({ outages: [finding], lines: [] })[0] }),
+    // Without this, any other outage of that day would pass for one that has no end.
+    ...(from && { during: { from, to: Math.max(from + WITHOUT_END_MS, lastSourceAt(finding)) } }),
+    origin: old.origin ?? originOf(context.asker),
+    link: old.link ?? finding.sources.find(({ link }) => link)?.link,
+    seenAt: Math.max(lastSourceAt(finding), old.seenAt ?? 0),
+    namesake,
+  }
+  return {
+    ...newRow(review.key.review, context),
+    ...{ kind: 'review', toldBy: listed?.toldBy ?? 'members', countsIn, remindAt: nextWeekdayMorning(clock) },
+    ...(listed && { thread: listed.thread }),
+    subject: JSON.stringify(listing),
+  }
+}
+
+async function correctionRow(correction: Correction, record: TalkRecord, context: Context): Promise<ChannelReviewRow> {
+  const { countsIn } = await findOwner(correction.slo, context)
+  return {
+    ...newRow(correction.key, context),
+    ...{ kind: 'correction', toldBy: 'members', ofReview: correction.review, countsIn },
+    subject: JSON.stringify({ ...listingOfCorrection(correction, record), origin: originOf(context.asker) }),
+  }
+}
+
+/** A withdrawn outage keeps its row, whose mark tells it from one that a person has removed. */
+const withMarks = (rows: SavePlan['written']['unlogged'], { withdrawn }: Draft): SavePlan['written']['unlogged'] =>
+  rows.map((row) => {
+    const [read, [first, ...rest]] = [withdrawn.get(row.number), JSON.parse(row.outages)]
+    return read ? { ...row, outages: JSON.stringify([{ ...first, read }, ...rest]) } : row
+  })
+
+export interface Saved<T> {
+  readonly plan: Plan
+  /** What was written of each review, by its key. */
+  readonly reviews: ReadonlyMap<string, SavePlan>
+  readonly result: T
+}
+
+/**
+ * Plans the findings against the record as it is now, and saves that. If somebody else writes first, it plans again.
+ * @param makePlan also returns what else the transaction has to write, and anything that the caller needs of that plan
+ */
+export function saveFindings<T>(
+  findings: Findings,
+  context: Context,
+  makePlan: (record: TalkRecord) => { readonly plan: Plan; readonly writes?: Writes; readonly result: T },
+): Promise<Saved<T>> {
+  const { asker } = context
+  async function attempt(): Promise<Saved<T> | undefined> {
+    let lastId = await withStore(context, ({ reviews }) => reviews.lastId(asker.workspace))
+    const record = await loadRecord(context, startsOf(findings))
+    const { plan, writes, result } = makePlan(record)
+    const drafts = [...plan.drafts.values()].filter(({ edits }) => edits[0])
+    const reviews = new Map<string, SavePlan>()
+    for (const draft of drafts) {
+      const { rows, review } = draft.entry
+      const sharedWith = (await sharesLinesWith(review, asker)) && review.slo?.place
+      const saved = planSave(rows, review, draft.edits, { asker, lastId, sharedWith })
+      lastId += saved.written.added.length
+      reviews.set(review.key.review, {
+        ...saved,
+        written: { ...saved.written, unlogged: withMarks(saved.written.unlogged, draft) },
+      })
+    }
+    const written = [...reviews.values()].map((each) => each.written)
+    const rows = [
+      ...drafts.map((draft) => reviewRow(draft, record, context)),
+      ...plan.corrections.map((each) => correctionRow(each, record, context)),
+    ]
+    const all: Writes = {
+      ...writes,
+      unlogged: written.flatMap(({ unlogged }) => unlogged),
+      lines: written.flatMap(({ lines }) => lines),
+      added: written.flatMap(({ added }) => added),
+      unlisted: plan.unlisted.map((review) => ({ ...placeKey(asker), review })),
+      listed: compact(await Promise.all(rows)),
+    }
+    const hasWrites = Object.values(all).some((each) => (Array.isArray(each) ? each[0] : each))
+    if (hasWrites && !(await withStore(context, (store) => store.reviews.commit(all)))) return undefined
+    for (const { review } of drafts) {
+      const { subject } = record.entries.find((each) => each.review.key.review === review.key.review)?.review ?? review
+      if (subject.slo !== review.subject.slo) await tellOtherThreads(review.subject, context)
+    }
+    return { plan, reviews, result }
+  }
+  return inTurn(asker.workspace, () => untilWritten(attempt))
+}
