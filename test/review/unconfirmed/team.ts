@@ -143,11 +143,16 @@ export async function openTeam({ hasModel = true, isOpen = false, home = 'shop' 
       sloCall('gate', { slo }),
       asker({ place: home, now, zone: async () => FRIDAY.zone }),
     )
-    return answer as unknown as { reason: string; spentSeconds: number }
+    return answer as unknown as {
+      reason: string
+      spentSeconds: number
+      unconfirmed?: { remainingSeconds: number; worstRemainingSeconds: number | null }
+    }
   }
   await aside(`/slo set checkout 99.9 30d${isOpen ? ' shared=open' : ''}`)
   return {
     ...{ thread, aside, posts, failures, openReplica, config, parts: first.parts },
+    readGate,
     gate: async (slo?: string) => (await readGate(slo)).reason,
     /** The minutes of budget that logged incidents have spent. */
     logged: async () => (await readGate()).spentSeconds / 60,

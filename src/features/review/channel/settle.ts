@@ -61,7 +61,9 @@ export const countListed = subcommand({
     const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
     const message = isCounted
       ? `OK, I'll count ${what} again.`
-      : `OK, I won't count ${what} outside its own thread.${isOwn ? '' : ' It stays in the history.'}`
+      : listed?.isUpdate || listed?.holdsOld
+        ? `OK, I won't count ${what}.`
+        : `OK, I won't count ${what} outside its own thread.${isOwn ? '' : ' It stays in the history.'}`
     if (guessed) {
       const doubt = "That doesn't sound like a real outage of yours, so I won't count it outside this thread."
       return withParts(linesReply(doubt, 'none', [], {}, context), {

@@ -54,7 +54,7 @@ import {
   trendAnswer,
 } from './figures.ts'
 import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
-import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load-period.ts'
+import { asLogged, countedOnce, lineTexts, loadHistory, type PastIncident } from './load-period.ts'
 import { periodBefore, soFarText } from './periods.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
 import { uncountedAmong, withUnloggedButtons } from './unlogged-rows.ts'
@@ -113,9 +113,10 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
  */
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
   if (incident.unlogged) return pastOutageLine(incident.unlogged, clock)
-  const line = incidentLine({ ...incident, note: '' }, clock, name)
+  const line = incidentLine({ ...incident, note: '', proposed: undefined }, clock, name)
   const reasons = reasonsText([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)])
-  return `${line}${incident.severity ? ` (${incident.severity})` : ''}${reasons}`
+  const marks = compact([incident.severity, incident.proposed && 'unconfirmed update']).join(', ')
+  return `${line}${marks && ` (${marks})`}${reasons}`
 }
 
 /** Like `pastLine`, for an outage of several services. It gives each service's times, and the cause only once. */
@@ -212,8 +213,8 @@ async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonly PastO
   const all = await loadHistory(slos, period, context)
   const allBefore = earlier ? await loadHistory(slos, earlier, context) : []
   const uncounted = uncountedAmong(unlogged, all, period, filter)
-  function listingOf(isMeant: (incident: PastIncident) => boolean): Listing {
-    const rows = passing(all.filter(isMeant))
+  function listingOf(all: readonly PastIncident[], allBefore: readonly PastIncident[]): Listing {
+    const rows = passing(all)
     return {
       slos,
       only: slos.length === 1 ? first : undefined,
@@ -224,13 +225,13 @@ async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonly PastO
       mainTime: isStandout(leading) ? undefined : leading,
       standout: isStandout(leading) ? leading : undefined,
       rows,
-      among: countedOnce(all.filter((each) => isMeant(each) && each.startsAt >= period.from && !each.planned)),
+      among: countedOnce(all.filter((each) => each.startsAt >= period.from && !each.planned)),
       figures: periodFigures(rows, period, now),
-      before: earlier && periodFigures(passing(allBefore.filter(isMeant)), earlier, now),
+      before: earlier && periodFigures(passing(allBefore), earlier, now),
       entries: [...rows, ...uncounted].sort((a, b) => a.startsAt - b.startsAt),
     }
   }
-  return [listingOf(() => true), listingOf(isLogged)] as const
+  return [listingOf(all, allBefore), listingOf(asLogged(all), asLogged(allBefore))] as const
 }
 
 const unloggedOf = (entry: Entry): PastOutage | undefined => ('owner' in entry ? entry.unlogged : entry)

@@ -12,8 +12,10 @@ import type { Period } from '../../../values/period.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { exclusiveEnd } from '../../slo/ledger.ts'
+import { exclusiveEnd, isLogged } from '../../slo/ledger.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { countedAmong } from '../../slo/pending/history.ts'
+import { figuresKey, isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { detectedAt } from '../record/detection.ts'
 import { assembleRecord, isShown } from '../record/load.ts'
@@ -106,6 +108,20 @@ function unconfirmedIncident(unlogged: PastOutage, owner: SloRow, all: readonly 
   return { ...incident, outage, owner, lines, isHidden, timeToDetect: timeToDetect(record, incident), unlogged }
 }
 
+/** Gives a logged incident the figures of an update that waits for a press, as budgets do. */
+function withUpdate(logged: PastIncident, list: readonly UnloggedOutage[]): PastIncident {
+  const isFor = (row: UnloggedOutage): boolean => isOnSlo(row, logged.owner) && row.of === figuresKey(logged)
+  const update = list.find((row) => row.isUpdate && !row.isDismissed && isFor(row))?.incident
+  if (!update) return logged
+  const { startsAt, endsAt, clocked, share, phases, planned, failed } = update
+  const proposed = { instead: [logged], isOfChannel: true }
+  return { ...logged, startsAt, endsAt, clocked, share, phases, planned, failed, proposed }
+}
+
+/** Only what the ledger has, without unconfirmed outages and updates. */
+export const asLogged = (all: readonly PastIncident[]): PastIncident[] =>
+  all.filter(isLogged).map((each) => (each.proposed?.instead[0] as PastIncident | undefined) ?? each)
+
 /** Loads the incidents that touch the period, the earliest first. */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
@@ -139,7 +155,8 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
   const unconfirmed = slos.flatMap((slo, at) =>
     countedAmong(unlogged, all[at] ?? [], slo, period, clock).map((each) => unconfirmedIncident(each, slo, unlogged)),
   )
-  const logged = await withSharedReviews(all.flat(), context)
+  const list = await loadChannelList(context)
+  const logged = (await withSharedReviews(all.flat(), context)).map((each) => withUpdate(each, list))
   return [...logged, ...unconfirmed].sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
 }
 

@@ -31,7 +31,7 @@ import { byDueDay, openHere } from '../actions/actions.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
-import { loadHistory, type PastIncident, touches } from './load-period.ts'
+import { asLogged, loadHistory, type PastIncident, touches } from './load-period.ts'
 import { periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
 import {
@@ -149,8 +149,8 @@ async function gather(name: string | undefined, asked: string, context: Context)
     }
   }
   const shown = await reportOn(all, allBefore)
-  const isAllLogged = [...all, ...allBefore].every(isLogged)
-  const logged = isAllLogged ? shown : await reportOn(all.filter(isLogged), allBefore.filter(isLogged))
+  const isAllLogged = [...all, ...allBefore].every((each) => isLogged(each) && !each.proposed)
+  const logged = isAllLogged ? shown : await reportOn(asLogged(all), asLogged(allBefore))
   return [shown, { ...logged, budgetStatuses: worstFirst(budgetStatuses.map(statusForJson)) }] as const
 }
 

@@ -3,7 +3,7 @@
 import type { ReviewLine } from '../../../store/schema.ts'
 import { findSameLine, proposalToDrafts } from '../imports/preview.ts'
 import type { Edit, LineChange, LineDraft } from '../record/edits.ts'
-import type { Findings, TalkLine } from './findings.ts'
+import type { Findings, Said, TalkLine } from './findings.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan } from './plan.ts'
 import { isReadLine, type LineReading, lineDigest, readingOf, type TalkRecord } from './record.ts'
 
@@ -22,6 +22,10 @@ function addEdits(found: TalkLine, { review }: Draft): Edit[] {
   return proposalToDrafts(found, review).map((line): Edit => ({ op: 'add-line', line: withReading(line) }))
 }
 
+/** It was done once and is open again, and not by a reading. */
+const isReopened = (line: ReviewLine): boolean =>
+  !line.done && (readingOf(line).hasClosed ?? (JSON.parse(line.history) as ReviewLine[]).some(({ done }) => done))
+
 function changeEdits(found: TalkLine, line: ReviewLine, draft: Draft): Edit[] {
   if (found.isDropped) return [{ op: 'drop-line', id: line.id }]
   // A change doesn't write a quote's author and link, so new words make a new line. Only an action has a number to keep.
@@ -37,17 +41,22 @@ function changeEdits(found: TalkLine, line: ReviewLine, draft: Draft): Edit[] {
   const old = readingOf(line)
   const digest = lineDigest({ ...line, ...set })
   const from = [...new Map([...(old.from ?? []), ...sourcesOf(found)].map((each) => [each.at, each])).values()]
-  return digest === old.digest
-    ? []
-    : [{ op: 'change-line', id: line.id, set: { ...set, reading: print({ digest, from: from.slice(-MOST_SOURCES) }) } }]
+  const hasClosed = set.done === undefined || set.done === line.done ? old.hasClosed : set.done === 1
+  const reading = print({ digest, from: from.slice(-MOST_SOURCES), hasClosed })
+  return digest === old.digest ? [] : [{ op: 'change-line', id: line.id, set: { ...set, reading } }]
 }
 
 /** A member's word closes anybody's action, but only once. If it's open again, somebody has meant that. */
 function closeEdits({ action, sources }: TalkLine, line: ReviewLine): Edit[] {
-  const wasDone = readingOf(line).hasClosed ?? (JSON.parse(line.history) as ReviewLine[]).some(({ done }) => done)
-  if (!action?.done || line.kind !== 'action' || line.done || wasDone || !sources.some(({ ownWords }) => ownWords))
-    return []
-  return [{ op: 'change-line', id: line.id, set: { done: 1, reading: print({ hasClosed: true }) } }]
+  const isOfMember = sources.some(({ ownWords }) => ownWords)
+  if (!action?.done || line.kind !== 'action' || line.done || isReopened(line) || !isOfMember) return []
+  return [
+    {
+      op: 'change-line',
+      id: line.id,
+      set: { done: 1, reading: print({ from: readingOf(line).from, hasClosed: true }) },
+    },
+  ]
 }
 
 /**
@@ -56,11 +65,15 @@ function closeEdits({ action, sources }: TalkLine, line: ReviewLine): Edit[] {
  */
 function isKnown(found: TalkLine, { entry: { rows }, review }: Draft, isAsked: boolean): boolean {
   const dropped = rows.lines.filter(({ removed, history }) => removed && !(isAsked && history === '[]'))
-  const ofKind = [...dropped, ...rows.lines.filter(({ removed }) => !removed)].filter(({ kind }) => kind === found.kind)
-  const isRead = ({ at, author, editedAt }: TalkLine['sources'][number]): boolean =>
-    !editedAt && ofKind.some((line) => readingOf(line).from?.some((each) => each.at === at && each.by === author))
+  const restsOn = (all: readonly ReviewLine[], { at, author }: Said): boolean =>
+    all.some((line) => line.kind === found.kind && readingOf(line).from?.some((it) => it.at === at && it.by === author))
+  const kept = rows.lines.filter(({ removed }) => !removed)
   const lines = [...review.lines, ...dropped].filter(({ text }) => text !== '')
-  return found.sources.every(isRead) || findSameLine(found, { lines }) !== undefined
+  return (
+    found.sources.some((source) => restsOn(dropped, source)) ||
+    found.sources.every((source) => !source.editedAt && restsOn(kept, source)) ||
+    findSameLine(found, { lines }) !== undefined
+  )
 }
 
 const isDismissed = ({ review }: Draft, { outages }: TalkRecord): boolean =>
@@ -68,7 +81,7 @@ const isDismissed = ({ review }: Draft, { outages }: TalkRecord): boolean =>
 
 /** Applies one finding to the line that it's about. A person's line can only be closed. */
 function changeLine(found: TalkLine, line: ReviewLine, isNamed: boolean, draft: Draft): void {
-  const isOwn = isNamed && isReadLine(line) && line.place === draft.review.key.place
+  const isOwn = isNamed && isReadLine(line) && !isReopened(line) && line.place === draft.review.key.place
   edit(draft, isOwn ? changeEdits(found, line, draft) : closeEdits(found, line))
 }
 

@@ -141,7 +141,9 @@ function holdOldCost(finding: TalkOutage, known: RecordOutage, draft: Draft, isM
   if (!old?.endsAt || old.planned) return
   const slo = held ? held.slo : findName(known.slo, sloRows)
   const isElsewhere = slo && slo.name !== (isMoved ? finding.slo : known.slo)
-  const next = finding.isWithdrawn || isElsewhere ? undefined : placeFigures(finding, clock).incident
+  const placed = finding.isWithdrawn || isElsewhere ? undefined : placeFigures(finding, clock).incident
+  // On an earlier day it may be outside the window, and then costs nothing.
+  const next = placed && old.startsAt - placed.startsAt < DAY_MS ? placed : undefined
   const isTyped = isElsewhere
     ? finding.sources.some(({ ownWords = '' }) => ownWords.toLowerCase().includes(finding.slo.toLowerCase()))
     : areTypedByMembers(finding, figuresOfIncident(old, clock), finding.sources, clock)

@@ -77,8 +77,8 @@ export interface LineReading {
   readonly digest?: string | undefined
   /** When its messages were written, and by whom. */
   readonly from?: readonly { readonly at: Ms; readonly by: string }[] | undefined
-  /** A reading has closed it, so if it's open again, somebody has reopened it. */
-  readonly hasClosed?: true | undefined
+  /** A reading has closed it, so if it's open again, somebody has reopened it. False if a reading has reopened it. */
+  readonly hasClosed?: boolean | undefined
 }
 
 export const readingOf = ({ reading }: Pick<ReviewLine, 'reading'>): LineReading => JSON.parse(reading ?? '{}')

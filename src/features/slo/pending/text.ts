@@ -85,7 +85,7 @@ function countedText(status: SloStatus, lead: string): string {
   const partial = counted.some(({ isPartial }) => isPartial)
     ? ' A part whose times nobody has given is missing either way.'
     : ''
-  if (counted[0]?.isUpdate && !counted[1] && countsPending(status))
+  if (counted[0].isUpdate && counted[0].incident?.proposed?.instead[0] && !counted[1] && countsPending(status))
     return `People have corrected an outage since (now ${outagesText(counted, status.clock)}). Without that, ${standingText(logged)}.`
   if (countsPending(status) && lead.includes(countingText(status)))
     return `Without the unconfirmed outage${counted[1] ? 's' : ''}${where} (${outagesText(counted, status.clock)}), ${standingText(logged)}.${partial}`
@@ -155,7 +155,7 @@ export function unconfirmedFields({ assessment }: Pick<Assessed, 'assessment' | 
   const { counted, uncounted, duplicates, likely, worst } = assessment
   // A question that Nines has asked back changes no field until it's answered.
   const stored = uncounted.filter(({ kind }) => kind !== 'report' && kind !== 'correction')
-  const count = counted.length + stored.length + duplicates.length
+  const count = counted.length + stored.length + duplicates.length || Number(uncounted.some(isHeldCost))
   const worstRemainingSeconds = worst ? toNumber(worst.left) : null
   return count > 0 ? { unconfirmed: { count, remainingSeconds: toNumber(likely.left), worstRemainingSeconds } } : {}
 }
