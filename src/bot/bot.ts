@@ -2,7 +2,7 @@
 
 import { asCall, type ForeignCall } from '../declarations/call.ts'
 import { type Commands, findSubcommand, isCalculation } from '../declarations/command.ts'
-import type { Asker } from '../declarations/context.ts'
+import type { Asker, Context } from '../declarations/context.ts'
 import { heldMessageKey } from '../declarations/failed-message.ts'
 import { withNames } from '../declarations/names.ts'
 import { loadMentionReplacer, namesOf } from '../declarations/people.ts'
@@ -23,7 +23,7 @@ import { createNotation } from './layout/notation.ts'
 import { bug, errorReference } from './layout/refuse.ts'
 import { createWorked } from './layout/worked-examples.ts'
 import type { BotOptions, Core } from './open/core.ts'
-import { loadTurn, renderCall, withHistoryCached } from './open/turns.ts'
+import { loadTurn, renderCall, runUnasked, withHistoryCached } from './open/turns.ts'
 import { withAlertShortened } from './read/alerts.ts'
 import { type Autocomplete, createAutocomplete } from './read/autocomplete.ts'
 import { withChannelTalk } from './read/channel-talk.ts'
@@ -55,6 +55,8 @@ export interface Bot extends Autocomplete {
    * call that would change something is refused.
    */
   read(call: ForeignCall, asker: Asker): Promise<Reply>
+  /** Gives a watch's reading its context, with the language model. */
+  runUnasked<T>(asker: Asker, work: (context: Context) => Promise<T>): Promise<T>
   /** Explains how a message would be read, without changing anything. */
   explain(say: string, asker: Asker): Promise<string>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
@@ -115,7 +117,8 @@ export function createBot(options: BotOptions): Bot {
     commands,
     readsThreads,
     readsChannels,
-    watching: core.watching,
+    watching: core.watcher,
+    runUnasked: (asker, work) => runUnasked(asker, core, work),
     typed: (line) => typed(line),
 
     async explain(say, asker) {

@@ -18,7 +18,14 @@ import { createStoredIndexes } from '../features/documents/stored-indexes.ts'
 import { keptVersion } from '../features/documents/upload.ts'
 import { weeklyReports } from '../features/help/report.ts'
 import { openQuizLazily } from '../features/quiz/quiz.ts'
-import { askAboutUnconfirmed, askStillDown, sendExpiryNotices, sendReminders } from '../features/review/posts.ts'
+import {
+  askAboutUnconfirmed,
+  askStillDown,
+  createWatcher,
+  type RunningWatcher,
+  sendExpiryNotices,
+  sendReminders,
+} from '../features/review/posts.ts'
 import { weeklySlos } from '../features/slo/weekly.ts'
 import { modelConfig } from '../llm/config.ts'
 import { type PrometheusConfig, prometheusConfig } from '../prometheus/config.ts'
@@ -65,6 +72,12 @@ const NOWHERE: Poster = {
 /** Looking for schedules that a wrong clock has moved reads all of them, so not every tick does it. */
 const REWIND_EVERY_MS = 10 * 60 * 1000
 const REMIND_EVERY_MS = 60 * 1000
+
+const inOrder =
+  (jobs: Parts['jobs']): Parts['tick'] =>
+  async (now) => {
+    for (const job of jobs) await job(now)
+  }
 
 /** The store and the quiz. Each is opened on first use, since a lookup needs neither. */
 export function openParts(given: PartsOptions): Parts {
@@ -117,9 +130,7 @@ export function openParts(given: PartsOptions): Parts {
       const lost = (error?: unknown): void => log('warn', "a channel wasn't told of a change", error)
       poster.post(workspace, place, reply, randomUUID()).then(({ outcome }) => outcome === 'posted' || lost(), lost)
     },
-    async tick(now) {
-      for (const job of jobs) await job(now)
-    },
+    tick: inOrder(jobs),
     reloadQuestions: quiz.reload,
     close() {
       connection?.close()
@@ -171,6 +182,7 @@ interface OpenOptions extends ReadOptions, Pick<PartsOptions, 'poster' | 'log'>,
 
 interface OpenedBot {
   readonly bot: Bot
+  readonly watcher: RunningWatcher | undefined
   readonly parts: Parts
   readonly library: () => Library
   /** What is left out of a team's folders now. */
@@ -221,7 +233,12 @@ export async function open(
     ...more,
   })
   const translator = model && (await import('../llm/model.ts'))
-  const bot = createBot({
+  const { poster = NOWHERE, log } = more
+  const watcher = core.watches
+    ? createWatcher({ store: parts.store, poster, log, onEvent, run: (asker, work) => bot.runUnasked(asker, work) })
+    : undefined
+  const bot: Bot = createBot({
+    watcher,
     commands,
     library,
     ...parts,
@@ -236,9 +253,12 @@ export async function open(
     onEvent,
     cards,
   })
+  // What a reading finds may be due for a post, and that for a card.
+  const jobs = [...(watcher ? [watcher.tick] : []), ...parts.jobs, bot.tick]
   return {
     bot,
-    parts: { ...parts, jobs: [...parts.jobs, bot.tick], tick: (now) => parts.tick(now).then(() => bot.tick(now)) },
+    watcher,
+    parts: { ...parts, jobs, tick: inOrder(jobs) },
     library,
     async leftOut() {
       faults ??= await faultsOf(current)

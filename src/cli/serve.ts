@@ -50,13 +50,14 @@ export async function serve(config: Config): Promise<number> {
     observed,
     commands.map(({ name }) => name),
     () => contentFaults,
+    (): number | undefined => watcher?.unreadSince(),
   )
   const onEvent = (each: Event): void => {
     event(each)
     metrics.event(each)
   }
   const poster = metrics.counted(createPoster(adapters))
-  const { parts, bot, library, leftOut, reload } = await open(config, {
+  const { parts, bot, watcher, library, leftOut, reload } = await open(config, {
     poster,
     cards: { poster, settleMs: 1000 },
     onEvent,

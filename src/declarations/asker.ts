@@ -55,6 +55,8 @@ export interface Asker extends InChannel {
   readonly conversation?: Conversation
   /** Why the person may not change anything here, if that's so. */
   readonly readOnly?: string | undefined
+  /** It's no person, but a watch. */
+  readonly isUnasked?: true
   /** Another company's user in a shared channel, who may only read what belongs to that channel. */
   readonly isOutsider: boolean
   /** The person is known to have the right to manage the channel. */

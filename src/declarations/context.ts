@@ -22,6 +22,7 @@ import type { Button, Field, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
 import type { ExportReader } from './transcript.ts'
 import type { Clock } from './values.ts'
+import type { Watcher } from './watching.ts'
 
 export type { Asker, Notation } from './asker.ts'
 
@@ -44,6 +45,8 @@ export interface Services {
   quiz(): Promise<Quiz>
   /** Measures SLOs, if the operator has named a server. Throws NoData for a workspace that may not query it. */
   readonly prometheus?: ((workspace: string) => Prometheus) | undefined
+  /** Undefined unless the operator allows watching. */
+  readonly watcher?: Watcher<Context> | undefined
   /** The team's runbooks, postmortems and other documents. */
   readonly documents?:
     | {

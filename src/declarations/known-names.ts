@@ -105,6 +105,7 @@ export interface KnownCalls {
     note: Words<'text kind time owner due ticket incident name'>
     offer: Words<'name target window'>
     once: Words<'after joins name when share planned note phases severity lead failed'>
+    'open-and-watch': 'channel'
     'open-slo': Words<'name place'>
     outage: Words<'phases failed name target window another what-if'>
     paste: Words<'text lines later document dated latest kept stated request service lead incident name'>
@@ -147,6 +148,9 @@ export interface KnownCalls {
     undo: Words<'revision name incident review sure'>
     'undo-lines': Words<'review lines unlogged incident name revision names held at told before after target sure'>
     unimport: Words<'incidents slos sure'>
+    'update-listed': 'review'
+    watch: Words<'turn channel'>
+    'watch-delete': 'sources'
     weekly: 'when'
     'what-if': Words<
       | 'start detected end length share phases phase failed step at times another on target period deploy incident'
@@ -259,5 +263,5 @@ type OtherAnswerType = Words<
   | 'since-last-incident slo slo-discovered slo-export slo-import slo-policy slo-report slo-review slo-weekly'
   | 'slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
   | 'topics unknown zone'
-  | 'gate tokens tracker'
+  | 'gate tokens tracker watch watch-notice'
 >

@@ -104,8 +104,9 @@ function createPseudonyms(asker: string) {
 export async function openModel(options: ModelOptions): Promise<WithModel> {
   const { config, commands, store, onEvent = () => {}, onExplain = () => {}, now = () => performance.now() } = options
   const client = await createClient(config, cachedCatalogue(commands).instructions)
-  let failures = 0
-  let failedAt = 0
+  /** A watch's long readings may fail where questions don't, so each has its own count. */
+  const breakers = { asked: { failures: 0, at: 0 }, unasked: { failures: 0, at: 0 } }
+  const breakerOf = ({ isUnasked }: Asker) => (isUnasked ? breakers.unasked : breakers.asked)
   let waiting = 0
   /** The day on which a workspace reached its limit. */
   const usedUp = new Map<string, string>()
@@ -114,18 +115,22 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
    * Whether the workspace is within its daily limit. Each request stores a claim before it counts the day's claims, so
    * replicas together can't pass the limit.
    */
-  async function isWithinLimit({ workspace, now: at }: Asker): Promise<boolean> {
+  async function isWithinLimit({ workspace, now: at, isUnasked }: Asker): Promise<boolean> {
     const day = `model/${at.toString().slice(0, 10)}/`
     if (usedUp.get(workspace) === day) return false
     const { claims } = await store()
-    await claims.claim(workspace, day + randomUUID(), at.epochMilliseconds)
+    const own = isUnasked ? `${day}watch/` : day
+    // Watching leaves half of the day's requests to questions.
+    if (isUnasked && (await claims.count(workspace, own)) >= Math.floor(config.dailyLimit / 2)) return false
+    await claims.claim(workspace, own + randomUUID(), at.epochMilliseconds)
     if ((await claims.count(workspace, day)) > config.dailyLimit) usedUp.set(workspace, day)
     return usedUp.get(workspace) !== day
   }
 
   /** Returns why an input can't use the model now, or undefined if it can. */
   async function obstacleFor(asker: Asker): Promise<string | undefined> {
-    if (failures >= BREAKER.failures && now() - failedAt < BREAKER.pauseMs) return 'paused'
+    const { failures, at } = breakerOf(asker)
+    if (failures >= BREAKER.failures && now() - at < BREAKER.pauseMs) return 'paused'
     if (waiting > MOST_WAITING) return 'busy'
     return within(STORE_TIMEOUT_MS, isWithinLimit(asker)).then(
       (isWithin) => (isWithin ? undefined : 'limit'),
@@ -160,14 +165,14 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   }
 
   /** Makes one request, reports how it went, and counts the failures in a row. */
-  async function send<T>(request: ModelRequest<T>, deadline: Deadline) {
+  async function send<T>(request: ModelRequest<T>, deadline: Deadline, breaker: typeof breakers.asked) {
     const began = now()
     const done = await withRetries(request, deadline)
     const { outcome } = done
     const detail = 'tokens' in done ? { tokens: done.tokens } : { reason: done.reason }
     onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
-    if ('tokens' in done) failures = 0
-    else if (!BAD_REQUEST.test(done.reason)) [failures, failedAt] = [failures + 1, now()]
+    if ('tokens' in done) breaker.failures = 0
+    else if (!BAD_REQUEST.test(done.reason)) Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
     if (outcome !== 'answered') onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
     return done
   }
@@ -202,7 +207,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       const { limits = readingLimits(request, messageLength) } = request
       const turns = request.turns.map((turn) => people.hide(maskSecrets(turn)))
       await deletions.add([...people.ids, ...authors])
-      const done = await send({ ...request, limits, turns }, deadlineFor(request))
+      const done = await send({ ...request, limits, turns }, deadlineFor(request), breakerOf(asker))
       // The model may have taken minutes, in which the thread and the ledger went on.
       forgetReads()
       await deletions.check()

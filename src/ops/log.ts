@@ -53,6 +53,8 @@ export function createLog(level: string, { secrets = [], destination }: LogOptio
       if (isRepeat(error)) return
       const line = { call: ++calls, ...rest, ...(ms !== undefined && { ms: Math.round(ms * 1000) / 1000 }) }
       if (rest.outcome === 'model') log[rest.reason ? 'warn' : 'info'](line, 'asked the model')
+      else if (rest.outcome === 'reading')
+        log[rest.code === 'read' ? 'info' : 'warn'](line, 'a reading of watched talk ended')
       else if (rest.outcome === 'fallback') log.info(line, 'the built-in reader took over')
       else if (!error) log.info(line, 'answered')
       // The store is an operator's affair, and is told of apart from the call that met it.

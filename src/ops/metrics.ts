@@ -29,11 +29,12 @@ const NO_COMMAND = 'none'
 const FALLBACKS = ['timeout', 'error', 'unusable', 'guards', 'silent', 'paused', 'busy', 'limit', 'store', 'too-long']
 const POSTED: readonly PostOutcome['outcome'][] = ['posted', 'refused', 'unknown', 'later']
 
-/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content. */
+/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content, and `unreadSince` is a watch's. */
 export function createMetrics(
   { connected, store }: HealthChecks,
   names: readonly string[],
   contentFaults = (): number => 0,
+  unreadSince = (): number | undefined => undefined,
 ): Metrics {
   const registry = new Registry()
   const registers = [registry]
@@ -88,6 +89,11 @@ export function createMetrics(
     'Messages that the built-in reader answered in place of the language model, by reason',
     'reason',
   )
+  const readings = counter('nines_watch_readings_total', "Readings of a team's watched talk, by outcome", 'outcome')
+  const unreadAge = gauge(
+    'nines_watch_unread_age_seconds',
+    'The age of the oldest watched message that is still unread',
+  )
   const platforms = gauge('nines_platform_connected', '1 while the platform is connected', 'platform')
   const storeReady = gauge('nines_store_ready', '1 while the store answers')
   const faults = gauge(
@@ -96,6 +102,7 @@ export function createMetrics(
   )
   // What has not happened yet is 0: an increase from nothing to 1 would be none.
   for (const reason of FALLBACKS) fallbacks.inc({ reason }, 0)
+  for (const outcome of ['read', 'failed']) readings.inc({ outcome }, 0)
   for (const limit of ['person', 'workspace', 'load'] as const) limited.inc({ limit }, 0)
   for (const command of [NO_COMMAND, ...names]) {
     for (const outcome of ['refusal', 'bug']) commands.inc({ command, outcome }, 0)
@@ -106,6 +113,7 @@ export function createMetrics(
     type: registry.contentType,
     event({ command = NO_COMMAND, outcome, code = '', limit, ms, tokens }) {
       if (outcome === 'store') return storeFaults.inc()
+      if (outcome === 'reading') return readings.inc({ outcome: code })
       if (outcome === 'fallback') return fallbacks.inc({ reason: code })
       if (tokens)
         for (const direction of ['input', 'output'] as const) modelTokens.inc({ direction }, tokens[direction])
@@ -138,6 +146,7 @@ export function createMetrics(
       for (const [platform, is] of Object.entries(connected())) platforms.set({ platform }, Number(is))
       storeReady.set(Number((await store()).ready))
       faults.set(contentFaults())
+      unreadAge.set(Math.max(0, Date.now() - (unreadSince() ?? Infinity)) / 1000)
       return registry.metrics()
     },
   }

@@ -16,6 +16,10 @@ const isOpen = sql<boolean>`kind = 'action' and done = 0 and removed = 0 and (in
   select 1 from incidents i join slos s on s.workspace = i.workspace and s.place = i.place and s.key = i.slo
   where i.workspace = review_lines.workspace and i.place = review_lines.incident_place and i.number = review_lines.incident
     and i.removed = 0 and s.removed = 0))`
+/** Nobody is mentioned for an outage that only a watch has found. */
+const isConfirmed = sql<boolean>`(incident is not null or not exists (select 1 from channel_reviews r
+  where r.workspace = review_lines.workspace and r.place = review_lines.place and r.review = review_lines.review
+    and r.subject like '%"watched":%'))`
 const isUnreminded = sql<boolean>`coalesce(reminded_of, '') <> due`
 
 export function storedActions(db: Db) {
@@ -36,6 +40,7 @@ export function storedActions(db: Db) {
       everywhere()
         .where(sql<boolean>`due between ${from} and ${to} and owner is not null`)
         .where(isUnreminded)
+        .where(isConfirmed)
         .where(isChecked)
         .where(HAS_THE_APP)
         .execute(),

@@ -66,6 +66,9 @@ export function storedChannelReviews(db: Db) {
       const moved = reviews.updating({ workspace, place, review, remindAt: from }).set({ remindAt: to })
       return (await moved.executeTakeFirst()).numUpdatedRows > 0n
     },
+    /** Replaces a row's JSON. False if somebody else has changed that first. */
+    amend: async ({ workspace, place, review, subject }: ChannelReviewRow, to: string): Promise<boolean> =>
+      (await reviews.update({ workspace, place, review, subject }, { subject: to })) > 0,
     remove: (key: ReviewKey): Promise<boolean> => reviews.remove(key),
     count: (key: ReviewKey, isCounted: boolean, changedAt?: Ms): Promise<unknown> =>
       reviews.update(key, { isCounted: isCounted ? 1 : 0, ...(changedAt && { changedAt }) }),

@@ -7,7 +7,16 @@ import { emptyLog } from './removed-text.ts'
 import type { Db, Engine, Ms } from './schema.ts'
 import { table } from './table.ts'
 
-const WORKSPACE_TABLES = ['installations', 'cards', 'people', 'claims', 'calls', 'terms', 'leases'] as const
+const WORKSPACE_TABLES = [
+  'installations',
+  'cards',
+  'people',
+  'claims',
+  'calls',
+  'terms',
+  'leases',
+  'forgottenPeople',
+] as const
 
 /** How many posts are deleted in one transaction, with their answers, so that nobody else waits long. */
 const POSTS_AT_ONCE = 5
@@ -30,8 +39,13 @@ export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms) {
     /** The places where this person has stored something, and nobody else has. `current` counts too, unless somebody else has. */
     placesOnlyOf: (workspace: string, person: string, current: string) => placesOnlyOf(db, workspace, person, current),
     /** Deletes what is stored about a person, and what the places in `direct`, their direct messages, hold. */
-    async removePerson(workspace: string, person: string, direct: readonly string[] = []): Promise<Forgotten> {
-      const forgotten = await db.transaction().execute((step) => forgetPerson(step, workspace, person, direct))
+    async removePerson(
+      workspace: string,
+      person: string,
+      direct: readonly string[] = [],
+      now = Date.now(),
+    ): Promise<Forgotten> {
+      const forgotten = await db.transaction().execute((step) => forgetPerson(step, workspace, person, direct, now))
       await emptyLog(db, engine)
       return forgotten
     },

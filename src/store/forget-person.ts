@@ -6,8 +6,9 @@ import { deleteDocumentCopies } from './document-copies.ts'
 import { digestOf } from './documents.ts'
 import { PLACE_TABLES } from './places.ts'
 import { cardNames, storedReviewCards } from './review-cards.ts'
-import { type Db, DETAILS } from './schema.ts'
+import { type Db, DETAILS, type Ms } from './schema.ts'
 import { table } from './table.ts'
+import { erased, personHash } from './watches.ts'
 
 /** What went, for the reply. */
 export interface Forgotten {
@@ -29,6 +30,7 @@ const AUTHORS = {
   weeklyPosts: 'setBy',
   policies: 'setBy',
   trackers: 'setBy',
+  watches: 'setBy',
   reviewLines: 'setBy',
   documents: 'setBy',
   incidents: 'loggedBy',
@@ -79,6 +81,7 @@ export async function forgetPerson(
   workspace: string,
   person: string,
   direct: readonly string[],
+  now: Ms,
 ): Promise<Forgotten> {
   const forgotten = { slos: 0, incidents: 0, reviewLines: 0, documents: 0 }
   const kept = table(db, 'messages').select({ workspace, person }).where('text', '<>', '')
@@ -92,6 +95,7 @@ export async function forgetPerson(
   await markCards(db, workspace, mention(person))
   await removeFromDocuments(db, workspace, person)
   await eraseUnsortedNotes(db, workspace, person)
+  await forgetWatched(db, workspace, person, now)
   await removeId(db, workspace, person)
   await removeWishes(db, workspace, mention(person))
   await removeMentions(db, workspace, mention(person))
@@ -158,11 +162,26 @@ async function eraseUnsortedNotes(db: Db, workspace: string, person: string): Pr
     .execute()
 }
 
+/** Erases the unlogged lines that a reading has only from them, and keeps a watch from reading their earlier messages again. */
+async function forgetWatched(db: Db, workspace: string, person: string, at: Ms): Promise<void> {
+  const [lines, them] = [table(db, 'reviewLines', 'id'), mention(person)]
+  const unasked = lines
+    .select({ workspace, incident: null })
+    .where('setBy', 'in', ['', person])
+    .where(contains('reading', them))
+  for (const line of await unasked.execute()) {
+    const { digest, from = [] }: { digest?: string; from?: { by: string }[] } = JSON.parse(line.reading ?? '{}')
+    if (digest && from.every(({ by }) => by === them)) await lines.revise(erased(line))
+  }
+  if (await table(db, 'watches').find({ workspace }))
+    await table(db, 'forgottenPeople', 'hash').put({ workspace, hash: personHash(workspace, person), at })
+}
+
 /** The next tick edits the cards that may show their name. */
 async function markCards(db: Db, workspace: string, them: string): Promise<void> {
   const lines = await table(db, 'reviewLines')
     .select({ workspace })
-    .where((eb) => eb.or(['text', 'owner', 'author'].map((column) => contains(column, them))))
+    .where((eb) => eb.or(['text', 'owner', 'author', 'reading'].map((column) => contains(column, them))))
     .execute()
   const noted = await table(db, 'incidents')
     .select({ workspace })

@@ -645,7 +645,30 @@ async function pendingKinds(db: Db, { ms }: Types): Promise<void> {
     )
 }
 
-async function readings(db: Db, { ms }: Types): Promise<void> {
+async function readings(db: Db, { ms, end }: Types): Promise<void> {
   await db.schema.alterTable('reviewLines').addColumn('reading', 'text').execute()
   await db.schema.alterTable('unloggedIncidents').addColumn('changedAt', ms).execute()
+  const required = (name: string, texts: readonly string[], times: readonly string[]) =>
+    [...texts, ...times].reduce(
+      (table, each) => table.addColumn(each, texts.includes(each) ? 'text' : ms, (column) => column.notNull()),
+      db.schema.createTable(name) as CreateTableBuilder<string, string>,
+    )
+  const watch = ['workspace', 'place', 'source']
+  await end(
+    required('watches', [...watch, 'name', 'state', 'setBy', 'zone'], ['since', 'sweptAt'])
+      .addColumn('pattern', 'text')
+      .addPrimaryKeyConstraint('watchesKey', watch),
+  )
+  await end(
+    required('watchCursors', [...watch, 'thread'], ['readUntil', 'lastAt'])
+      .addColumn('unreadSince', ms)
+      .addColumn('unreadFrom', ms)
+      .addColumn('editedFrom', ms)
+      .addColumn('about', 'text')
+      .addColumn('revision', 'integer', (column) => column.notNull())
+      .addPrimaryKeyConstraint('watchCursorsKey', [...watch, 'thread']),
+  )
+  await db.schema.createIndex('watchCursorsByUnread').on('watchCursors').column('unreadSince').execute()
+  const forgotten = required('forgottenPeople', ['workspace', 'hash'], ['at'])
+  await end(forgotten.addPrimaryKeyConstraint('forgottenPeopleKey', ['workspace', 'hash']))
 }

@@ -9,6 +9,8 @@ import { table } from './table.ts'
 export const PLACE_TABLES = [
   'schedules',
   'weeklyPosts',
+  'watches',
+  'watchCursors',
   'tokens',
   'policies',
   'trackers',
@@ -62,6 +64,8 @@ export function storedPlaces(db: Db, engine: Engine) {
       await table(db, 'reviewLines').remove({ workspace, place, sharedWith: null })
       await table(db, 'reviewLines').remove({ workspace, incidentPlace: place })
       await table(db, 'messages').remove({ workspace, room: place })
+      for (const name of ['watches', 'watchCursors'] as const)
+        await table(db, name).remove({ workspace, source: place })
       await repoint(db, workspace, place, null)
       // A thread that hasn't been checked may turn out to have been public.
       if (!(await table(db, 'uncheckedThreads').find({ workspace, thread: place })))
@@ -80,6 +84,8 @@ export function storedPlaces(db: Db, engine: Engine) {
         for (const name of ['reviewLines', 'documents'] as const)
           await table(step, name).update({ workspace, incidentPlace: place }, { incidentPlace: to })
         await table(step, 'reviewLines').update({ workspace, sharedWith: place }, { sharedWith: to })
+        for (const name of ['watches', 'watchCursors'] as const)
+          await table(step, name).update({ workspace, source: place }, { source: to })
         await repoint(step, workspace, place, to)
         await table(step, 'messages').update({ workspace, room: place }, { room: to })
         await table(step, 'cards').update({ workspace, kind: 'place', owner: place }, { owner: to })

@@ -29,6 +29,7 @@ export const CARD_RETENTION_MS = 365 * DAY_MS
 export const GOING_ON_MS = 2 * 3_600_000
 /** A replica that has had a card for this long has died. */
 const CLAIM_MS = 60_000
+const POSTING = 'posting'
 
 export function storedReviewCards(db: Db) {
   const cards = table(db, 'reviewCards')
@@ -103,6 +104,11 @@ export function storedReviewCards(db: Db) {
     /** A thread takes edits again, so its cards that missed one are due. */
     async wake(workspace: string, place: string, room: string, dueAt: Ms): Promise<void> {
       await cards.updating({ workspace, place, room, shown: '' }).set({ dueAt, revision }).execute()
+    },
+    /** Notes that a card is about to be posted. False if that was noted before, so that it may be there already. */
+    async beginPost(key: CardKey): Promise<boolean> {
+      const begun = update(key).set({ shown: POSTING }).where(sql<boolean>`coalesce(shown, '') <> ${POSTING}`)
+      return (await begun.executeTakeFirst()).numUpdatedRows > 0n
     },
     /** Does nothing if it's there already. */
     add: (card: ReviewCard): Promise<unknown> => cards.add(card),

@@ -12,6 +12,7 @@ import { storedSlos, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
 import { type ThreadWrite, writeThread } from './threads.ts'
 import { forgetReads, readOnce } from './turn-reads.ts'
+import { type CursorMove, moveCursor } from './watches.ts'
 
 /** A review in the channel that writes it. */
 export type ReviewKey = Pick<ReviewLine, 'workspace' | 'place' | 'review'>
@@ -45,6 +46,8 @@ export interface Writes {
   readonly listed?: readonly ChannelReviewRow[]
   /** The thread that leads to these rows. */
   readonly thread?: ThreadWrite | undefined
+  /** How far a watch has read to find these rows. */
+  readonly cursors?: readonly CursorMove[]
 }
 
 /** A line whose incident was removed counts as having none. Resolves to how many lines it changed. */
@@ -82,6 +85,7 @@ async function write(db: Db, writes: Writes): Promise<void> {
   }
   // First, so that waiting for the thread holds no lock on the other rows.
   if (writes.thread) await writeThread(db, writes.thread)
+  for (const move of writes.cursors ?? []) await moveCursor(db, move)
   // Everybody tries the same first id, so whoever gets it has the ids after it too.
   if (added[0]) await must(table(db, 'reviewLines').add(added[0]))
   if (added[1]) await db.insertInto('reviewLines').values(added.slice(1)).execute()

@@ -495,6 +495,47 @@ export interface DocumentRow extends InPlace {
   readonly replaced: string | null
 }
 
+/** A channel that a team watches, or a pattern for such channels. `place` is the team's channel. */
+export interface WatchRow extends InPlace {
+  /** The watched channel, a pattern such as "inc-*", or empty for the offer. */
+  readonly source: string
+  readonly name: string
+  /** The pattern that has found it. */
+  readonly pattern: string | null
+  /**
+   * - `new`: its notice hasn't been posted yet
+   * - `idle`: a pattern has let it go, and takes it again if the bot is added there
+   * - `off`: a pattern mustn't take it
+   * - `barred`: no team may watch this row's own channel
+   * - `offered`: the channel has had the offer to watch
+   */
+  readonly state: 'new' | 'on' | 'idle' | 'off' | 'barred' | 'offered'
+  readonly setBy: string
+  readonly zone: string
+  /** Nothing older is read at its top level. */
+  readonly since: Ms
+  /** When it was last searched for talk whose events were lost. */
+  readonly sweptAt: Ms
+}
+
+/** How far a team has read a thread. All but `unreadSince` are times of messages. */
+export interface CursorRow extends InPlace {
+  readonly source: string
+  /** Empty for the top level. */
+  readonly thread: string
+  readonly readUntil: Ms
+  /** When the first unread message was noted. Null if all is read. */
+  readonly unreadSince: Ms | null
+  readonly unreadFrom: Ms | null
+  /** The oldest message that has been edited since the last reading. */
+  readonly editedFrom: Ms | null
+  readonly lastAt: Ms
+  /** JSON of the outage that the thread has last told of. */
+  readonly about: string | null
+  /** Counts the events, so that a reading can tell whether it has missed one. */
+  readonly revision: number
+}
+
 export interface Tables {
   readonly ninesSchema: { readonly version: number }
   readonly people: PersonRow
@@ -528,6 +569,10 @@ export interface Tables {
   readonly documents: DocumentRow
   readonly tokens: TokenRow
   readonly trackers: TrackerRow
+  readonly watches: WatchRow
+  readonly watchCursors: CursorRow
+  /** Who has deleted their data in a workspace that watches, so that no reading brings their id back. */
+  readonly forgottenPeople: InWorkspace & { readonly hash: string; readonly at: Ms }
 }
 
 export type Db = Kysely<Tables>

@@ -188,13 +188,15 @@ describe('only on Slack', () => {
         await api.act('conversations.archive', { channel: channel.id })
         expect(await source.describe(workspace, channel.id)).toBeUndefined()
       },
-      () => openBot({ watching }),
+      () => openBot({ watcher: watching }),
     ),
   )
 
   test('with many workspaces, each is read with its own token, and an unwatched message costs no query', async () => {
     const [slack, watching] = [await startManySlack(), recordingWatching('C1')]
-    const replica = await makeReplica(slack, await (ENGINES[0] as (typeof ENGINES)[0]).fresh(), undefined, { watching })
+    const replica = await makeReplica(slack, await (ENGINES[0] as (typeof ENGINES)[0]).fresh(), undefined, {
+      watcher: watching,
+    })
     await replica.adapter.start()
     try {
       for (const team of ['T1', 'T2']) await replica.install(team)
@@ -261,7 +263,7 @@ describe('only on Discord', () => {
   test('talk is noted for what the SDK has not cached, but not in a private thread', async () => {
     const [watching, parts] = [recordingWatching(CHANNEL), remembering()]
     const store = vi.fn(parts.store)
-    await using program = await running({ bot: await openBot({ watching }), store })
+    await using program = await running({ bot: await openBot({ watcher: watching }), store })
     await program.adapter.idle()
     store.mockClear()
     await deliver(program, 'MESSAGE_CREATE', written(EVE, '', CHANNEL, { type: 7 }))

@@ -4,9 +4,9 @@ import { expect, onTestFinished, vi } from 'vitest'
 import { createApi } from '../../adapters/mcp/http.ts'
 import type { Bot } from '../../src/bot/bot.ts'
 import { createPoster, type Poster, type Route } from '../../src/declarations/adapter.ts'
-import type { Asker } from '../../src/declarations/context.ts'
+import type { Asker, Context } from '../../src/declarations/context.ts'
 import type { WithModel } from '../../src/declarations/model.ts'
-import type { ChannelSource, Watching } from '../../src/declarations/watching.ts'
+import type { ChannelSource } from '../../src/declarations/watching.ts'
 import type { Store } from '../../src/store/store.ts'
 import { openBot, remembering } from '../support/world.ts'
 import type { Seen } from './contract.ts'
@@ -362,7 +362,11 @@ export const PLATFORMS = ['Slack', 'Discord'] as const
 interface Options extends Partial<IncidentChannel> {
   readonly readsChannels?: boolean
   readonly withModel?: WithModel | undefined
-  readonly watching?: (poster: Poster, parts: ReturnType<typeof remembering>) => Watching
+  readonly watching?: (
+    poster: Poster,
+    parts: ReturnType<typeof remembering>,
+    run: Bot['runUnasked'],
+  ) => Context['watcher']
 }
 
 export async function openWorkspace(
@@ -375,6 +379,7 @@ export async function openWorkspace(
   const parts = remembering({ poster })
   await parts.store()
   const cards = { poster, settleMs: 0 }
+  const watcher = watching?.(poster, parts, (asker, work) => bot.runUnasked(asker, work))
   const bot = await openBot({
     ...parts,
     readsThreads: true,
@@ -382,7 +387,7 @@ export async function openWorkspace(
     readsChannels,
     withModel,
     cards,
-    watching: watching?.(poster, parts),
+    watcher,
   })
   let last: Asker
   const answer: Bot['answer'] = async (input, asker) => {
@@ -422,5 +427,7 @@ export async function openWorkspace(
     /** The asker of the last input, as the adapter made it. */
     asker: () => last,
     tick: (now = Temporal.Now.instant()) => workspace.after(() => parts.tick(now)),
+    tickCards: (now: Temporal.Instant) => workspace.after(() => bot.tick(now)),
+    store: parts.store,
   }
 }

@@ -18,7 +18,7 @@ const said = (minute: number, place: string, more: object = {}) => ({
 async function play(...lines: readonly object[]) {
   const [watching, outbox] = [recordingWatching('ops', 'D1'), createOutbox()]
   const input = Readable.from(lines.map((line) => `${JSON.stringify(line)}\n`))
-  await answerJsonLines(await openBot({ watching }), input, new PassThrough().resume(), {
+  await answerJsonLines(await openBot({ watcher: watching }), input, new PassThrough().resume(), {
     outbox,
     tick: async () => {},
   })

@@ -62,6 +62,7 @@ const REVIEW_PARTS = [
   'history',
   'channel',
   'talk',
+  'watch',
   'heard',
   'typed.ts',
   'aliases',

@@ -1,8 +1,10 @@
 // Stands in for `/slo watch`, and records what the adapters tell it.
 
-import type { FoundChannel, TalkEvent, Watching } from '../../src/declarations/watching.ts'
+import { createPoster } from '../../src/declarations/adapter.ts'
+import type { Context } from '../../src/declarations/context.ts'
+import type { FoundChannel, TalkEvent, Watcher } from '../../src/declarations/watching.ts'
 
-export interface RecordingWatching extends Watching {
+export interface RecordingWatching extends Watcher<Context> {
   readonly talk: TalkEvent[]
   readonly channels: (FoundChannel & { readonly workspace: string })[]
 }
@@ -10,6 +12,11 @@ export interface RecordingWatching extends Watching {
 export function recordingWatching(...watched: readonly string[]): RecordingWatching {
   const [talk, channels]: [RecordingWatching['talk'], RecordingWatching['channels']] = [[], []]
   return {
+    poster: createPoster({}),
+    teamsOf: () => [],
+    isTeam: () => false,
+    refresh: async () => {},
+    readBefore: async () => {},
     talk,
     channels,
     isWatched: (_, place) => watched.includes(place),

@@ -69,6 +69,9 @@ const LOOKED_AT = 30
 /** A card's `shown` column begins with this prefix while the card waits to be posted again. */
 const MOVED = 'moved '
 
+/** A card that nobody has asked for is posted once at most, even if its replica dies before it can note that. */
+const isUnasked = ({ ref, isWanted }: ReviewCard): boolean => ref === null && !isWanted
+
 const dueTime = ({ now }: Asker): Ms => now.epochMilliseconds + OWN_MS
 
 const cardNotice = (words: string): Reply => ({ blocks: [text(words)], answer: { type: 'review-card' } })
@@ -143,7 +146,8 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     if (posted.outcome === 'posted' && isMoved && ref !== null)
       await poster.edit(workspace, ref, cardNotice('I posted this card again, and keep the new one up to date.'))
     // The post may have gone out, and a retry could make two cards. So the card waits for the next change.
-    return posted.outcome === 'unknown' && !poster.repeatable?.(workspace) ? { ...posted, outcome: 'refused' } : posted
+    const mayRetry = posted.outcome !== 'unknown' || poster.repeatable?.(workspace) || isUnasked(row)
+    return mayRetry ? posted : { ...posted, outcome: 'refused' }
   }
 
   /** Renders a card and sends it if it looks different now. Returns the columns to update in the card's row. */
@@ -159,12 +163,14 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const shown = hash('sha256', JSON.stringify(reply.blocks), 'base64url')
     const known = { ...(reply.card && columnsFor(reply.card, row.names)), call }
     if (shown === row.shown) return { ...known, isWanted: 0 }
+    if (isUnasked(row) && !(await (await store()).reviewCards.beginPost(row))) return known
     const sent = await send(row, { blocks: reply.blocks, answer: reply.answer, ...(reply.card && { look: 'card' }) })
     if (sent.outcome === 'posted') return { ...known, shown, ref: sent.reference, isWanted: 0 }
     // If the card can't be posted again, the reply is sent in its place, and the old card is still kept up to date.
     // A card that is still there is tried again with the channel's next outage.
     if (sent.outcome === 'refused') return { shown: '', ...(sent.gone ? known : { call: JSON.stringify(callOf(row)) }) }
-    return { dueAt: now.epochMilliseconds + (sent.outcome === 'later' ? sent.seconds * 1000 : RETRY_MS) }
+    if (sent.outcome === 'later') return { shown: row.shown, dueAt: now.epochMilliseconds + sent.seconds * 1000 }
+    return { dueAt: now.epochMilliseconds + RETRY_MS }
   }
 
   /** Claims a card and brings it up to date. Resolves to whether the card was posted or edited. */

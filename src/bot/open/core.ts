@@ -5,7 +5,6 @@ import type { Commands } from '../../declarations/command.ts'
 import type { Asker, Context, Services } from '../../declarations/context.ts'
 import type { WithModel } from '../../declarations/model.ts'
 import type { ExportReader } from '../../declarations/transcript.ts'
-import type { Watching } from '../../declarations/watching.ts'
 import type { StoreBreaker } from '../../store/lazy-store.ts'
 import type { CardOptions, Cards } from '../deliver/cards.ts'
 import type { createNotation } from '../layout/notation.ts'
@@ -30,7 +29,7 @@ export interface BotOptions {
   readonly readsThreads?: boolean
   readonly overhears?: boolean
   readonly readsChannels?: boolean
-  readonly watching?: Watching | undefined
+  readonly watcher?: Services['watcher']
   /** Without it, a platform's export is no transcript. */
   readonly readExport?: ExportReader
   readonly onEvent?: ((event: Event) => void) | undefined

@@ -67,7 +67,7 @@ export function withHistoryCached(asker: Asker): Asker {
  * and saves nothing.
  */
 export function createTurn(input: Input, asker: Asker, thread: Thread, core: Core, shared: Partial<Turn> = {}): Turn {
-  const { commands, store, storeBreaker, quiz, prometheus, documents, termCache, worked } = core
+  const { commands, store, storeBreaker, quiz, prometheus, documents, watcher, termCache, worked } = core
   const { readsThreads, overhears, readExport, tell, prefix, onStoreProblem } = core
   const { progress, lookups = createLookups(store, storeBreaker, asker) } = shared
   const buttons = shared.buttons ?? createButtonMaker(storeBreaker, asker, 'press' in input ? input.press : '')
@@ -95,6 +95,7 @@ export function createTurn(input: Input, asker: Asker, thread: Thread, core: Cor
     quiz,
     prometheus,
     documents,
+    watcher,
     commands,
     typed: (line) => core.typed(line, asker.notation),
     worked,
@@ -141,6 +142,16 @@ export function renderCall(
     if (lookups.failure) throw storeIsDown()
     return buttons.keep(layOut(finish?.(reply, context) ?? reply))
   })
+}
+
+/** Runs work that nobody has asked for, with the language model. The next tick redraws the cards that it has changed. */
+export function runUnasked<T>(asker: Asker, core: Core, work: (context: Context) => Promise<T>): Promise<T> {
+  const written = followWrites(core.store, asker)
+  const run = (model?: Model): Promise<T> =>
+    written.trace
+      .run(() => readingRowsOnce(async () => work((await loadTurn({ command: '' }, asker, core, model)).context)))
+      .finally(() => written.markCards(asker.now.epochMilliseconds).catch(core.onStoreProblem))
+  return core.withModel ? core.withModel(asker, run) : run()
 }
 
 /** Prepares a loaded turn for saving its changes, and turns a typed button label, such as "undo", into that press. */

@@ -71,8 +71,9 @@ async function withOverheard(
   mayReread: boolean,
 ): Promise<HeardRequest> {
   const { input, context, lookups } = turn
-  if (lookups.failure || isTyped(request, turn) || request.act === 'edit' || request.act === 'share') return { request }
   const isPressed = 'press' in input || 'fill' in input
+  if (!lookups.failure) await context.watcher?.readBefore(request.call, !isPressed && !isTyped(request, turn), context)
+  if (lookups.failure || isTyped(request, turn) || request.act === 'edit' || request.act === 'share') return { request }
   const forModel = await leaveToModel(asMeantInWords(request, context), isPressed, context)
   const hasProposals = contextIfConfirmed !== context
   if (forModel || hasProposals) return forModel ?? { request }

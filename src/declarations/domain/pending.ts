@@ -20,6 +20,8 @@ export interface PendingImpact
   readonly incident?: Incident | undefined
   /** Why only the worst figure counts an outage, and not the likely one. */
   readonly doubt?: string | undefined
+  /** Nobody has followed a watch's finding up for a day. It counts until its last sign of trouble, and holds nothing without a size or an SLO. */
+  readonly isLapsed?: boolean | undefined
   /** It was taken for another incident, or somebody has said that it's none of the others. */
   readonly isJoined?: boolean | undefined
   readonly isApart?: boolean | undefined
@@ -81,6 +83,12 @@ export interface Listing {
   readonly isPartial?: true | undefined
   /** The phases of a review that "Don't count it" was pressed for. Without them, it holds for all. */
   readonly dismissed?: readonly Phase[] | undefined
+  /** The channels in which a watch has found it. */
+  readonly watched?: readonly string[] | undefined
+  /** For each SLO whose outage has no end, that outage up to its last sign of trouble. */
+  readonly lastSigns?: Readonly<Record<string, readonly Outage[]>> | undefined
+  /** The platform's reference of the message that a watch has posted about it. */
+  readonly posted?: string | undefined
   /** Its outage was removed, and only its lines are left. */
   readonly isWithdrawn?: boolean | undefined
 }

@@ -96,7 +96,7 @@ async function deleteData(context: Context): Promise<{ readonly said: string; re
   const { slos, incidents, reviewLines, documents, actions, messages } = await withQuiz(context, async ({ store }) => {
     if (isAlone)
       for (const { key } of await store.terms.ofWorkspace(workspace)) await store.terms.remove(workspace, key)
-    return store.removePerson(workspace, person, direct)
+    return store.removePerson(workspace, person, direct, context.asker.now.epochMilliseconds)
   })
   context.termCache.invalidate(workspace)
 

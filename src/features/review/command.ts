@@ -16,7 +16,7 @@ import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'
 import { continueIncident, separate } from './channel/continue.ts'
 import { afterReport } from './channel/find-same.ts'
 import { rememberReview } from './channel/remember.ts'
-import { countListed, logListed } from './channel/settle.ts'
+import { countListed, logListed, updateListed } from './channel/settle.ts'
 import { withChannelReviews } from './channel/subcommands.ts'
 import { findPendingInThread } from './channel/thread-pending.ts'
 import { listWaiting } from './channel/waiting-rows.ts'
@@ -89,6 +89,8 @@ import { postmortemOf } from './views/postmortem-of.ts'
 import { publishReview } from './views/publish.ts'
 import { startReview } from './views/start-form.ts'
 import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
+import { watchDelete } from './watch/forget.ts'
+import { openAndWatch, watchAnswer, watchSubcommand, withWatchOffer } from './watch/order.ts'
 
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
 const FOR_OLD_BUTTONS = { settle, 'keep-outage': keepOutage }
@@ -142,6 +144,9 @@ export const sloWithReviews = command({
     actions: actionsSubcommand,
     'my-actions': myActionsSubcommand,
     reminders: remindersSubcommand,
+    watch: watchSubcommand,
+    'open-and-watch': openAndWatch,
+    'watch-delete': watchDelete,
     'catch-up': catchUpSubcommand,
     'choose-quotes': chooseQuotes,
     'keep-quotes': keepQuotes,
@@ -175,6 +180,7 @@ export const sloWithReviews = command({
     'log-form': logForm,
     'log-corrected': logCorrected,
     'count-listed': countListed,
+    'update-listed': updateListed,
     continue: continueIncident,
     separate,
     'delete-review': deleteReview,
@@ -205,7 +211,7 @@ export const sloWithReviews = command({
   findPending: findPendingInThread,
   overhearing,
   keepOutages,
-  afterChange: withCard,
+  afterChange: async (reply, context): Promise<Reply> => withWatchOffer(await withCard(reply, context), context),
   afterReport,
   async afterSave(turn, context) {
     await rememberReview(turn, context)
@@ -236,5 +242,6 @@ export const sloWithReviews = command({
     storedAnswer,
     draftAnswer,
     cannotAnswer,
+    watchAnswer,
   ]),
 })

@@ -79,6 +79,10 @@ const READERS: Readers = {
   },
   'my-actions': () => sloCall('my-actions'),
   reminders: ({ text }) => sloCall('reminders', { turn: text }),
+  watch(all) {
+    const [turn, { text }] = takeWord(all, ['on', 'off'])
+    return sloCall('watch', { turn, channel: text })
+  },
   'catch-up': ({ text }) => sloCall('catch-up', { from: text.replace(/^from /, '') }),
 }
 
@@ -116,7 +120,8 @@ function pickSubcommand(
   if (!subcommand || !isAskable(subcommand)) return (!isSlo && labelledNote(word, rest)) || ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
   // A subcommand that has no reader in `READERS` can only be typed with named options.
-  return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
+  const isOrder = word === 'watch' && /^(?:on|off)\b|[#*]/i.test(rest)
+  return hasOptions || isOrder || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
 }
 
 /** "name: value" with a space is usually part of a note, such as "severity: high". It's an option only if the value matches here. */

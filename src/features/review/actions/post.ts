@@ -7,6 +7,7 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { cardNames } from '../../../store/review-cards.ts'
 import type { Ms, ReviewCard, ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
+import { DAY_MS } from '../../../values/time.ts'
 
 /** Where a line was written, and by whom. */
 export type LineSource = Pick<
@@ -54,3 +55,6 @@ export async function postInThread(
   // A thread may have been locked or deleted since. Its channel may read the line, unless the thread was private.
   return posted.outcome === 'refused' && room !== '' && !privateTo ? post('') : posted
 }
+
+/** A stored call is deleted 90 days after its time, so one that mustn't expire is dated this far ahead. */
+export const KEPT_MS = 100 * 365 * DAY_MS

@@ -149,8 +149,8 @@ function isChannelsOutage(review: Review, { about, isDirect, isWithdrawn }: List
 }
 
 /** What a reading has noted in a row only holds until people set the figures. */
-const whileRead = ({ seenAt, during }: Partial<Listing>, { incidents, facts = [] }: Review): Partial<Listing> =>
-  (incidents[0] ? incidents : facts).some(({ read }) => read) ? { seenAt, during } : {}
+const whileRead = ({ seenAt, during, lastSigns }: Partial<Listing>, { incidents, facts = [] }: Review): Partial<Listing> =>
+  (incidents[0] ? incidents : facts).some(({ read }) => read) ? { seenAt, during, lastSigns } : {}
 
 /** Puts a review on the list as it is now. It takes over whatever was counted of its time. */
 export async function listReview(
@@ -172,6 +172,7 @@ export async function listReview(
     origin: old.origin ?? originOf(asker),
     link: asker.direct ? undefined : await linkOf(old, asker),
     ...whileRead(old, review),
+    watched: old.watched,
     namesake,
     isDirect: isOutsideChannels(asker),
     dismissed: isDismissed ? old.dismissed : undefined,

@@ -1,12 +1,13 @@
 // Handles "Log it" and "Don't count it" for an unlogged review, from any thread of its channel.
 
-import { type Call, callsIn, defined, homeCall, printJson, sloCall } from '../../../declarations/call.ts'
+import { type Call, type Choice, callsIn, defined, homeCall, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
@@ -16,7 +17,7 @@ import { type Listing, outageText } from '../../slo/pending/impact.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { logFirst, logReview } from '../editing/log-review.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
-import { findListed } from '../record/channel.ts'
+import { findListed, updateChoices } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
 import { hasOutage } from '../record/review.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
@@ -129,6 +130,19 @@ export const logListed = subcommand({
     const undo = thread?.undo && withoutRetelling(thread.undo)
     const logged: Reply = { ...reply, thread: { undo }, hasOtherReviews: true }
     return withParts(logged, ranked('first', undo && context.button('Undo', undo)))
+  },
+})
+
+/** Its row is gone once the figures on either side have changed, so an old button can't overwrite anything newer. */
+export const updateListed = subcommand({
+  about: 'Give an outage the figures that a reading has found since',
+  hidden: 'plumbing',
+  changes: true,
+  options: { review: REVIEW },
+  async run({ review }, context): Promise<Reply> {
+    await checkMember(context)
+    const [{ call }] = updateChoices(await findListed(review, context, true), await clockOf(context)) as [Choice]
+    return delegateTo(call, context)
   },
 })
 

@@ -15,13 +15,14 @@ import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { hasOutage, loggedIncidents } from '../record/review.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
-import { withPendingShown } from './budgets.ts'
+import { isVerdict, withPendingShown } from './budgets.ts'
 import { dropCounted, loadCounted } from './counted.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { openListed, rememberReview } from './remember.ts'
 import { checkMember, isMember, settleUpdates } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
 import { updateDoubtsOf } from './waiting-rows.ts'
+import { withWatchedTalk } from './watched-verdict.ts'
 
 /** These add to a review or correct it. */
 const EDITS = ['note', 'line', 'edit', 'end', 'facts', 'tell', 'remove']
@@ -88,7 +89,8 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
       await dropCounted({ ...before, incidents: loggedIncidents(before) }, each).catch(() => {})
       await settleUpdates(before, after, each).catch(() => {})
     }
-    return withPendingShown(reply, call, each, subcommand.changes === true)
+    const shown = await withPendingShown(reply, call, each, subcommand.changes === true)
+    return isVerdict(call) ? withWatchedTalk(shown, each) : shown
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
   const counted = await findCountedOutage(given, asked)

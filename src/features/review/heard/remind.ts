@@ -12,13 +12,12 @@ import { incidentToOutages, timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, outageText } from '../../slo/pending/impact.ts'
-import { postInThread, tokenFor } from '../actions/post.ts'
+import { KEPT_MS, postInThread, tokenFor } from '../actions/post.ts'
 import { withoutLogged } from '../record/channel.ts'
+import { postFinding } from '../watch/posts.ts'
 import { logCalls, logLabel, startToLoggable, toLoggable } from './log-buttons.ts'
 
 const OLDEST_MS = 7 * DAY_MS
-/** A stored call is deleted 90 days after its time, so the reminder's are dated far ahead. */
-const KEPT_MS = 100 * 365 * DAY_MS
 
 /** What is still worth asking about of a row. */
 async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Promise<UnloggedOutage[]> {
@@ -87,7 +86,8 @@ async function buildReminder(
 }
 
 async function remind(row: ChannelReviewRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
-  const { zone, origin = { room: '', thread: row.thread } }: Listing = JSON.parse(row.subject)
+  const { zone, origin = { room: '', thread: row.thread }, watched }: Listing = JSON.parse(row.subject)
+  if (watched) return postFinding(row, store, poster, now)
   const dueAt = row.remindAt ?? 0
   const outages = await loadOpen(row, store, { now, zone })
   const isHidden = outages.some(({ slo }) => slo?.place !== row.place) && (await mayHaveOutsiders(poster, row))

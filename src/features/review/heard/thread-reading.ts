@@ -26,6 +26,7 @@ import { readTalk, toSaid } from '../talk/read.ts'
 import { loadRecord } from '../talk/record.ts'
 import type { Wanted } from '../talk/request.ts'
 import { saveFindings, startsOf } from '../talk/save-findings.ts'
+import { findWatchedOutage, isWatchedForOthers } from '../watch/asked.ts'
 
 export interface ThreadReading {
   /** The review that the thread is about, as it's stored. */
@@ -92,7 +93,7 @@ function chooseReview(plan: Plan, { about, outages }: Findings): Draft {
 /** Stores the findings as far as the asker may, and points the thread at its review. */
 async function store(found: Findings, isPressed: boolean, isWhole: boolean, context: Context) {
   const { asker, thread } = context
-  const mayStore = await mayList(context)
+  const mayStore = (await mayList(context)) && !(await isWatchedForOthers(context))
   const outages = found.outages.map(({ title, detected, severity, lead, ...figures }) => ({
     ...figures,
     ...(isPressed && { title, detected, severity, lead }),
@@ -131,6 +132,12 @@ async function store(found: Findings, isPressed: boolean, isWhole: boolean, cont
   })
 }
 
+/** Whether a watch has found this review in the asker's own thread or incident channel. */
+async function beganHere({ key }: Review, context: Context): Promise<boolean> {
+  const { asker } = context
+  return (await isWatchedForOthers(context)) || (await findRow(key.review, context))?.thread === asker.conversation?.id
+}
+
 function linkParts(review: Review, own: Review, context: Context): Maybe<Part>[] {
   const [incident] = review.incidents
   const what = compact([affectedService(review, incident).name, incident && incidentText(incident, review.clock)])
@@ -159,13 +166,15 @@ export async function readThread(
   if (wanted === 'figures' && read?.digest === digest)
     return takeUp({ about: read.about, outages: [], lines: [] }, {}, asked)
   const cached = findingsOf(model)
+  const watched = isPressed ? undefined : await findWatchedOutage(asked)
+  if (watched) cached.set(wanted + digest, Promise.resolve(watched))
   cached.set(wanted + digest, cached.get(wanted + digest) ?? askModel(talk, wanted, model, asked))
   const found = await cached.get(wanted + digest)
   if (!found) return undefined
 
   const { result, reviews } = await store(found, isPressed, !missing, asked)
   const { home, own, waiting, isFirstLink, subject } = result
-  const looksBack = isFirstLink && !isAtTopLevel(asked.asker)
+  const looksBack = isFirstLink && !isAtTopLevel(asked.asker) && !(watched && (await beganHere(home.review, asked)))
   const room = looksBack && (await findRoom(home.review, asked))
   const link: Thread = {
     ...(subject && { subject }),

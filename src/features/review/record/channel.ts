@@ -121,7 +121,7 @@ export const openButton = (outage: UnloggedOutage, label: string, context: Conte
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
 /** The choices for the figures that a reading has found for an outage which people have set. */
-function updateChoices(offer: UnloggedOutage, clock: Clock): Choice[] {
+export function updateChoices(offer: UnloggedOutage, clock: Clock): Choice[] {
   const { key, name, incident, number, of } = offer
   const keep = { label: 'Keep it as it is', call: sloCall('count-listed', { review: key, counts: 'no' }) }
   if (!incident) return [keep]
@@ -152,7 +152,11 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
     : sloCall('log-listed', { review })
   // One that has long had no end would be logged as still running.
   const log =
-    incident && hasReview(outage) && (incident.endsAt || !doubt) && namingShare({ label: 'Log it', call }, [incident])
+    incident &&
+    hasReview(outage) &&
+    !outage.isLapsed &&
+    (incident.endsAt || !doubt) &&
+    namingShare({ label: 'Log it', call }, [incident])
   const count = sloCall('count-listed', {
     review: key,
     counts: isDismissed ? 'yes' : 'no',

@@ -25,7 +25,7 @@ import { FOR_MODEL, pseudonym, type Shown, type Written, type WrittenLine, type 
 interface Material extends Shown {
   readonly clock: Clock
   readonly mayWord: boolean
-  /** The text of all messages, in lower case. */
+  /** The text of all messages and who their names may mean, in lower case. */
   readonly words: string
   /** The id of an item that the model has named, which may be a new one. */
   idOf(name: string): string
@@ -83,7 +83,7 @@ function readPerson(written = '', material: Material): string | undefined {
 /** Whether a text in the model's words is related to the messages, and has no figure, address or mention that they lack. */
 function isFairWording(text: string, { words, mayWord }: Material, before = ''): boolean {
   const said = `${words}\n${before.toLowerCase()}`
-  const all = text.toLowerCase().split(' ')
+  const all = text.toLowerCase().split(/ |(?<=\d)-(?=[a-z]+\b(?![./]))/)
   const isKnown = (word: string): boolean => said.includes(word.replace(/^\W+|\W+$/g, ''))
   const isRelated = all.some((word) => word.length > 3 && said.includes(word.slice(0, 4))) || all.every(isKnown)
   const isOwn = mayWord && text !== '' && text.length <= FOR_MODEL.item && !hasMention(text)
@@ -213,13 +213,19 @@ function withoutRepeats(lines: readonly TalkLine[]): TalkLine[] {
 }
 
 /** Returns the findings that pass, and a sentence for the model on each outage whose figures can't be used. */
-export function decodeReply(written: Written, shown: Shown, clock: Clock, mayWord: boolean) {
+export function decodeReply(
+  written: Written,
+  shown: Shown,
+  clock: Clock,
+  mayWord: boolean,
+  people: readonly string[] = [],
+) {
   const ids = new Map<string, string>([
     ...shown.outages.map(({ id }, at) => [`o${at + 1}`, id] as const),
     ...shown.lines.map(({ id }, at) => [`l${at + 1}`, id] as const),
   ])
   const idOf = (name: string): string => ids.get(name) ?? (ids.set(name, randomUUID()).get(name) as string)
-  const words = shown.items.map(({ text, body = text }) => body.toLowerCase()).join('\n')
+  const words = [...shown.items.map(({ text, body = text }) => body), ...people].join('\n').toLowerCase()
   const material: Material = { ...shown, clock, mayWord, words, idOf }
   const faults: string[] = []
   const outages = written.outages.flatMap((each) => {

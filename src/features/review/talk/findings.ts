@@ -20,6 +20,8 @@ export interface Said extends Item {
   readonly isForeign?: boolean
   /** What a member wrote in that message themselves, without quotes and code. */
   readonly ownWords?: string
+  /** Its channel and thread, if the reading has several. */
+  readonly room?: string
 }
 
 export interface TalkPhase {

@@ -65,12 +65,13 @@ export async function toSaid(messages: readonly ThreadMessage[], { asker }: Cont
 /** One request, and one more if the figures in its reply can't be used. */
 async function readPart(shown: Shown, { model, wanted, clock, context }: Reader): Promise<Findings | undefined> {
   const text = printRequest(shown, clock)
-  const turns = [[...(await peopleLines(text, context)), text].join('\n')]
+  const people = await peopleLines(text, context)
+  const turns = [[...people, text].join('\n')]
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   for (let tries = 0; tries < 2; tries++) {
     const written = await model.ask({ system: systemPrompt(wanted), turns, schema: schemaFor(wanted), limits })
     if (!written) return undefined
-    const { findings, faults } = decodeReply(written, shown, clock, wanted === 'worded')
+    const { findings, faults } = decodeReply(written, shown, clock, wanted === 'worded', people)
     if (!faults[0]) return findings
     for (const fault of faults) model.explain(`one more try: ${fault}`)
     turns.push(JSON.stringify({ outages: written.outages }), [...faults, 'Give the whole reply again.'].join('\n'))

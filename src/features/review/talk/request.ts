@@ -133,7 +133,7 @@ function messageText(item: Said, nth: number, { zone, now }: Clock): string {
     hasPicture && "with a picture that you can't see",
   ])
   const who = author && `${weekdayText(at, zone)} ${minuteText(at, zone)} ${isApp ? 'app' : pseudonym(author)}`
-  const head = compact([`[${nth}]`, who, marks[0] && `(${marks.join(', ')})`]).join(' ')
+  const head = compact([`[${nth}]`, item.room, who, marks[0] && `(${marks.join(', ')})`]).join(' ')
   return `${head}: ${label ? `${label.kind}: ` : ''}${bodyOf(item).split('\n').map(oneLine).join('\n    ')}`
 }
 

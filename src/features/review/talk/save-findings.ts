@@ -3,15 +3,17 @@
 import type { Context } from '../../../declarations/context.ts'
 import type { Listing } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { untilWritten } from '../../slo/history.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
 import { listingOf } from '../channel/remember.ts'
 import { findOwner, findRow, nextWeekdayMorning, originOf } from '../channel/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
-import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
+import { type Findings, lastSourceAt, type TalkOutage, toOutages, WITHOUT_END_MS } from './findings.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
 import { loadRecord, type TalkRecord } from './record.ts'
 
@@ -24,9 +26,28 @@ function newRow(review: string, { asker }: Context) {
   return { ...placeKey(asker), review, thread, isCounted: 1, isLasting: 1, listedAt: now, changedAt: now } as const
 }
 
+/** A message that follows the last sign of trouble by more than this is more likely to look back on it. */
+const SIGN_GAP_MS = 3 * HOUR_MS
+
+/** For each of these outages that has a start but no end, ends it with the last message that kept up with it. */
+function withLastSigns(old: Listing['lastSigns'], outages: readonly TalkOutage[], clock: Clock): Listing['lastSigns'] {
+  const all = { ...old }
+  for (const { slo, phases, sources, isPlanned } of outages) {
+    const [last, before] = [phases.at(-1), all[slo]?.at(-1)]
+    delete all[slo]
+    if (last?.from === undefined || last.to) continue
+    const known = last.from + 1000 * (before?.from === last.from ? before.seconds : 60)
+    const times = sources.map(({ at }) => at - (at % 60_000)).sort((a, b) => a - b)
+    const to = times.reduce((end, at) => (at > end && at - end <= SIGN_GAP_MS ? at : end), known)
+    all[slo] = toOutages({ phases: phases.with(-1, { ...last, to }), isPlanned }, clock)
+  }
+  return Object.keys(all)[0] === undefined ? undefined : all
+}
+
 /** The review's row on the channel's list, which is all that lets other threads count it. */
 async function reviewRow(
   { review, finding }: Draft,
+  own: readonly TalkOutage[],
   { clock }: TalkRecord,
   context: Context,
 ): Promise<ChannelReviewRow | undefined> {
@@ -46,6 +67,8 @@ async function reviewRow(
     link: old.link ?? finding.sources.find(({ link }) => link)?.link,
     seenAt: Math.max(lastSourceAt(finding), old.seenAt ?? 0),
     namesake,
+    watched: old.watched,
+    lastSigns: withLastSigns(old.lastSigns, own, clock),
   }
   return {
     ...newRow(review.key.review, context),
@@ -80,18 +103,23 @@ export interface Saved<T> {
 
 /**
  * Plans the findings against the record as it is now, and saves that. If somebody else writes first, it plans again.
- * @param makePlan also returns what else the transaction has to write, and anything that the caller needs of that plan
+ * @param makePlan also returns what else the transaction has to write, a last change to all its writes, and anything that the caller needs of that plan
  */
 export function saveFindings<T>(
   findings: Findings,
   context: Context,
-  makePlan: (record: TalkRecord) => { readonly plan: Plan; readonly writes?: Writes; readonly result: T },
+  makePlan: (record: TalkRecord) => {
+    readonly plan: Plan
+    readonly writes?: Writes
+    readonly amend?: (all: Writes) => Promise<Writes>
+    readonly result: T
+  },
 ): Promise<Saved<T>> {
   const { asker } = context
   async function attempt(): Promise<Saved<T> | undefined> {
     let lastId = await withStore(context, ({ reviews }) => reviews.lastId(asker.workspace))
     const record = await loadRecord(context, startsOf(findings))
-    const { plan, writes, result } = makePlan(record)
+    const { plan, writes, amend, result } = makePlan(record)
     const drafts = [...plan.drafts.values()].filter(({ edits }) => edits[0])
     const reviews = new Map<string, SavePlan>()
     for (const draft of drafts) {
@@ -106,10 +134,17 @@ export function saveFindings<T>(
     }
     const written = [...reviews.values()].map((each) => each.written)
     const rows = [
-      ...drafts.map((draft) => reviewRow(draft, record, context)),
+      ...drafts.map((draft) =>
+        reviewRow(
+          draft,
+          findings.outages.filter(({ id }) => plan.homes.get(id) === draft),
+          record,
+          context,
+        ),
+      ),
       ...plan.corrections.map((each) => correctionRow(each, record, context)),
     ]
-    const all: Writes = {
+    const planned: Writes = {
       ...writes,
       unlogged: written.flatMap(({ unlogged }) => unlogged),
       lines: written.flatMap(({ lines }) => lines),
@@ -117,6 +152,7 @@ export function saveFindings<T>(
       unlisted: plan.unlisted.map((review) => ({ ...placeKey(asker), review })),
       listed: compact(await Promise.all(rows)),
     }
+    const all = (await amend?.(planned)) ?? planned
     const hasWrites = Object.values(all).some((each) => (Array.isArray(each) ? each[0] : each))
     if (hasWrites && !(await withStore(context, (store) => store.reviews.commit(all)))) return undefined
     for (const { review } of drafts) {

@@ -2,6 +2,7 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Listing } from '../../../declarations/domain/pending.ts'
 import { optional } from '../../../declarations/option.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
 import {
@@ -49,11 +50,12 @@ import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { missingSlots } from '../record/facts.ts'
 import { detailTexts } from '../record/fields.ts'
-import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo, reviewArguments } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import { loadReview } from '../record/load.ts'
 import { logChoice } from '../record/log-choice.ts'
+import { withMovedIncidents } from '../record/move.ts'
 import {
   byService,
   hasSeveralServices,
@@ -220,6 +222,12 @@ const isDismissedReading = async (review: Review, context: Context): Promise<boo
   marksOf(review).length > 0 &&
   (await withStore(context, ({ channelReviews }) => channelReviews.find(review.key)))?.isCounted === 0
 
+/** No thread keeps track of such a review, so its card has to follow it when it's logged, and when that's undone. */
+async function isFoundByWatch({ key }: Review, context: Context): Promise<boolean> {
+  const row = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  return (JSON.parse(row?.subject ?? '{}') as Partial<Listing>).watched !== undefined
+}
+
 /** Lists the card's buttons. `isPublic` marks those whose reply the whole thread sees. */
 async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
   if (marksOf(review)[0]) return readingChoices(review, await isDismissedReading(review, context))
@@ -278,7 +286,9 @@ export const card = subcommand({
   hidden: 'plumbing',
   options: { ...POINTER, again: optional(yesOrNo, 'Whether somebody has asked for it') },
   async run({ again, ...pointer }, context): Promise<Reply> {
-    const stored = await pointedReview(pointer, context)
+    const pointed = await pointedReview(pointer, context)
+    const isWatched = pointer.review !== undefined && (await isFoundByWatch(pointed, context))
+    const stored = isWatched && !pointed.incidents[0] ? await withMovedIncidents(pointed, context) : pointed
     const [first] = stored.incidents
     if (!first && stored.lines.length === 0 && !stored.facts) throw noOutage()
     const costs = await costsOfReview(stored, context)
@@ -319,6 +329,7 @@ export const card = subcommand({
       answer: buildReviewAnswer('card', stored, costs),
       card: {
         ...buildCard(stored, choices),
+        ...(isWatched && { call: sloCall('card', reviewArguments(stored)) }),
         ...(again === 'yes' && { again: true }),
         ...(costs.some((cost) => 'problem' in cost) && { lacksFigures: true }),
       },

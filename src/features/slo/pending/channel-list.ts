@@ -42,6 +42,13 @@ function doubtAbout(
   return row.toldBy === 'both' ? 'a guest has changed it' : undefined
 }
 
+/** Whether another channel's row may count on an SLO of this one. */
+const isOpenTo = (slo: SloRow, place: string, namesake: string | undefined): boolean =>
+  slo.place === place && (slo.shared === OPEN || slo.name === namesake)
+
+const isQuietFinding = ({ watched, seenAt }: Listing, now: Ms): boolean =>
+  watched !== undefined && now - (seenAt ?? now) >= DAY_MS
+
 /** A row has one impact, unless it stands for several reports or doubts. */
 function parseRow(
   row: ListedOutage,
@@ -53,23 +60,39 @@ function parseRow(
   const { kind, thread, service, outages, listedAt, changedAt, toldBy } = row
   const { parts, ...listing }: Listing = given ?? JSON.parse(row.subject)
   if (parts) return parts.flatMap((part) => parseRow(row, slos, place, now, { ...listing, ...part }))
-  const { subject, zone, about = listedAt, joined, reported, namesake, stranger: other, isWithdrawn, ...rest } = listing
+  const {
+    subject,
+    zone,
+    about = listedAt,
+    joined,
+    reported,
+    namesake,
+    stranger: other,
+    isWithdrawn,
+    lastSigns,
+    ...rest
+  } = listing
   // Nothing says that there was any trouble in that thread, so it only holds things up for a day.
   if (kind === 'unread' && !rest.seenAt && now - changedAt > DAY_MS) return []
   const isFirst = isOfSubject(row, subject)
   const stranger = isFirst ? other : undefined
   const isByName = row.place !== place && namesake !== undefined
   const named = stranger ?? (isFirst ? (isByName ? namesake : undefined) : (service ?? ''))
-  const seen =
-    row.place === place ? slos : slos.filter((it) => it.place === place && (it.shared === OPEN || it.name === namesake))
+  const seen = row.place === place ? slos : slos.filter((it) => isOpenTo(it, place, namesake))
   const slo = named === undefined ? findSubjectSlo(subject, seen, place) : findName(named, seen)
   // An outage without a day happened when it was told.
   const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
-  const [first, ...others] = incidentsOfOutages(joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'), then)
   const name = slo?.name ?? stranger ?? service ?? subject.slo ?? subject.service ?? ''
+  const isQuiet = isQuietFinding(listing, now)
+  const lapsed = isQuiet ? lastSigns?.[name] : undefined
+  const [first, ...others] = incidentsOfOutages(
+    lapsed ?? joined?.replaced ?? reported ?? JSON.parse(outages ?? '[]'),
+    then,
+  )
+  const vague = isQuiet && [lapsed, !first, !slo].some(Boolean) && { isLapsed: true, isPartial: undefined }
   const seenAt = rest.seenAt ?? (first && changedAt)
   const all = [first, ...(reported ? others : [])].map((incident) => ({
-    ...{ ...rest, kind, thread, zone, name, slo, incident, changedAt, toldBy, seenAt },
+    ...{ ...rest, ...vague, kind, thread, zone, name, slo, incident, changedAt, toldBy, seenAt },
     key: row.review,
     review: row.ofReview ?? row.review,
     subject: kind === 'counted' ? { ...subject, told: reported ?? [] } : subject,
@@ -86,7 +109,7 @@ function parseRow(
 }
 
 /** Nothing but an outage's times and shares leaves its channel. Its key changes with them, so that a dismissal covers no others. */
-function withoutWords({ incident, link, origin, ...outage }: UnloggedOutage): UnloggedOutage {
+function withoutWords({ incident, link, origin, posted, ...outage }: UnloggedOutage): UnloggedOutage {
   const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
   const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
   const identity = [outage.name, incident ? figures : [outage.key, outage.startsAt, outage.seenAt]]
@@ -155,7 +178,10 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
     const isOwn = ({ review, isElsewhere }: UnloggedOutage) => isElsewhere && own.some((each) => each.review === review)
     const others = all.filter((each) => !each.isJoined && !isOwn(each) && slos.some((slo) => isOnSlo(each, slo)))
     const showsAll =
-      !others[0] || asker.incidentChannel || (await asker.channelReader?.describe(place))?.isPrivate === false
+      !others[0] ||
+      asker.incidentChannel ||
+      context.watcher?.teamsOf(asker.workspace, placeOf(asker)).includes(place) ||
+      (await asker.channelReader?.describe(place))?.isPrivate === false
     return others.filter(({ isElsewhere }) => isElsewhere || showsAll).map(withoutWords)
   })
   return (await Promise.all(found)).flat()

@@ -18,7 +18,7 @@ export type { Listing, PendingImpact } from '../../../declarations/domain/pendin
 /** A pending impact that is on a channel's list. */
 export interface UnloggedOutage
   extends PendingImpact,
-    Pick<Listing, 'subject' | 'zone' | 'link' | 'origin' | 'percent'> {
+    Pick<Listing, 'subject' | 'zone' | 'link' | 'origin' | 'percent' | 'watched' | 'posted'> {
   /** The keys of its row and of its review, and the conversation that works on that. */
   readonly key: string
   readonly review: string
@@ -87,7 +87,7 @@ export function isInPeriod({ startsAt, incident, seenAt, doubt }: PendingImpact,
 }
 
 /** Such as "shop, 50 minutes, 10 Dec 09:02". */
-export function outageText({ name, incident, startsAt, doubt }: UnloggedOutage, clock: Clock): string {
+export function outageText({ name, incident, startsAt, doubt, isLapsed }: UnloggedOutage, clock: Clock): string {
   const hasSize = incident && !(incident.endsAt === null && doubt && clock.now.epochMilliseconds - startsAt >= DAY_MS)
-  return `${name && `${name}, `}${hasSize ? incidentText(incident, clock) : dayText(startsAt, clock)}`
+  return `${name && `${name}, `}${hasSize ? `${isLapsed ? 'about ' : ''}${incidentText(incident, clock)}` : dayText(startsAt, clock)}`
 }

@@ -39,7 +39,7 @@ export const logForm = subcommand({
     const [outage, clock] = [await findRow(review, context), await clockOf(context)]
     const { incident, slo } = outage
     // A guessed time or an old "still down" would be logged by anybody who just sends the form.
-    const value = incident?.endsAt ? printOutages(incidentToOutages(incident, clock)) : ''
+    const value = incident?.endsAt && !outage.isLapsed ? printOutages(incidentToOutages(incident, clock)) : ''
     const placeholder = `${dayText(outage.startsAt, clock)} 14:02-14:49`
     const lacksShare = !value || (incident && isShareOpen(incident))
     const fields = compact<Field>([
@@ -71,7 +71,11 @@ export const logCorrected = subcommand({
   options: { review: REVIEW, when: needed(TEXT, 'From the form'), share: VALUE, name: VALUE, was: VALUE },
   async run({ review, when, share, name, was }, context): Promise<Reply> {
     const outage = await findRow(review, context)
-    const edit = sloCall(outage.incident ? 'edit' : 'tell', { incident: referenceTo(outage), when, share })
+    const edit = sloCall(outage.incident && !outage.isLapsed ? 'edit' : 'tell', {
+      incident: referenceTo(outage),
+      when,
+      share,
+    })
     const { thread } = when === was && !share ? {} : await delegateTo(edit, context)
     const edited = { ...context, thread: { ...context.thread, ...thread } }
     return delegateTo(sloCall('log-listed', { review: outage.review, name }), edited)

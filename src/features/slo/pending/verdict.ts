@@ -211,18 +211,19 @@ export function assessBudget(
   const { counted, duplicates, uncounted, margins } = groupImpacts(logged, pending, options)
   const likely = withImpacts(logged, counted)
   const confirmed = withoutProposals(logged)
-  const all = [...counted, ...uncounted, ...duplicates, ...margins]
+  const doubts = uncounted.filter(({ isLapsed }) => !isLapsed)
+  const all = [...counted, ...doubts, ...duplicates, ...margins]
   const unbounded = all.filter(isUnbounded)
   // A correction that waits for a yes may lower the cost, so the worst case starts from the costlier version.
   const higher = confirmed && compare(confirmed.spent, logged.spent) > 0 ? withImpacts(confirmed, counted) : likely
   const worst = unbounded[0]
     ? undefined
-    : uncounted.reduce(withImpactIfWorse, withImpacts(higher, [...duplicates, ...margins]))
+    : doubts.reduce(withImpactIfWorse, withImpacts(higher, [...duplicates, ...margins]))
   // A reason that decides whether the SLO is met comes first.
   const reasons = compact<Reason>([
     atSmallestShare(likely).met !== likely.met && { kind: 'share' },
     confirmed && confirmed.met !== logged.met && { kind: 'proposal' },
-    ...new Set([...unbounded, ...(likely.met ? uncounted : []), ...all]),
+    ...new Set([...unbounded, ...(likely.met ? doubts : []), ...all]),
     confirmed && { kind: 'proposal' },
     isUpperBound(logged) && { kind: 'share' },
   ])

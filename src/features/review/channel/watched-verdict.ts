@@ -1,0 +1,59 @@
+// What watching adds to a verdict: since when the team's talk is unread, and an early card for a finding that holds up a deploy.
+
+import type { z } from 'zod'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, withParts } from '../../../declarations/parts.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
+import type { InPlace, Ms } from '../../../store/schema.ts'
+import type { Store } from '../../../store/store.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
+import type { gateAnswer } from '../../slo/gate.ts'
+import { timeText } from '../../slo/incident-time.ts'
+import { readChannelList } from '../../slo/pending/channel-list.ts'
+import { withFigures } from '../../slo/pending/text.ts'
+import { assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
+
+/** In place of a time, it makes a finding's card due at once. */
+export const HAS_HELD_UP = 1
+
+export const unreadSince = async (team: InPlace, store: Store): Promise<Ms | undefined> =>
+  (await store.watches.unread(team))[0]?.unreadSince ?? undefined
+
+export const lateText = async (since: Ms, context: Context): Promise<string> =>
+  `I haven't been able to read what this team has written since ${timeText(since, await clockOf(context))}, so I may have missed an outage.`
+
+async function hurryCards(team: InPlace, slos: readonly string[], store: Store, now: Ms): Promise<void> {
+  for (const { key, slo, watched, isElsewhere } of await readChannelList(store, team, now)) {
+    const isOfThese = watched && !isElsewhere && (!slo || slos.includes(slo.name))
+    const row = isOfThese ? await store.channelReviews.find({ ...team, review: key }) : undefined
+    if (row?.remindAt) await store.channelReviews.moveReminder(row, row.remindAt, HAS_HELD_UP)
+  }
+}
+
+export async function withWatchedTalk(reply: Reply, context: Context): Promise<Reply> {
+  const { asker, watcher } = context
+  const [here, now, { answer }] = [placeKey(asker), asker.now.epochMilliseconds, reply]
+  const statuses = withFigures(compact([reply.restsOn?.status, ...(reply.budgets ?? [])]))
+  const places = new Set([here.place, ...statuses.map(({ slo }) => slo.place)])
+  const teams = [...places].flatMap((place) => (watcher?.isTeam(here.workspace, place) ? { ...here, place } : []))
+  if (!teams[0]) return reply
+  const gate = answer.type === 'gate' ? (answer as z.infer<typeof gateAnswer>) : undefined
+  const held = compact([
+    gate?.reason === 'unconfirmed' && gate.name,
+    ...statuses.map((each) => decideDeploy(assessmentOf(each)) === 'unconfirmed' && each.slo.name),
+  ])
+  const times = await withStore(context, async (store) => {
+    if (held[0]) for (const team of teams) await hurryCards(team, held, store, now)
+    return Promise.all(teams.map((team) => unreadSince(team, store)))
+  })
+  // Until then, the verdict itself says so.
+  const since = Math.min(...compact(times))
+  if (now - since <= DAY_MS) return reply
+  const sentence = await lateText(since, context)
+  return withParts(
+    { ...reply, answer: { ...answer, ...(gate && { message: `${gate.message} ${sentence}` }) } },
+    caveat(sentence),
+  )
+}

@@ -1,0 +1,122 @@
+// Posts what watching has found once its talk is quiet: an outage's card, or the offer to update a logged one.
+
+import type { Poster } from '../../../declarations/adapter.ts'
+import { sloCall } from '../../../declarations/call.ts'
+import type { Listing } from '../../../declarations/domain/pending.ts'
+import { bold, buttons, link, type Reply, text } from '../../../declarations/reply.ts'
+import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
+import type { Store } from '../../../store/store.ts'
+import { readChannelList } from '../../slo/pending/channel-list.ts'
+import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { KEPT_MS, postInThread, tokenFor } from '../actions/post.ts'
+import { HAS_HELD_UP } from '../channel/watched-verdict.ts'
+import { updateChoices, withoutLogged } from '../record/channel.ts'
+
+export const QUIET_MS = 30 * 60_000
+
+/** When people last wrote where they've told of it. The top level of a channel that is about many things doesn't count. */
+async function lastTalk(row: ChannelReviewRow, { seenAt = 0 }: Listing, store: Store): Promise<Ms> {
+  const found = new Set((await store.watches.ofTeam(row)).flatMap(({ pattern, source }) => (pattern ? source : [])))
+  const own = (await store.watches.cursors(row)).filter(
+    ({ about, source, thread }) =>
+      about?.includes(JSON.stringify(row.ofReview ?? row.review)) && (thread || found.has(source)),
+  )
+  return Math.max(seenAt, ...own.map(({ lastAt }) => lastAt))
+}
+
+/** Whoever updates the cards posts it. Its id is the review's, so it's only there once. */
+async function addCard(
+  { workspace, place, review }: ChannelReviewRow,
+  { origin, zone, subject }: Listing,
+  store: Store,
+  now: Ms,
+) {
+  if ((await store.reviewCards.named(workspace, [review])).some((card) => card.place === place)) return
+  await store.reviewCards.add({
+    ...{
+      workspace,
+      place,
+      id: review,
+      names: `\n${review}\n`,
+      room: origin?.room ?? '',
+      thread: origin?.thread || null,
+      zone,
+    },
+    call: JSON.stringify(sloCall('card', { review, name: subject.slo })),
+    ...{ ref: null, shown: '', revision: 0, dueAt: now, claimedAt: null, at: now },
+  })
+}
+
+/** A later offer for the same outage takes the place of the earlier one's message. Resolves to whether to try again. */
+async function offerUpdate(
+  row: ChannelReviewRow,
+  offer: UnloggedOutage,
+  store: Store,
+  poster: Poster,
+  now: Temporal.Instant,
+) {
+  const listing: Listing = JSON.parse(row.subject)
+  const { zone, origin = { room: '', thread: '' }, posted: earlier } = listing
+  const update = sloCall('update-listed', { review: offer.key })
+  const choices = updateChoices(offer, { now, zone }).map(async ({ label, call }) => ({
+    label,
+    token: await tokenFor(
+      { act: 'answer', call: call.form === 'count-listed' ? call : update },
+      row.workspace,
+      store,
+      now.epochMilliseconds + KEPT_MS,
+    ),
+  }))
+  const which = offer.number ? `#${offer.number}` : 'an unconfirmed outage'
+  const lead = ` People have written other figures for it (${outageText(offer, { now, zone })}), and I count those until somebody decides. `
+  const reply: Reply = {
+    look: 'question',
+    blocks: [
+      text(bold(`Should I update ${which}?`), lead, offer.link && link('The message', offer.link)),
+      ...buttons(await Promise.all(choices)),
+    ],
+    answer: { type: 'reminder' },
+  }
+  const sent = await (earlier
+    ? poster.edit(row.workspace, earlier, reply)
+    : postInThread(
+        row,
+        { ...origin, thread: origin.thread || null, zone, at: 0 },
+        reply,
+        `${row.review}-${row.listedAt}`,
+        poster,
+      ))
+  if (sent.outcome === 'posted')
+    await store.channelReviews.amend(row, JSON.stringify({ ...listing, posted: sent.reference }))
+  return sent.outcome === 'later'
+}
+
+/** Does nothing if it has been logged, dismissed or withdrawn by now. */
+export async function postFinding(
+  row: ChannelReviewRow,
+  store: Store,
+  poster: Poster,
+  now: Temporal.Instant,
+): Promise<void> {
+  const listing: Listing = JSON.parse(row.subject)
+  const [at, dueAt] = [now.epochMilliseconds, row.remindAt ?? 0]
+  const quietAt = dueAt === HAS_HELD_UP ? at : (await lastTalk(row, listing, store)) + QUIET_MS
+  if (quietAt > at) {
+    await store.channelReviews.moveReminder(row, dueAt, quietAt)
+    return
+  }
+  const isMuted = await store.actions.isMuted(row.workspace, row.place)
+  const open = (await readChannelList(store, row, at)).filter(
+    (it) => it.key === row.review && !it.isDismissed && !isMuted,
+  )
+  const [offer] = open.filter(({ isUpdate }) => isUpdate)
+  const outages = await withoutLogged(
+    open.filter(({ isUpdate, incident }) => !isUpdate && !incident?.planned),
+    { now, zone: listing.zone },
+    { store: async () => store },
+  )
+  if (outages[0]) await addCard(row, listing, store, at)
+  // An offer is claimed before it's posted, so it goes out at most once.
+  if (!(await store.channelReviews.moveReminder(row, dueAt, 0)) || !offer) return
+  if (await offerUpdate(row, offer, store, poster, now)) await store.channelReviews.moveReminder(row, 0, dueAt)
+}

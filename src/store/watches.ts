@@ -1,0 +1,123 @@
+// What each team watches, and how far it has read in each thread. Neither table has anybody's words.
+
+import { hash } from 'node:crypto'
+import { sql } from 'kysely'
+import { prepared } from './prepared.ts'
+import {
+  type CursorRow,
+  type Db,
+  HAS_THE_APP,
+  type InPlace,
+  type Ms,
+  type ReviewLine,
+  type WatchRow,
+} from './schema.ts'
+import { Conflict, table } from './table.ts'
+
+export type WatchKey = Pick<WatchRow, 'workspace' | 'place' | 'source'>
+export type CursorKey = WatchKey & Pick<CursorRow, 'thread'>
+
+/** Moves a cursor on, in the transaction that saves what was read. */
+export interface CursorMove {
+  /** As it was before the messages were fetched. */
+  readonly seen: CursorRow
+  readonly readUntil: Ms
+  /** The first message that is left for the next reading, if there is one. */
+  readonly rest: Ms | undefined
+  readonly about: string | null
+  readonly at: Ms
+}
+
+/** Throws a Conflict if another replica has read the thread meanwhile, or its watch has ended. */
+export async function moveCursor(db: Db, { seen, readUntil, rest, about, at }: CursorMove): Promise<void> {
+  const { workspace, place, source, thread, revision } = seen
+  const cursors = table(db, 'watchCursors')
+  const key = { workspace, place, source, thread, readUntil: seen.readUntil }
+  const left = rest === undefined ? { unreadSince: null, unreadFrom: null, editedFrom: null } : { unreadFrom: rest }
+  if (await cursors.update({ ...key, revision }, { readUntil, about, ...left })) return
+  // People have written again since the fetch.
+  if (!(await cursors.update(key, { readUntil, about, unreadFrom: rest ?? readUntil, unreadSince: at })))
+    throw new Conflict()
+}
+
+/** The empty row stays, or a later line would get the id that an old Undo points at. */
+export const erased = (line: ReviewLine): ReviewLine => ({
+  ...line,
+  ...{ text: '', owner: null, ticket: null, reading: null, history: '[]', removed: 1, revision: line.revision + 1 },
+})
+
+/** Only a hash is kept of somebody who has deleted their data. */
+export const personHash = (workspace: string, person: string): string =>
+  hash('sha256', `${workspace} ${person}`, 'base64url')
+
+export function storedWatches(db: Db) {
+  const watches = table(db, 'watches', 'place', 'source')
+  const cursors = table(db, 'watchCursors', 'place', 'source', 'thread')
+  const least = (column: string) =>
+    sql`case when excluded.${sql.raw(column)} < coalesce(watch_cursors.${sql.raw(column)}, ${Number.MAX_SAFE_INTEGER})
+      then excluded.${sql.raw(column)} else watch_cursors.${sql.raw(column)} end`
+  const unreadTeams = prepared(db, () =>
+    db
+      .selectFrom('watchCursors')
+      .select(['workspace', 'place', (eb) => eb.fn.min('unreadSince').as('since')])
+      .where('unreadSince', 'is not', null)
+      .where(HAS_THE_APP)
+      .groupBy(['workspace', 'place']),
+  )
+  return {
+    /** Those of all workspaces that are on, or about to be. */
+    active: (): Promise<WatchRow[]> =>
+      db.selectFrom('watches').selectAll().where('state', 'in', ['on', 'new']).where(HAS_THE_APP).execute(),
+    ofTeam: ({ workspace, place }: InPlace): Promise<WatchRow[]> =>
+      watches.select({ workspace, place }).orderBy('source').execute(),
+    ofSource: (workspace: string, source: string): Promise<WatchRow[]> =>
+      watches.select({ workspace, source }).execute(),
+    put: (row: WatchRow): Promise<unknown> => watches.put(row),
+    /** False if it has a row already. */
+    add: async (row: WatchRow): Promise<boolean> => (await watches.add(row)) > 0,
+    /** False if somebody has changed its state meanwhile. */
+    change: async ({ workspace, place, source, state }: WatchRow, to: Partial<WatchRow>): Promise<boolean> =>
+      (await watches.update({ workspace, place, source, state }, to)) > 0,
+    /** Ends a watch, and forgets what it hasn't read. With a state, its row stays in that. False if it had ended already. */
+    end: ({ workspace, place, source, state }: WatchRow, next?: WatchRow['state']): Promise<boolean> =>
+      db.transaction().execute(async (step) => {
+        const [rows, key] = [table(step, 'watches'), { workspace, place, source }]
+        await table(step, 'watchCursors').remove(key)
+        return next ? (await rows.update({ ...key, state }, { state: next })) > 0 : rows.remove(key)
+      }),
+
+    /** Notes that a thread has a new or an edited message, unless its watch has ended. */
+    async mark({ workspace, place, source, thread }: CursorKey, at: Ms, isEdit: boolean, now: Ms): Promise<void> {
+      const time = (value: Ms | null) => sql`cast(${value} as bigint)`
+      await sql`insert into watch_cursors
+          (workspace, place, source, thread, read_until, unread_since, unread_from, edited_from, last_at, revision)
+        select workspace, place, source, ${thread}, 0, ${time(now)}, ${time(isEdit ? null : at)}, ${time(isEdit ? at : null)}, ${time(at)}, 1
+          from watches where workspace = ${workspace} and place = ${place} and source = ${source} and state = 'on'
+        on conflict (workspace, place, source, thread) do update set revision = watch_cursors.revision + 1,
+          unread_since = ${least('unread_since')}, unread_from = ${least('unread_from')}, edited_from = ${least('edited_from')},
+          last_at = case when excluded.last_at > watch_cursors.last_at then excluded.last_at else watch_cursors.last_at end`.execute(
+        db,
+      )
+    },
+    cursors: ({ workspace, place }: InPlace): Promise<CursorRow[]> => cursors.select({ workspace, place }).execute(),
+    unread: ({ workspace, place }: InPlace): Promise<CursorRow[]> =>
+      cursors.select({ workspace, place }).where('unreadSince', 'is not', null).orderBy('unreadSince').execute(),
+    /** The teams that have unread talk, each with the time since when. */
+    unreadTeams: async (): Promise<(InPlace & { since: Ms })[]> =>
+      (await unreadTeams()).map(({ since, ...team }) => ({ ...team, since: Number(since) })),
+    /** Forgets a channel's threads in which nobody has written since then. */
+    prune: ({ workspace, place, source }: WatchKey, before: Ms): Promise<unknown> =>
+      db
+        .deleteFrom('watchCursors')
+        .where((eb) => eb.and({ workspace, place, source }))
+        .where('lastAt', '<', before)
+        .execute(),
+
+    /** A channel's lines that a reading took from the message that was written then. */
+    linesFrom: ({ workspace, place }: InPlace, at: Ms): Promise<ReviewLine[]> =>
+      table(db, 'reviewLines').select({ workspace, place }).where('reading', 'like', `%"at":${at},%`).execute(),
+    /** When each of the workspace's people has deleted their data, by their `personHash`. */
+    forgotten: async (workspace: string): Promise<Map<string, Ms>> =>
+      new Map((await table(db, 'forgottenPeople').select({ workspace }).execute()).map((row) => [row.hash, row.at])),
+  }
+}
