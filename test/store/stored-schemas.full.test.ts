@@ -77,8 +77,7 @@ const shapeOf = (config: StoreConfig) => Promise.all(SHAPE[config.engine].map((q
 const scratch = mkdtempSync(join(tmpdir(), 'nines-stored-'))
 afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 
-// Schema 21 may still change, so it has none yet. Drop `.fails` when it gets them.
-test.fails("today's schema has its files", () => {
+test("today's schema has its files", () => {
   expect(NAMES).toContain(`schema-${SCHEMA_VERSION}`)
 })
 

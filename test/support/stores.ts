@@ -144,6 +144,9 @@ export const SINCE_THREADS = [
   'documents',
   'tokens',
   'trackers',
+  'watches',
+  'watch_cursors',
+  'forgotten_people',
 ]
 
 /** Something of every kind, in one place of a workspace. Resolves to the id of its post. */
@@ -214,6 +217,19 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
   const weekly = { workspace, place, kind: 'slo-weekly', day: 'mon', time: '09:00', zone: 'UTC' }
   await store.weeklyPosts.put({ ...weekly, setBy: 'U1', nextAt: null, reason: null, failures: 0 })
   await store.terms.put({ workspace, key: 'foo', title: 'FOO', text: 'our order service', setBy: 'U1', at: 1 })
+  const watch = { workspace, place, source: place }
+  await store.watches.put({
+    ...watch,
+    name: 'team',
+    pattern: null,
+    state: 'on',
+    setBy: 'U1',
+    zone: 'UTC',
+    since: 1,
+    sweptAt: 1,
+  })
+  await store.watches.mark({ ...watch, thread: '' }, 1, false, 1)
+  await store.removePerson(workspace, 'U404', [], 1)
   await store.installations.put(workspace, { keyId: 'k', sealed: 's' }, 1)
   await store.leases.take(workspace, 'lease', 'holder', 1000)
   return post

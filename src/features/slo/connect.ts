@@ -161,6 +161,8 @@ export const connect = subcommand({
 
 export const disconnect = subcommand({
   about: 'Go by logged incidents again',
+  // Discord's menu only has room for 25 subcommands.
+  hidden: 'askable',
   changes: true,
   options: { name: optional(sloName, 'Which SLO') },
   example: '/slo disconnect checkout',

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
-import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
+import { direct } from '../../support/stores.ts'
+import { at, GUEST, labelsOf, openTeam, textOf } from './team.ts'
 
 const MARKER = 'zebrafish'
 const SET = '/slo set checkout 99.9 30d open'
@@ -186,7 +187,10 @@ describe.each([
 
         expect(await team.gate()).toMatchObject({ allowed: false })
         expect(JSON.stringify(team.cards())).not.toContain('pings')
-        if (isLogged) expect(plainReply(await team.send('/slo incidents'))).toMatch(/#1.*90 minutes/)
+        const ledger = [{ starts_at: at('05-03 13:00'), ends_at: at('05-03 14:30'), revision: 1 }]
+        expect(await direct(team.config, 'select starts_at, ends_at, revision from incidents')).toEqual(
+          isLogged ? ledger : [],
+        )
       },
     )
   })
