@@ -18,6 +18,7 @@ import { ConfigError, UsageError } from '../runtime/config.ts'
 import { CONTENT } from '../runtime/paths.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
+import { evaluateWatching } from './eval-watch.ts'
 import { type Config, open } from './open.ts'
 
 /** The file's own comment explains them. */
@@ -174,9 +175,13 @@ function report(model: readonly Result[], builtIn: readonly Result[]): string {
 /** Resolves to the exit code. */
 export async function evaluate(config: Config, flags: readonly string[]): Promise<number> {
   const [sample, ...others] = flags.filter((flag) => flag !== '--misses')
-  if (others.length > 0 || !/^[1-9]\d*$/.test(sample ?? '1'))
-    throw new UsageError('eval takes a number of cases and --misses.')
+  if (others.length > 0 || !/^(?:[1-9]\d*|watch)$/.test(sample ?? '1'))
+    throw new UsageError('eval takes a number of cases or the word watch, and --misses.')
   if (!config.model) throw new ConfigError(['NINES_MODEL: set it first. See docs/model.md'])
+  if (sample === 'watch') {
+    process.stdout.write(await evaluateWatching(config.core, config.model))
+    return 0
+  }
   const all = readCases()
   const size = Math.min(Number(sample ?? all.length), all.length)
   const cases = Array.from({ length: size }, (_, at) => all[Math.floor((at * all.length) / size)] as Case)
@@ -211,5 +216,7 @@ export async function evaluate(config: Config, flags: readonly string[]): Promis
   if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
   if (done > 0) process.stdout.write(report(model.results, builtIn.results))
   await Promise.all([model.parts.close(), builtIn.parts.close()])
-  return done < size ? INTERRUPTED : 0
+  if (done < size) return INTERRUPTED
+  if (!sample) process.stdout.write(`\n${await evaluateWatching(config.core, config.model)}`)
+  return 0
 }

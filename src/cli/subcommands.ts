@@ -128,8 +128,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     run: async () => (await import('./doctor.ts')).doctor(),
   },
   eval: {
-    usage: 'eval [CASES] [--misses]',
-    about: 'compare the language model with the built-in reader',
+    usage: 'eval [CASES|watch] [--misses]',
+    about: 'test how well the language model reads and watches',
     failed: "I couldn't run the cases",
     async run(flags, read) {
       const code = await (await import('./eval.ts')).evaluate(read(), flags)
