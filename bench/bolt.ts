@@ -9,7 +9,7 @@ import { type Contender, inTurns, TURNS } from './turns.ts'
 
 let count = 0
 /** No two are alike, since Slack sends each once and what comes again may be a replay. */
-const command = (): string =>
+export const command = (): string =>
   new URLSearchParams({
     command: '/concept',
     text: 'cap',

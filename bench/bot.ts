@@ -5,6 +5,7 @@ import { type Bot, createBot } from '../src/bot/bot.ts'
 import { LIMITS, withRateLimits } from '../src/bot/platform/rate-limits.ts'
 import { openParts } from '../src/cli/open.ts'
 import { commands } from '../src/commands.ts'
+import type { Event } from '../src/declarations/adapter.ts'
 import { type Asker, INSIDER } from '../src/declarations/context.ts'
 import type { Library } from '../src/features/concepts/library.ts'
 import { readLibrary } from '../src/features/concepts/read-library.ts'
@@ -39,11 +40,12 @@ export async function openBot(more: Partial<Parameters<typeof createBot>[0]> = {
 /** As it stands behind an adapter, counted and guarded, but for the limits of a person and a workspace: here one asks all. */
 export async function openGuarded(): Promise<Bot> {
   const { event: onEvent } = createMetrics({ connected: () => ({}), store: async () => ({ ready: true }) }, [])
+  return guarded(await openBot({ onEvent }), onEvent)
+}
+
+export function guarded(bot: Bot, onEvent: (event: Event) => void = () => {}): Bot {
   const endless = { burst: 1e9, perMinute: 1e9 }
-  return withRateLimits(await openBot({ onEvent }), {
-    onEvent,
-    limits: { ...LIMITS, person: endless, workspace: endless },
-  })
+  return withRateLimits(bot, { onEvent, limits: { ...LIMITS, person: endless, workspace: endless } })
 }
 
 let spaces = 0

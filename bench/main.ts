@@ -27,6 +27,10 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     const { benchBolt } = await import('./bolt.ts')
     return whole ? smaller(await benchBolt(SHORT), LONG) : benchBolt()
   },
+  async watch(whole) {
+    const { benchWatch } = await import('./watch.ts')
+    return whole ? smaller(await benchWatch(SHORT), LONG) : benchWatch()
+  },
   async discord(whole) {
     const { benchDiscord } = await import('./discord.ts')
     return whole ? smaller(await benchDiscord(SHORT), LONG) : benchDiscord()
