@@ -22,7 +22,7 @@ import type { Button, Field, Reply } from './reply.ts'
 import type { Subject, Thread } from './thread.ts'
 import type { ExportReader } from './transcript.ts'
 import type { Clock } from './values.ts'
-import type { Watcher } from './watching.ts'
+import type { Watcher } from './watcher.ts'
 
 export type { Asker, Notation } from './asker.ts'
 

@@ -1,7 +1,5 @@
 // What adapters and `/slo watch` need from each other: events that say where people have talked, and a way to read it later.
 
-import type { Poster } from './adapter.ts'
-import type { Call } from './call.ts'
 import type { ChannelFacts, History } from './history.ts'
 
 export interface FoundChannel {
@@ -75,17 +73,4 @@ export interface Watching {
   noteTalk(event: TalkEvent, now: Temporal.Instant): Promise<void>
   /** A public channel was created or renamed, or the bot was added to it. Never rejects. */
   noteChannel(workspace: string, channel: FoundChannel, now: Temporal.Instant): Promise<void>
-}
-
-/** What commands need of watching. `C` is always `Context`, which has this and so can't be imported here. */
-export interface Watcher<C> extends Watching {
-  readonly poster: Poster
-  /** The channels of the teams that watch this one, from memory. */
-  teamsOf(workspace: string, place: string): readonly string[]
-  /** Whether this channel's team watches anything, from memory. */
-  isTeam(workspace: string, place: string): boolean
-  /** Loads the watches again, after a change. */
-  refresh(): Promise<void>
-  /** Reads the unread talk that a call's answer may depend on. If it can't in time, verdicts get a hold. Never rejects. */
-  readBefore(call: Call, isInWords: boolean, context: C): Promise<void>
 }

@@ -29,12 +29,12 @@ const NO_COMMAND = 'none'
 const FALLBACKS = ['timeout', 'error', 'unusable', 'guards', 'silent', 'paused', 'busy', 'limit', 'store', 'too-long']
 const POSTED: readonly PostOutcome['outcome'][] = ['posted', 'refused', 'unknown', 'later']
 
-/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content, and `unreadSince` is a watch's. */
+/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content, and `unreadMs` is the age of the oldest unread talk. */
 export function createMetrics(
   { connected, store }: HealthChecks,
   names: readonly string[],
   contentFaults = (): number => 0,
-  unreadSince = (): number | undefined => undefined,
+  unreadMs = (): number => 0,
 ): Metrics {
   const registry = new Registry()
   const registers = [registry]
@@ -146,7 +146,7 @@ export function createMetrics(
       for (const [platform, is] of Object.entries(connected())) platforms.set({ platform }, Number(is))
       storeReady.set(Number((await store()).ready))
       faults.set(contentFaults())
-      unreadAge.set(Math.max(0, Date.now() - (unreadSince() ?? Infinity)) / 1000)
+      unreadAge.set(unreadMs() / 1000)
       return registry.metrics()
     },
   }

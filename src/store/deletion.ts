@@ -43,7 +43,7 @@ export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms) {
       workspace: string,
       person: string,
       direct: readonly string[] = [],
-      now = Date.now(),
+      now: Ms = 0,
     ): Promise<Forgotten> {
       const forgotten = await db.transaction().execute((step) => forgetPerson(step, workspace, person, direct, now))
       await emptyLog(db, engine)

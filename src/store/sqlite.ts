@@ -38,6 +38,7 @@ const QUERY = /^select\b/i
 const UNFLUSHED = [
   ...['claims', 'threads', 'review_cards'].map((name) => `insert into "${name}"`),
   'update "review_cards"',
+  'insert into watch_cursors',
   'delete from "review_cards"',
   ...['review_lines', 'unlogged_incidents'].map((name) => `update "${name}" set "at" = ? where`),
 ]

@@ -2,7 +2,8 @@
 
 import { createPoster } from '../../src/declarations/adapter.ts'
 import type { Context } from '../../src/declarations/context.ts'
-import type { FoundChannel, TalkEvent, Watcher } from '../../src/declarations/watching.ts'
+import type { Watcher } from '../../src/declarations/watcher.ts'
+import type { FoundChannel, TalkEvent } from '../../src/declarations/watching.ts'
 
 export interface RecordingWatching extends Watcher<Context> {
   readonly talk: TalkEvent[]

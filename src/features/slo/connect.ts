@@ -161,7 +161,7 @@ export const connect = subcommand({
 
 export const disconnect = subcommand({
   about: 'Go by logged incidents again',
-  // Discord's menu only has room for 25 subcommands.
+  // A platform's menu may only have room for 25 subcommands.
   hidden: 'askable',
   changes: true,
   options: { name: optional(sloName, 'Which SLO') },

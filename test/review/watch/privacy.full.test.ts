@@ -1,7 +1,6 @@
 // Which channels are watched, who is told, and that nothing else reaches the model, the store or the log.
 
 import { describe, expect, test } from 'vitest'
-import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'

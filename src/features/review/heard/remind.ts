@@ -14,7 +14,7 @@ import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, outageText } from '../../slo/pending/impact.ts'
 import { KEPT_MS, postInThread, tokenFor } from '../actions/post.ts'
 import { withoutLogged } from '../record/channel.ts'
-import { postFinding } from '../watch/posts.ts'
+import { postFinding } from '../watch/post-finding.ts'
 import { logCalls, logLabel, startToLoggable, toLoggable } from './log-buttons.ts'
 
 const OLDEST_MS = 7 * DAY_MS

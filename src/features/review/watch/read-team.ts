@@ -19,7 +19,7 @@ import { loadRecord, readingOf } from '../talk/record.ts'
 import { roomForItems, sizeForModel } from '../talk/request.ts'
 import { saveFindings, startsOf } from '../talk/save-findings.ts'
 import { checkWatch, isReading, QUIET_DAYS, type Team } from './channels.ts'
-import { QUIET_MS } from './posts.ts'
+import { QUIET_MS } from './post-finding.ts'
 
 /** The most threads that are fetched at once. */
 const MOST_THREADS = 30

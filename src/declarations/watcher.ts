@@ -1,0 +1,18 @@
+// What commands need of `/slo watch`.
+
+import type { Poster } from './adapter.ts'
+import type { Call } from './call.ts'
+import type { Watching } from './watching.ts'
+
+/** `C` is always `Context`, which has this and so can't be imported here. */
+export interface Watcher<C> extends Watching {
+  readonly poster: Poster
+  /** The channels of the teams that watch this one, from memory. */
+  teamsOf(workspace: string, place: string): readonly string[]
+  /** Whether this channel's team watches anything, from memory. */
+  isTeam(workspace: string, place: string): boolean
+  /** Loads the watches again, after a change. */
+  refresh(): Promise<void>
+  /** Reads the unread talk that a call's answer may depend on. If it can't in time, verdicts get a hold. Never rejects. */
+  readBefore(call: Call, isInWords: boolean, context: C): Promise<void>
+}
