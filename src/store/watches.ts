@@ -35,9 +35,9 @@ export async function moveCursor(db: Db, { seen, readUntil, rest, about, at }: C
   const key = { workspace, place, source, thread, readUntil: seen.readUntil }
   const left = rest === undefined ? { unreadSince: null, unreadFrom: null, editedFrom: null } : { unreadFrom: rest }
   if (await cursors.update({ ...key, revision }, { readUntil, about, ...left })) return
-  // People have written again since the fetch.
-  if (!(await cursors.update(key, { readUntil, about, unreadFrom: rest ?? readUntil, unreadSince: at })))
-    throw new Conflict()
+  // People have written again since the fetch. That counts as noted after this reading began, but a rest stays as old as it is.
+  const unread = rest === undefined ? { unreadFrom: readUntil, unreadSince: at + 1 } : left
+  if (!(await cursors.update(key, { readUntil, about, ...unread }))) throw new Conflict()
 }
 
 /** The empty row stays, or a later line would get the id that an old Undo points at. */
@@ -105,13 +105,16 @@ export function storedWatches(db: Db) {
     /** The teams that have unread talk, each with the time since when. */
     unreadTeams: async (): Promise<(InPlace & { since: Ms })[]> =>
       (await unreadTeams()).map(({ since, ...team }) => ({ ...team, since: Number(since) })),
-    /** Forgets a channel's threads in which nobody has written since then. */
+    /** Forgets a channel's threads in which nobody has written since then. Its top level stays, or it would be read again from its start. */
     prune: ({ workspace, place, source }: WatchKey, before: Ms): Promise<unknown> =>
       db
         .deleteFrom('watchCursors')
         .where((eb) => eb.and({ workspace, place, source }))
         .where('lastAt', '<', before)
+        .where('thread', '<>', '')
         .execute(),
+    removeCursor: ({ workspace, place, source, thread }: CursorKey): Promise<boolean> =>
+      cursors.remove({ workspace, place, source, thread }),
 
     /** A channel's lines that a reading took from the message that was written then. */
     linesFrom: ({ workspace, place }: InPlace, at: Ms): Promise<ReviewLine[]> =>

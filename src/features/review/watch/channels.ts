@@ -120,7 +120,7 @@ export async function begin(row: WatchRow, team: Team): Promise<boolean> {
     const posted =
       mayBegin && (await tell(watcher.poster, { workspace, place: source }, key, ...(await noticeText(row, team))))
     if (!posted || posted.outcome === 'refused') await store.watches.end(row, pattern ? 'idle' : undefined)
-    const sweptAt = pattern ? 0 : now - DAY_MS + SPREAD_MS
+    const sweptAt = pattern ? 0 : now
     return (
       posted !== false && posted.outcome === 'posted' && (await store.watches.change(row, { state: 'on', sweptAt }))
     )
@@ -134,6 +134,8 @@ export async function begin(row: WatchRow, team: Team): Promise<boolean> {
 export async function adopt(pattern: WatchRow, { place: source, name }: FoundChannel, team: Team): Promise<void> {
   const { store, now } = team
   const rows = await store.watches.ofTeam(team)
+  // The caller may have it from memory, and somebody may have turned it off since.
+  if (!rows.some((each) => each.source === pattern.source && each.state === 'on')) return
   const known = rows.find((each) => each.source === source)
   if ((known && known.state !== 'idle') || source === team.place || rows.filter(isReading).length >= MOST_CHANNELS)
     return
@@ -196,17 +198,30 @@ async function findLostTalk(row: WatchRow, team: Team): Promise<void> {
   await watcher.refresh()
 }
 
-/** Whether a watch has to be begun or searched for lost events, which is after a start and then once a day. */
-export const needsUpkeep = ({ state, sweptAt }: WatchRow, startedAt: Ms, now: Ms): boolean =>
-  state === 'new' || (state === 'on' && (sweptAt < startedAt || now - sweptAt >= DAY_MS))
+/** Whether a watch has to be begun or searched for lost events, which is after a start, once all replicas know it, and once a day. */
+export function needsUpkeep({ state, pattern, since, sweptAt }: WatchRow, startedAt: Ms, now: Ms): boolean {
+  const knownAt = since + (pattern ? DAY_MS : 0) + SPREAD_MS
+  const isDue = sweptAt < startedAt || (sweptAt < knownAt && knownAt <= now) || now - sweptAt >= DAY_MS
+  return state === 'new' || (state === 'on' && isDue)
+}
 
-/** Rejects if the platform fails. What is done by then stays done. */
+/** Rejects if the platform fails for any channel, or if a notice is still to be posted. What is done by then stays done. */
 export async function keepUp(team: Team, startedAt: Ms): Promise<void> {
   const { store, now } = team
-  for (const row of (await store.watches.ofTeam(team)).filter((each) => needsUpkeep(each, startedAt, now))) {
-    const isOn = row.state === 'new' ? await begin(row, team) : await checkWatch(row, team)
-    if (!isOn) continue
+  const [tried, failures] = [new Set<string>(), [] as unknown[]]
+  async function keepOne(row: WatchRow): Promise<void> {
+    if (!(await (row.state === 'new' ? begin(row, team) : checkWatch(row, team)))) return
     await (isPattern(row) ? findChannels(row, team) : findLostTalk(row, team))
     await store.watches.change({ ...row, state: 'on' }, { sweptAt: now })
   }
+  // The second pass is for the channels that a pattern finds in the first.
+  for (let pass = 0; pass < 2; pass++)
+    for (const row of await store.watches.ofTeam(team)) {
+      if (tried.has(row.source) || !needsUpkeep(row, startedAt, now)) continue
+      tried.add(row.source)
+      await keepOne(row).catch((error) => failures.push(error))
+    }
+  if (failures.length > 0) throw failures[0]
+  if ((await store.watches.ofTeam(team)).some(({ state }) => state === 'new'))
+    throw new Error("a watch's notice isn't posted yet")
 }

@@ -199,7 +199,8 @@ async function turnOff(channel: string | undefined, team: Team): Promise<Reply> 
   const isHere = !source || source === place
   const others = isHere ? (await store.watches.ofSource(workspace, place)).filter((each) => each.place !== place) : []
   // A pattern mustn't find the channel again.
-  for (const row of own) await store.watches.end(row, row.pattern && row.source === source ? 'off' : undefined)
+  const staysOff = (row: WatchRow): boolean => row.source === source && !isPattern(row) && rows.some(isPattern)
+  for (const row of own) await store.watches.end(row, staysOff(row) ? 'off' : undefined)
   for (const row of others) await store.watches.end(row, row.pattern ? 'idle' : undefined)
   const isBarred = others.some(isReading)
   const bar = {

@@ -105,7 +105,11 @@ export async function postFinding(
     await store.channelReviews.moveReminder(row, dueAt, quietAt)
     return
   }
-  const isMuted = await store.actions.isMuted(row.workspace, row.place)
+  const { workspace, place } = row
+  // The channel may have got another company since the reading.
+  const isMuted =
+    (await store.actions.isMuted(workspace, place)) ||
+    (await poster.channels?.(workspace)?.describe(workspace, place))?.isShared
   const open = (await readChannelList(store, row, at)).filter(
     (it) => it.key === row.review && !it.isDismissed && !isMuted,
   )

@@ -129,6 +129,17 @@ function asWatched(
   return { ...row, thread: row.thread || origin.thread, remindAt, subject }
 }
 
+/** Long words, and short ones that look like a name or a figure. */
+const TELLING = /[\p{L}\d]{4,}|(?:\p{Lu}{2}|(?<!^)\p{Lu}|\d)[\p{L}\d]*/gu
+const wordingOf = ({ text, owner, ticket }: ReviewLine): string => `${text} ${owner ?? ''} ${ticket ?? ''}`
+
+/** Whether a line only has words of that channel's messages, or of what it could already read. */
+function isWordedFrom(source: string, line: ReviewLine, said: readonly Heard[], known = ''): boolean {
+  const messages = said.flatMap((each) => (each.in.source === source ? `${each.author} ${each.body ?? each.text}` : []))
+  const there = [known, ...messages].join(' ').toLowerCase()
+  return (wordingOf(line).match(TELLING) ?? []).every((word) => there.includes(word.toLowerCase()))
+}
+
 /** Another channel gets to see a line if all of it comes from there. The model has seen more, so its wording has to show that. */
 function withAudience(line: ReviewLine, said: readonly Heard[], { place }: Team): ReviewLine {
   const { from = [] } = readingOf(line)
@@ -136,12 +147,17 @@ function withAudience(line: ReviewLine, said: readonly Heard[], { place }: Team)
     from.map(({ at, by }) => said.find((each) => each.at === at && each.author === by)?.in.source),
   )
   if (!source || other || source === place || line.sharedWith) return line
-  const there = said
-    .flatMap((each) => (each.in.source === source ? `${each.author} ${each.body ?? each.text}` : []))
-    .join(' ')
-    .toLowerCase()
-  const words = wordsIn(`${line.text} ${line.owner ?? ''} ${line.ticket ?? ''}`)
-  return words.every((word) => there.includes(word)) ? { ...line, sharedWith: source } : line
+  return isWordedFrom(source, line, said) ? { ...line, sharedWith: source } : line
+}
+
+/** The changed lines that another channel may no longer see, since they now have words from elsewhere. Each is one more revision. */
+function unshared(changed: readonly ReviewLine[], said: readonly Heard[], { record }: Plan): ReviewLine[] {
+  const stored = record.entries.flatMap(({ rows }) => rows.lines)
+  return changed.flatMap((line) => {
+    const old = stored.find(({ id }) => id === line.id)
+    const isKept = !line.sharedWith || isWordedFrom(line.sharedWith, line, said, old && wordingOf(old))
+    return isKept ? [] : { ...line, sharedWith: null, revision: line.revision + 1 }
+  })
 }
 
 /** An owner gets a reminder. So if an action rests on an app's or a pasted message, most of its words have to be a member's own. */
@@ -217,7 +233,7 @@ async function readPart(
       return {
         seen: cursor,
         readUntil,
-        rest: next ? changedAt(next) : cutAt,
+        rest: next ? Math.min(changedAt(next), cutAt ?? Infinity) : cutAt,
         about: aboutIn(cursor, findings, plan),
         at: now,
       }
@@ -230,6 +246,7 @@ async function readPart(
       return {
         ...writes,
         listed: listed.map((row) => asWatched(row, findings, planned, team)),
+        shared: unshared(writes.lines ?? [], [...earlier, ...part], planned),
         added: added.map((line) => withAudience(line, [...earlier, ...part], team)),
         cursors: moves(planned),
       }
@@ -254,6 +271,9 @@ export async function readUnread(team: Team, model: Model, goOn: () => Promise<v
   const watches: WatchRow[] = []
   for (const watch of all.filter((each) => isReading(each) && unread.some(({ source }) => source === each.source)))
     if (await checkWatch(watch, team)) watches.push(watch)
+  // On PostgreSQL, a message that is noted just as its watch ends can leave a cursor, which would stay unread for good.
+  for (const cursor of unread)
+    if (!all.some((each) => isReading(each) && each.source === cursor.source)) await store.watches.removeCursor(cursor)
   const forgotten = await store.watches.forgotten(workspace)
   const [threads, failures]: [Fetched[], unknown[]] = [[], []]
   for (const [nth, cursor] of unread.entries()) {

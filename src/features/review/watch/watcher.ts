@@ -100,7 +100,7 @@ export function createWatcher({
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const [oldest] = await team.store.watches.unread(team)
       // What came in during a round is for the next reading.
-      if (!oldest || (oldest.unreadSince ?? 0) > Math.min(dueAt, round > 0 ? now - 1 : Infinity)) return true
+      if (!oldest || (oldest.unreadSince ?? 0) > Math.min(dueAt, round > 0 ? now : Infinity)) return true
       const isRead =
         context.model?.mayWrite &&
         (await readUnread(team, context.model, renew).catch(failed('reading a watched channel')))
@@ -243,7 +243,10 @@ export function createWatcher({
         for (let team = due.shift(); team; team = due.shift())
           if ((await read(team, now, true)) === false) await asTeam(team, now, tellIfLate).catch(failed('a notice'))
       }
-      await Promise.all(Array.from({ length: TEAMS_AT_ONCE }, work))
+      if (!due[0]) return
+      // No tick comes while these take their minutes, and the events of a watch that this replica doesn't know are dropped.
+      const timer = setInterval(() => refresh().catch(failed('loading the watches')), REFRESH_MS)
+      await Promise.all(Array.from({ length: TEAMS_AT_ONCE }, work)).finally(() => clearInterval(timer))
     },
   }
   return watcher
