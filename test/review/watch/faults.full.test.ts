@@ -133,6 +133,14 @@ describe.each<[string, (team: Team, isDown: boolean) => unknown]>([
     expect(await team.ask('/slo deploy')).not.toContain('able to read')
   })
 
+  test('the hold ends with the watch', async () => {
+    const team = await failing()
+    expect(await team.gate()).toMatchObject({ allowed: false })
+    await team.send('/slo watch off')
+
+    expect(await team.gate()).toMatchObject({ allowed: true })
+  })
+
   test('a press lifts the hold', async () => {
     const team = await failing()
     const held = await team.send('/slo deploy')

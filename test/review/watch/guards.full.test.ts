@@ -65,7 +65,7 @@ describe('the gate is closed', () => {
   })
 })
 
-test.each(['team'])('unread talk holds up a verdict in #%s if the team has two SLOs', async (place) => {
+test.each(['team', 'incidents'])('unread talk holds up a verdict in #%s if the team has two SLOs', async (place) => {
   const team = await openTeam()
   await team.send('/slo set search 99.9 30d open')
   team.model.reads(400)

@@ -33,6 +33,7 @@ import {
   tell,
 } from './channels.ts'
 import { ALL, findWatched } from './forget.ts'
+import { releaseVerdicts } from './hold.ts'
 
 const EXAMPLE = '/slo watch #incidents'
 const PATTERN = /^#?([^\s*#]{3,79})\*$/
@@ -218,6 +219,7 @@ async function turnOff(channel: string | undefined, team: Team): Promise<Reply> 
   await watcher.refresh()
 
   await tellOfEnd(own, others, team)
+  if (!(await store.watches.unread(team))[0]) await releaseVerdicts(team, store)
   if (!isBarred && !own.some(({ state }) => state === 'on'))
     return statusReply(source ? "I don't watch that." : '', team)
   const sources = source ? own.map((each) => each.source).join(' ') : ALL

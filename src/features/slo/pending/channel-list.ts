@@ -176,7 +176,9 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
       readChannelList(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
     )
     const isOwn = ({ review, isElsewhere }: UnloggedOutage) => isElsewhere && own.some((each) => each.review === review)
-    const others = all.filter((each) => !each.isJoined && !isOwn(each) && slos.some((slo) => isOnSlo(each, slo)))
+    const isOnThese = (each: UnloggedOutage): boolean =>
+      (each.watched !== undefined && !each.slo && !each.isUnrelated) || slos.some((slo) => isOnSlo(each, slo))
+    const others = all.filter((each) => !each.isJoined && !isOwn(each) && isOnThese(each))
     const showsAll =
       !others[0] ||
       asker.incidentChannel ||
