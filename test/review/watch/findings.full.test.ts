@@ -75,6 +75,8 @@ describe('a report that nobody follows up', () => {
     team.model.reads(finds({ outages: [phases] }))
     await team.say('05-03 14:10', 'errors since 14:00', THERE)
     const [card] = await team.tickAt('05-03 14:30', '05-05 09:00')
+    expect(textOf(card)).toContain('Still missing: when it ended')
+    expect(await team.ask('/slo deploy')).toContain('only count until the last sign of trouble')
     const form = await team.press(card?.reply, 'Log…')
 
     expect(plainReply(await team.fill(form, { when: '3 May 14:00-14:20', share: '50%' }))).toContain('Logged #1')

@@ -25,7 +25,7 @@ import { QUIET_MS } from './post-finding.ts'
 const MOST_THREADS = 30
 
 const REMARK =
-  "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble is enough for an outage, even without an end or a share."
+  "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
 
 /** A watched thread with its messages. */
 interface Fetched {

@@ -82,9 +82,11 @@ function countedText(status: SloStatus, lead: string): string {
   const [what, them] = counted[1] ? [`${counted.length} unconfirmed outages`, 'them'] : ['an unconfirmed outage', 'it']
   const where = counted.every(({ isElsewhere }) => isElsewhere) ? ' from another channel' : ''
   const listed = `${what}${where} (${outagesText(counted, status.clock)})`
-  const partial = counted.some(({ isPartial }) => isPartial)
-    ? ' A part whose times nobody has given is missing either way.'
-    : ''
+  const partial = compact([
+    counted.some(({ isPartial }) => isPartial) && ' A part whose times nobody has given is missing either way.',
+    counted.some(({ isLapsed }) => isLapsed) &&
+      ' Where nobody has given an end, I only count until the last sign of trouble.',
+  ]).join('')
   if (counted[0].isUpdate && counted[0].incident?.proposed?.instead[0] && !counted[1] && countsPending(status))
     return `People have corrected an outage since (now ${outagesText(counted, status.clock)}). Without that, ${standingText(logged)}.`
   if (countsPending(status) && lead.includes(countingText(status)))
