@@ -11,6 +11,8 @@ export interface Watcher<C> extends Watching {
   teamsOf(workspace: string, place: string): readonly string[]
   /** Whether this channel's team watches anything, from memory. */
   isTeam(workspace: string, place: string): boolean
+  /** Gives the lines of a watch's findings to the incidents that have been logged for them from this channel. Never rejects. */
+  afterLog(workspace: string, place: string, now: Temporal.Instant): Promise<void>
   /** Loads the watches again, after a change. */
   refresh(): Promise<void>
   /** Reads the unread talk that a call's answer may depend on. If it can't in time, verdicts get a hold. Never rejects. */

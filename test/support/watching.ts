@@ -17,6 +17,7 @@ export function recordingWatching(...watched: readonly string[]): RecordingWatch
     teamsOf: () => [],
     isTeam: () => false,
     refresh: async () => {},
+    afterLog: async () => {},
     readBefore: async () => {},
     talk,
     channels,

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { Call } from '../../declarations/call.ts'
 import { type Command, command } from '../../declarations/command.ts'
 import type { Reply } from '../../declarations/reply.ts'
+import { placeOf } from '../../values/slo-names.ts'
 import { storedAnswer } from '../documents/stored.ts'
 import { slo } from '../slo/command.ts'
 import { isDocumentFile } from '../slo/import/recognise.ts'
@@ -211,7 +212,11 @@ export const sloWithReviews = command({
   findPending: findPendingInThread,
   overhearing,
   keepOutages,
-  afterChange: async (reply, context): Promise<Reply> => withWatchOffer(await withCard(reply, context), context),
+  async afterChange(reply, context): Promise<Reply> {
+    const { asker, watcher } = context
+    if (reply.answer.type === 'incident') await watcher?.afterLog(asker.workspace, placeOf(asker), asker.now)
+    return withWatchOffer(await withCard(reply, context), context)
+  },
   afterReport,
   async afterSave(turn, context) {
     await rememberReview(turn, context)

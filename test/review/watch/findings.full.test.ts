@@ -219,3 +219,25 @@ test('an action goes to somebody whom a message only names', async () => {
 
   expect(await team.ask('/slo actions mine', { by: 'U7' })).toContain(ACTION)
 })
+
+test("Log in another channel takes the watch's lines, even before its card, and reads no second set", async () => {
+  const team = await openTeam()
+  await team.say('05-03 14:31', `${DOWN}, the pool was too small, I'll ${ACTION}`, THERE)
+  const reading = (cause: string) =>
+    finds({
+      outages: ['14:00-14:30 100%'],
+      lines: [
+        { kind: 'cause', text: cause },
+        { kind: 'action', text: ACTION },
+      ],
+    })
+  team.model.reads(reading('the pool was too small'), reading('A small pool ran out of connections'))
+  team.model.says(calls('slo measure what=cost'), wrote('It took 30 minutes.'))
+  team.setClock('05-03 14:32')
+  await team.press(await team.send('what did that cost us?', THERE), /^Log/, THERE)
+  await team.tickAt('05-03 15:30', '05-03 15:40')
+
+  expect(await team.ask('/slo incidents')).toMatch(/^(?!.*(?:nconfirmed|ran out)).*#1.*too small/s)
+  expect((await team.ask('/slo actions')).split(ACTION)).toHaveLength(2)
+  expect(await team.ask('/slo review #1', THERE)).toContain('too small')
+})

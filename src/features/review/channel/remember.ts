@@ -149,7 +149,10 @@ function isChannelsOutage(review: Review, { about, isDirect, isWithdrawn }: List
 }
 
 /** What a reading has noted in a row only holds until people set the figures. */
-const whileRead = ({ seenAt, during, lastSigns }: Partial<Listing>, { incidents, facts = [] }: Review): Partial<Listing> =>
+const whileRead = (
+  { seenAt, during, lastSigns }: Partial<Listing>,
+  { incidents, facts = [] }: Review,
+): Partial<Listing> =>
   (incidents[0] ? incidents : facts).some(({ read }) => read) ? { seenAt, during, lastSigns } : {}
 
 /** Puts a review on the list as it is now. It takes over whatever was counted of its time. */

@@ -166,7 +166,8 @@ export async function readThread(
   if (wanted === 'figures' && read?.digest === digest)
     return takeUp({ about: read.about, outages: [], lines: [] }, {}, asked)
   const cached = findingsOf(model)
-  const watched = isPressed ? undefined : await findWatchedOutage(asked)
+  // From here, the model wouldn't see the lines that another channel's watch has found, and would give them again.
+  const watched = isPressed && !(await isWatchedForOthers(asked)) ? undefined : await findWatchedOutage(asked)
   if (watched) cached.set(wanted + digest, Promise.resolve(watched))
   cached.set(wanted + digest, cached.get(wanted + digest) ?? askModel(talk, wanted, model, asked))
   const found = await cached.get(wanted + digest)

@@ -13,6 +13,7 @@ import { forgetReads } from '../../../store/turn-reads.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { isVerdict } from '../channel/budgets.ts'
+import { loadRecord } from '../talk/record.ts'
 import { TIMEOUT_MS } from '../talk/request.ts'
 import { adopt, isPattern, isReading, keepUp, needsUpkeep, type Team, teamOf } from './channels.ts'
 import { dropLinesOf } from './forget.ts'
@@ -208,6 +209,12 @@ export function createWatcher({
         row.workspace === workspace && isPattern(row) && channel.name.toLowerCase().startsWith(row.source.slice(0, -1))
       for (const pattern of [...byTeam.values()].flat().filter(fits))
         await asTeam(pattern, now, (team) => adopt(pattern, channel, team)).catch(failed('watching a new channel'))
+    },
+
+    async afterLog(workspace, place, now) {
+      // A review that is loaded finds its logged twin by itself.
+      for (const row of bySource.get(keyOf({ workspace, place })) ?? [])
+        await asTeam(row, now, ({ context }) => loadRecord(context)).catch(failed("joining a watch's review"))
     },
 
     async readBefore(call, isInWords, context) {
