@@ -90,7 +90,7 @@ private-replies:
 noise:
   title: What I post unasked
   answer: >-
-    I post a greeting, one question about an unconfirmed outage, a warning before a review expires, and what you've set up, such as the quiz and reminders, which ping only an action's owner.
+    I post a greeting, one question about an unconfirmed outage, a warning before a review expires, and what you've set up, such as the quiz, a watch's cards and reminders, which ping only an action's owner.
     Stop those with `/quiz off`, `/slo weekly off` and `/slo reminders off`.
   keywords: [noisy, annoying]
   asked: [how do I mute you, will you spam the channel, you are too noisy, do you post on your own, how do I turn off notifications,

@@ -69,6 +69,14 @@ join:
   answer: In their review's thread, `/slo join 1, 2` makes two outages one incident, with a phase for each.
   asked: [how do I merge two incidents, can I combine outages into one, how do I log an outage that came back]
 
+watch:
+  title: Watch a channel
+  answer: >-
+    If whoever runs me allows it, `/slo watch` has a language model read this channel unasked, and I keep its outages, causes and actions.
+    `/slo watch #incidents` adds another channel, and `/slo watch off` stops it.
+  asked: [can you watch this channel, can you monitor our incidents channel, can you keep the record by yourself,
+    how do I stop you watching, which channels do you watch]
+
 catch-up:
   title: Catch up on a thread
   answer: >-

@@ -175,7 +175,7 @@ function report(model: readonly Result[], builtIn: readonly Result[]): string {
 /** Resolves to the exit code. */
 export async function evaluate(config: Config, flags: readonly string[]): Promise<number> {
   const [sample, ...others] = flags.filter((flag) => flag !== '--misses')
-  if (others.length > 0 || !/^(?:[1-9]\d*|watch)$/.test(sample ?? '1'))
+  if (others.length > 0 || (sample !== 'watch' && !/^[1-9]\d*$/.test(sample ?? '1')))
     throw new UsageError('eval takes a number of cases or the word watch, and --misses.')
   if (!config.model) throw new ConfigError(['NINES_MODEL: set it first. See docs/model.md'])
   if (sample === 'watch') {

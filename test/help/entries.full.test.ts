@@ -23,6 +23,7 @@ const TEAM =
 const NEEDS_SETUP: Readonly<Record<string, RegExp>> = {
   prometheus: /Prometheus|Which series|isn't connected/,
   'catch-up': /transcript/,
+  watch: /NINES_READ_THREADS=watch/,
 }
 
 test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))('every line of $id works', async (entry) => {

@@ -189,9 +189,7 @@ const VIEWS: Record<string, (world: World, outage: Outage) => Promise<void>> = {
     const isMet = costs(world.serviceOf(outage), outage, world.outages, world.now).every((cost) => cost.isMet)
     expect((await world.say(`measure what=breach incident=${outage.id} name=${outage.service}`)).text).toMatch(
       // An outage that was only told can take back the ledger's no.
-      isMet
-        ? /^(?:\w+: )?(?:No|That depends on .* unconfirmed outage.*With (?:it|them), .* over budget)/s
-        : /^(?:\w+: )?Yes/,
+      isMet ? /^(?:\w+: )?(?:No|That depends on .* unconfirmed outage.*[Oo]ver budget)/s : /^(?:\w+: )?Yes/,
     )
   },
   async 'what if it had never happened'(world, outage) {

@@ -36,6 +36,8 @@ function incidentFirst(text: string): { readonly incident: string | undefined; r
   return { incident, rest }
 }
 
+const TURNS = ['on', 'off']
+
 const READERS: Readers = {
   ...LEDGER_READERS,
   note({ text }) {
@@ -80,7 +82,7 @@ const READERS: Readers = {
   'my-actions': () => sloCall('my-actions'),
   reminders: ({ text }) => sloCall('reminders', { turn: text }),
   watch(all) {
-    const [turn, { text }] = takeWord(all, ['on', 'off'])
+    const [turn, { text }] = takeWord(all, TURNS)
     return sloCall('watch', { turn, channel: text })
   },
   'catch-up': ({ text }) => sloCall('catch-up', { from: text.replace(/^from /, '') }),
@@ -120,7 +122,7 @@ function pickSubcommand(
   if (!subcommand || !isAskable(subcommand)) return (!isSlo && labelledNote(word, rest)) || ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
   // A subcommand that has no reader in `READERS` can only be typed with named options.
-  const isOrder = word === 'watch' && /^(?:on|off)\b|[#*]/i.test(rest)
+  const isOrder = word === 'watch' && (TURNS.includes(firstWord(rest)[0].toLowerCase()) || /[#*]/.test(rest))
   return hasOptions || isOrder || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
 }
 
