@@ -4,7 +4,7 @@ import { ACTIONS } from './actions.ts'
 import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { TERM_SUMMARY } from './named-term.ts'
-import { ABOUT_AN_ACTION, DROP_ACTION } from './plain-forms/action-list.ts'
+import { DROP_ACTION } from './plain-forms/action-list.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
 import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
@@ -113,6 +113,5 @@ export const RULES: readonly Rule[] = [
   ...REPLY_RULES,
   BEST_GUESS,
   ADDRESSED,
-  ABOUT_AN_ACTION,
   THING_AS_PERIOD,
 ]

@@ -40,19 +40,24 @@ export function splitCommand(line: string, commands: Commands, prefix: string): 
 const SETTINGS = ['policy', 'weekly', 'tracker', 'reminders']
 
 /**
- * Puts the right command before a subcommand that only looks something up: "/incidents" and "/budget policy" are lines of /slo.
- * Any other line stays as it is.
+ * The same words as a line of /slo, if they begin with a subcommand of it that only looks something up.
+ * @param split the command that they were typed after, if any
  */
+export function lookUpLine(said: string, split: CommandLine | undefined, commands: Commands): CommandLine | undefined {
+  const [word, rest] = firstWord(said)
+  const owner = commands.find(({ reads }) => reads)
+  if (!owner || word === owner.usual || (split && isDeclared(split.command, word))) return undefined
+  const [, found] = shownSubcommands(owner).find(([name]) => name === word) ?? []
+  const onlyLooks = (found && !found.changes) || (split && rest === '' && SETTINGS.includes(word))
+  return onlyLooks ? { command: owner, rest: said, hasSlash: true } : undefined
+}
+
+/** Puts the right command before such a subcommand: "/incidents" and "/budget policy" are lines of /slo. Any other line stays as it is. */
 export function withOwningCommand(line: string, commands: Commands, prefix: string): string {
   const split = splitCommand(line, commands, prefix)
   if (!line.startsWith('/') || (split && (!split.command.calculates || split.command.picks))) return line
-  const said = split?.rest ?? line.slice(1)
-  const [word, rest] = firstWord(said)
-  const owner = commands.find(({ reads }) => reads)
-  const [, found] = (owner && shownSubcommands(owner).find(([name]) => name === word)) || []
-  const onlyLooks =
-    found && word !== owner?.usual && (!found.changes || (split && rest === '' && SETTINGS.includes(word)))
-  return onlyLooks && !(split && isDeclared(split.command, word)) ? `/${prefix}${owner?.name} ${said}` : line
+  const owned = lookUpLine(split?.rest ?? line.slice(1), split, commands)
+  return owned ? `/${prefix}${owned.command.name} ${owned.rest}` : line
 }
 
 const isSlot = (step: Step): step is Slot => typeof step === 'object' && 'fits' in step

@@ -6,7 +6,7 @@ import type { Clock } from '../declarations/values.ts'
 import { daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
 import { wordSet, wordsOf } from './scan/chat-words.ts'
 import { TIME, ZONE } from './scan/times.ts'
-import { localOf } from './time.ts'
+import { ANY_TIME, localOf } from './time.ts'
 
 /** In words: "deadline is the end of next week". */
 const LONGEST_DAY = 8
@@ -61,6 +61,10 @@ export function dueDayIn(text: string, clock: Clock): string | undefined {
 
 /** These months are people too. */
 export const ALSO_NAMES = wordSet('jan april may june august')
+
+/** Tells "for Friday" from "for Jan", where an owner may stand. */
+export const isDayAndNoName = (text: string): boolean =>
+  !ALSO_NAMES.has(text.toLowerCase()) && dueDaysMeant(text, ANY_TIME).length > 0
 
 /** The day that a text ends with, and where its words begin. */
 export function lastDayIn(text: string, clock: Clock): { readonly due: string; readonly from: number } | undefined {

@@ -22,7 +22,14 @@ import { findStoredCall } from '../turn/stored-calls.ts'
 import type { CallRequest } from '../turn/turn.ts'
 import { ownWords, quotesStranger } from './alerts.ts'
 import { callForMessageAbove, orAboutAlert } from './message-above.ts'
-import { confirmingWrite, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
+import {
+  confirmingWrite,
+  namesSubcommand,
+  parseLine,
+  readAfterHome,
+  readAlias,
+  readMenuAlias,
+} from './typed-command.ts'
 
 /** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
 export function checkLength(input: Input): void {
@@ -130,7 +137,7 @@ async function readLine(
 ): Promise<CallRequest> {
   const { commands, thread } = context
   const split = splitCommand(line, commands, prefix)
-  const aliased = split && (await readAlias(split, context))
+  const aliased = split && ((await readAlias(split, context)) ?? (await readAfterHome(split, context)))
   if (aliased) return completeCommand(aliased, context, lookups)
   const typed = await parseLine(line, context, prefix)
   // If the subcommand is only a guess, or a calculation may name a saved SLO, the built-in reader gets a try first.

@@ -6,6 +6,7 @@ import { hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted } from '../../declarations/refusal.ts'
+import { askAboutAction } from '../../english/about-action.ts'
 import { analyse } from '../../english/analyse.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
@@ -110,7 +111,9 @@ export async function readSentence(
   const reading = { ...candidate, lacksStore: lookups.failure !== undefined }
   const isMadeAsItIs = isPasted && 'translation' in candidate
   const chosen = isMadeAsItIs ? candidate : await withChosenSource(reading, message, readerContext)
-  const alone =
-    !('translation' in candidate) && !modelFailure && (await readWithoutAside(chosen, message, readerContext))
-  return alone ? { ...alone, readerContext } : { ...chosen, message, readerContext, modelFailure }
+  const isBuiltIn = !('translation' in candidate)
+  const alone = isBuiltIn && !modelFailure && (await readWithoutAside(chosen, message, readerContext))
+  if (alone) return { ...alone, readerContext }
+  const asked = isBuiltIn && !reading.lacksStore && (await askAboutAction(chosen, message, readerContext))
+  return { ...(asked || chosen), message, readerContext, modelFailure }
 }

@@ -1,8 +1,15 @@
 // Reads a typed command: as a request for help, as an alias, or by its options. A write that is only a guess waits for a yes.
 
 import type { Guess, Meaning } from '../../declarations/alias.ts'
-import type { Call, Choice } from '../../declarations/call.ts'
-import { type Candidate, findCommand, findSubcommand, isWrite, shownSubcommands } from '../../declarations/command.ts'
+import { type Call, type Choice, HOME } from '../../declarations/call.ts'
+import {
+  type Candidate,
+  findCommand,
+  findSubcommand,
+  hasTrait,
+  isWrite,
+  shownSubcommands,
+} from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
@@ -10,9 +17,21 @@ import { orQuestionBack, questionCandidate, WHICH_ONE } from '../../english/read
 import { readTyped, usesClock } from '../../english/typed-line.ts'
 import { clean } from '../../format/text.ts'
 import { planText } from '../../replies/values-text.ts'
-import { type CommandLine, firstWord, helpCall, isDeclared, isGuess, resolveAlias } from '../../typed/aliases.ts'
+import {
+  type CommandLine,
+  firstWord,
+  helpCall,
+  isDeclared,
+  isGuess,
+  lookUpLine,
+  resolveAlias,
+  splitCommand,
+} from '../../typed/aliases.ts'
 import { UNREAD } from '../../typed/command-line.ts'
+import { isWholeSentence } from '../../typed/subcommand-names.ts'
 import { readWholeValues } from '../../typed/whole-values.ts'
+import { beginningsOf } from '../../values/leading.ts'
+import { nameKey } from '../../values/slo-names.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { clockFor } from './reader-context.ts'
 
@@ -45,6 +64,30 @@ export async function readAlias(line: CommandLine, context: Context): Promise<Ca
   const meant = resolveAlias(line, { names: (await command.names?.(context)) ?? [], library: context.library })
   if (meant === undefined) return undefined
   return isGuess(meant) ? askAbout(meant, context) : readMeaning(meant, context)
+}
+
+/**
+ * Reads "/nines actions" and "/nines action done 1" as lines of /slo. Undefined if the words may be a sentence or a term, which
+ * /nines takes too: "/nines write skew", "/nines incident started at 14:02".
+ */
+export async function readAfterHome(line: CommandLine, context: Context): Promise<Candidate | undefined> {
+  const { command, rest, hasSlash } = line
+  const { commands, library } = context
+  if (command.name !== HOME || !hasSlash) return undefined
+  const beginsWithTerm = beginningsOf(rest).some((words, at) => at > 0 && library.isName(words))
+  if (beginsWithTerm || rest.endsWith('?')) return undefined
+  const lookUp = isWholeSentence(rest) ? undefined : lookUpLine(rest, line, commands)
+  const group = splitCommand(`/${rest}`, commands, '')
+  const owned = lookUp ?? (group?.rest === rest ? group : undefined)
+  const read =
+    owned &&
+    ((await readAlias(owned, context)) ?? (lookUp && (await parseLine(`/${owned.command.name} ${rest}`, context))))
+  if (!read || read.ask || read.call.command === HOME) return undefined
+  // In "/nines deploy strategies", the second word only stands where an SLO's name would.
+  const { name } = read.call.raw
+  if (name && !(await owned.command.names?.(context))?.some((each) => nameKey(each) === nameKey(name))) return undefined
+  // "/nines incident severity levels" mustn't change an incident.
+  return lookUp || !isWrite(commands, read.call) || hasTrait(commands, read.call, 'changesOnlyLines') ? read : undefined
 }
 
 /** A menu has no place for the verbs of a command with one subcommand, so people type them into its first option. */

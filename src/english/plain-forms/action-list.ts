@@ -1,21 +1,19 @@
 // The plain forms for the channel's actions, which name one by its words, its owner or its reference.
 
-import { type Arguments, type Call, HOME, sloCall } from '../../declarations/call.ts'
+import { type Arguments, type Call, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findActions, openHere, ownedBy } from '../../features/review/calls.ts'
-import { withoutMentions } from '../../format/mentions.ts'
-import { shortened } from '../../format/text.ts'
+import { hasMention } from '../../format/mentions.ts'
 import { beginsWithVerb } from '../../values/actions.ts'
+import { isDayAndNoName } from '../../values/due-day.ts'
 import { readActionName } from '../../values/review/action-name.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { terms, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
-import type { Intent, Rule } from '../intent.ts'
-import { questionCandidate } from '../readers/ask-back.ts'
+import type { Intent } from '../intent.ts'
 import { matchWhole, type SlotValues } from '../templates/template.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
@@ -25,7 +23,7 @@ const DONE = '(done|finished|complete|completed|closed)'
 const OWNER = '({person}|myself|nobody)'
 const WHY = '[(,|.|;|-|–|—|because|since) {text}]'
 const ADD = '(add|create|log|record|make) [a|an|one|another] [new] (action [item]|todo|follow-up|task)'
-const TO_INCIDENT = '(to|for|on|under) (incident [#]|#) {number}'
+const TO_INCIDENT = '(to|for|on|under) ((incident [#]|#) {number}|{incident})'
 const FROM_REVIEWS = '[from [the|our] (incidents|reviews|postmortems|outages)]'
 
 /** People also give an order as "can we …?" or "let's …". */
@@ -91,7 +89,29 @@ const changing =
   }
 
 const done = () => ({ to: 'done' })
-const assigned = (filled: SlotValues, message: Message) => ({ owner: ownerIn(filled, message), due: filled.due })
+const assigned = (filled: SlotValues, message: Message) =>
+  isDayAndNoName(filled.person ?? '')
+    ? { due: filled.person, unsure: 'yes' }
+    : { owner: ownerIn(filled, message), due: filled.due }
+
+/** Whether one of these verbs stands before an action's words. */
+const hasVerb = ({ task = '' }: SlotValues, { text }: Message, ...verbs: readonly string[]): boolean =>
+  verbs.includes(words(text.slice(0, text.indexOf(task))).at(-1) ?? '')
+
+/** "Resolve the disk alert" may ask for the work itself. */
+function doneIfTold(filled: SlotValues, message: Message) {
+  const { keywords, isLabelled } = readActionName(filled.task ?? '')
+  const mayBeWork = keywords[0] && !isLabelled && hasVerb(filled, message, 'complete', 'finish', 'resolve')
+  return { to: 'done', ...(mayBeWork && { unsure: 'yes' }) }
+}
+
+/** "Move the disk alert to Grafana" names no person. */
+function assignedIfPerson(filled: SlotValues, message: Message) {
+  const { person = '' } = filled
+  const isPerson = hasMention(person) || person.startsWith('@') || person.endsWith(' team')
+  return { ...assigned(filled, message), ...(!isPerson && hasVerb(filled, message, 'move') && { unsure: 'yes' }) }
+}
+
 const postponed = ({ due, length }: SlotValues) => (length ? { later: length } : { due })
 
 export const ACTION_FORMS: readonly PlainForm[] = [
@@ -103,7 +123,8 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     ],
     examples: ['add an action to #1: rotate the keys'],
     after: AFTER,
-    read: ({ person: owner, number: incident, text }) => sloCall('note', { kind: 'action', text, owner, incident }),
+    read: ({ person: owner, number, incident = number, text }) =>
+      sloCall('note', { kind: 'action', text, owner, incident }),
   },
   {
     does: 'Adds an action',
@@ -137,7 +158,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     ],
     examples: ['the canary stage is done'],
     after: AFTER,
-    read: changing('hint', done),
+    read: changing('hint', doneIfTold),
   },
   {
     does: 'Reopens any of them',
@@ -173,8 +194,8 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       const { person = '' } = filled
       // "Give me the canary action" may only ask to see it.
       const isNobody = ['me', 'we', 'who', 'they', 'someone', 'somebody', 'nobody'].includes(person.toLowerCase())
-      const isDay = message.values.some(({ kind, text }) => kind !== 'number' && text === person)
-      return isNobody || isDay ? undefined : changing('hint', assigned)(filled, message, readerContext)
+      const isValue = message.values.some(({ kind, text }) => kind !== 'number' && text === person)
+      return isNobody || isValue ? undefined : changing('hint', assignedIfPerson)(filled, message, readerContext)
     },
   },
   {
@@ -313,34 +334,5 @@ export const DROP_ACTION: Intent = {
     const isMeant = readActionName(task).isLabelled && !isReview(readerContext.thread)
     const named = isMeant && (await actionNamed(task, 'hint', readerContext))
     return named ? { call: sloCall('line', { line: named.line, to: 'drop' }) } : undefined
-  },
-}
-
-/** A word for an action that means something else after one of these: "take action", "see it in action". */
-const NOT_A_TASK = wordSet('take takes taking took taken in no of into github')
-
-export const ABOUT_AN_ACTION: Rule = {
-  name: 'a message about an action gets a reply',
-  after: ['guess'],
-  catches: `${AFTER} || somebody should look at the canary action`,
-  leaves: `${AFTER} || glad we took action`,
-  async apply({ call, ask }, { unquotedText }, readerContext) {
-    const said = words(unquotedText)
-    const isAboutOne = said.some(
-      (word, at) => ['action', 'actions'].includes(word) && !NOT_A_TASK.has(said[at - 1] ?? ''),
-    )
-    const isUnread = !ask && call.command === HOME && ['quiet', 'unsure', 'unable'].includes(call.form)
-    if (!isUnread || !isAboutOne || said[0] === 'thanks') return undefined
-    const { context } = readerContext
-    const fitting = (await findActions(unquotedText, context)).actions.filter(({ done }) => !done)
-    const offered = fitting.slice(0, 2).map((action) => ({
-      label: `Change “${shortened(withoutMentions(action.text), 50)}”`,
-      call: sloCall('change-action', { line: `A${action.id}`, review: action.review }),
-    }))
-    const message = fitting[0]
-      ? "I'm not sure what to do with that action, so I've changed nothing."
-      : "I can't find that action among the open ones here, so I've changed nothing."
-    const all = { label: 'Open actions', call: sloCall('actions', { incident: 'all' }) }
-    return questionCandidate(new Refusal('no-line', message).offering([...offered, all]))
   },
 }

@@ -161,7 +161,7 @@ export const REPLY_RULES = inConversation([
 
 const NOD = '(ok|okay|k|cool|nice|great|good|perfect|got it|makes sense|I see|lol|haha|bye|never mind|nvm) [,|!|.]'
 /** A template for what ends a conversation, and needs no reply. */
-const CLOSING = `${NOD} [${NOD}]|[${NOD}] [many] (thanks|thank you|thx|ty|cheers) [{text}]`
+export const CLOSING = `${NOD} [${NOD}]|[${NOD}] [many] (thanks|thank you|thx|ty|cheers) [{text}]`
 /** A template for somebody who checks that the bot is there. "Hi all" is for the others. */
 const OPENING =
   '(hi|hello|hey|yo|good (morning|afternoon|evening)|ping|test|testing) [there|nines|bot] [!|?] [👋|:wave:]'

@@ -12,9 +12,11 @@ import { dueDaysMeant } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
+import { namesIncident } from '../../values/review/label-scope.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
 import { readDays, readTimeOfDay } from '../../values/schedule.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { spanIn } from '../../values/span.ts'
@@ -56,6 +58,11 @@ const pattern = (takes: string, start: RegExp): Slot => ({
 const isTarget = ({ text }: ScannedValue): boolean => targetsIn(`SLO ${text}`).length > 0
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
 const isSaved = (text: string, { slos }: ReaderContext): boolean => slos.some(({ key }) => key === nameKey(text))
+/** After "an action to", "review the outage" is the action itself. */
+const isIncident = (text: string): boolean =>
+  (['the', 'our', 'this', 'that', 'last'].includes(words(text)[0] ?? '') || text.split(' ', 1).join().endsWith("'s")) &&
+  !words(text).some((word) => ['for', 'to'].includes(word)) &&
+  namesIncident(text)
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 /** A name after an @ that the platform hasn't turned into a mention. */
 const isTypedMention = (text: string): boolean => text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
@@ -132,6 +139,7 @@ export const SLOTS = {
   level: phrase('easy, hard or a word like them', 1, levelNamed),
   count: phrase('5 or five', 1, (text) => countIn(text) !== undefined),
   label: phrase('cause, fix or another label', 3, kindOfLabel),
+  incident: phrase('the DNS incident', 6, isIncident),
   term: phrase('a few words', 6, () => true),
   task: {
     takes: "an action's words, its owner or its reference",

@@ -5,6 +5,7 @@ import { matchesInAnyScript, oneLine } from '../../format/text.ts'
 import { withoutTypos } from '../scan/slips.ts'
 import { keywords } from './keywords.ts'
 import { BARE_LABELS, KINDS, kindOfLabel, LABEL } from './kinds.ts'
+import { withLabelScope } from './label-scope.ts'
 
 export type { LineToKeep } from '../../declarations/domain/heard.ts'
 
@@ -107,7 +108,7 @@ function labelledIn(line: string): LineToKeep | undefined {
   return {
     kind,
     ...(isOwner && kind === 'action'
-      ? { text: withoutQuotes, owner }
+      ? withLabelScope(withoutQuotes, owner)
       : { text: isOwner && !/^(?:me|us)$/i.test(owner) ? `${withoutQuotes} (${owner})` : withoutQuotes }),
     replaces:
       ['cause', 'trigger', 'fix'].includes(kind) &&

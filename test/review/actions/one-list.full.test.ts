@@ -15,7 +15,7 @@ import { asker, openBot } from '../../support/world.ts'
 const RECORD = [
   '/slo set checkout 99.9',
   '/slo set search 99.5',
-  '/slo log checkout 2026-10-06 14:00-14:38',
+  '/slo log checkout 2026-10-06 14:00-14:38 expired certificate',
   '/slo note #1 action: Run a failover drill, Raj, due 2026-11-10',
   '/slo log search 2026-11-16 09:00-10:30',
   '/slo note #2 action: Add a disk alert, Mia, due 2026-11-30',
@@ -74,6 +74,25 @@ test.each([
   ['Please give the disk alert to @Lena', '-alert, 2 alert @Lena 11-30'],
   ['Can we move the due date on my canary action to 11 Dec?', '-stage, 3 stage Ada 12-11'],
   ['/slo actions close #3', '-stage'],
+  ['new action for the certificate incident: test the backups', '1 backups'],
+  ['action (cert outage): test the backups', '1 backups'],
+  ['action for Raj on the certificate incident: test the backups', '1 backups Raj'],
+  ['add an action to the certificate incident for Raj: test the backups', '1 backups Raj'],
+  ['add an action for the certificate incident to test the backups', '1 backups'],
+  ['/slo action add to the certificate incident: test the backups', '1 backups'],
+  ['action for #1: test the backups\naction for #1: rotate the keys', '1 backups, 1 keys'],
+  ['action for incident 2: test the backups', '2 backups'],
+  ["action from Monday's outage: test the backups", '2 backups'],
+  ['action for the outage on 6 Oct: test the backups', '1 backups'],
+  ['action for search: test the backups', '2 backups'],
+  ['action for the incident commander: test the backups', '3 backups the incident commander'],
+  ['action for Raj by Monday: test the backups', '3 backups Raj 11-23'],
+  ['action for next sprint: test the backups', '3 sprint)'],
+  ['add an action to review the outage, with legal', '3 legal'],
+  ['/slo review #2 || action for this incident: test the backups', '2 backups'],
+  ['/slo review #1 || action for the certificate incident: test the backups', '1 backups'],
+  ['/nines action done canary', '-stage'],
+  ['/nines action add rotate the keys @Mia', '3 keys @Mia'],
   ['add an action for Raj to test the backups', '3 backups Raj'],
   ['add an action to test the backups || assign it to Mia', '3 backups Mia'],
   ['give the canary action to Mia || make it due Monday', '-stage, 3 stage Mia 11-23'],
@@ -110,6 +129,26 @@ test.each([
   ['add an action to #9: test the backups', /no incident #9/],
   ['the vault action is done', /can't find that action/],
   ['Tom says the DNS action slipped', /changed nothing/],
+  ['move the disk alert to Grafana', /Do you mean.*Then it goes to Grafana/],
+  ['assign the canary action to Monday', /Do you mean.*change its due day/],
+  ['resolve the disk alert', /Do you mean.*mark it as done/],
+  ['/slo action extend dns ttl to 2 days', /Do you mean.*change its due day/],
+  ['close #3', /not sure what to do with “Add a canary stage”/],
+  ['I did the drill', /not sure what to do with “Run a failover drill”/],
+  ['put Lin on the TTL one', /not sure what to do with “Lower the DNS TTL”/],
+  ['the disk alert can wait until January', /not sure what to do with “Add a disk alert”/],
+  ["/slo review #2 || we won't do the canary stage", /not sure what to do with “Add a canary stage”/],
+  ['lol the disk is slow today', /^$/],
+  ['thanks for the disk alert', /^$/],
+  ['glad we took action', /^$/],
+  ['action for the kafka incident: test the backups', /can't find “the kafka incident”.*Which incident/],
+  [
+    '/slo review #2 || action for the certificate incident: test the backups',
+    /Which one is “the certificate incident”/,
+  ],
+  ['action for #1: test the backups\naction for #2: rotate the keys', /several incidents/],
+  ['/nines actions', /4 actions are open/],
+  ['/nines actions Mia', /1 action is open for Mia/],
   ['/slo actions dns', /DNS TTL/],
   ['/slo action what is open?', /4 actions are open/],
   ['/slo action close the firewall port', /can't find “the firewall port”/],
@@ -148,6 +187,51 @@ test('a tie offers the actions, and a number that was just closed never falls on
   expect((await team.say('^/slo action done 1')).text).toContain('Do you mean #1, action 1')
   expect(await team.changes()).toBe('-alert, -stage')
 })
+
+test('an action for an incident that nothing fits is added with one press, and without an owner', async () => {
+  const team = await openTeam()
+  const asked = await team.say('^action for the kafka incident: test the backups')
+  await team.press(asked.tokenOf(asked.labels.find((label) => label.startsWith('#2')) ?? ''))
+
+  expect(await team.changes()).toBe('2 backups')
+})
+
+test("an action finds an outage by its words before that's logged", async () => {
+  const team = await openTeam()
+  await team.say('^checkout was down yesterday 10:00-10:20 || cause: the broker ran out of file handles')
+  await team.say('^/slo log search 5m')
+
+  expect((await team.say('^action for the broker incident: raise the limit')).text).toMatch(
+    /unconfirmed outage.*checkout, yesterday/,
+  )
+})
+
+test('a loose sentence closes its action with one press, but never with a yes', async () => {
+  const team = await openTeam()
+  await team.say('^I did the drill || yes')
+  expect(await team.changes()).toBe('')
+
+  await team.press((await team.say('^I did the drill')).tokenOf("It's done"))
+  expect(await team.changes()).toBe('-drill')
+})
+
+test.each(['actions', 'deploy', 'deploy search', 'incidents October', 'incident list', 'policy', 'tracker'])(
+  '“/nines %s” is the line of /slo',
+  async (line) => {
+    const team = await openTeam()
+
+    expect((await team.say(`^/nines ${line}`)).text).toBe((await team.say(`^/slo ${line}`)).text)
+  },
+)
+
+test.each(['action items', 'deploy strategies', 'incident severity levels', 'write skew', 'can we deploy?'])(
+  '“/nines %s” is still plain words',
+  async (line) => {
+    const team = await openTeam()
+
+    expect((await team.say(`^/nines ${line}`)).text).toBe((await team.say(`^${line}`)).text)
+  },
+)
 
 test('every reference in a list finds its own action, also in reviews that are not logged', async () => {
   const team = await openTeam()

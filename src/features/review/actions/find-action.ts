@@ -9,6 +9,7 @@ import { shortened } from '../../../format/text.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { isSamePerson } from '../../../values/actions.ts'
+import { NONE } from '../../../values/due-day.ts'
 import { type ActionName, readActionName } from '../../../values/review/action-name.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { loadSlos, slosMeant, withStore } from '../../slo/command-context.ts'
@@ -146,6 +147,14 @@ export async function findActions(phrase: string, context: Context, search: Sear
   )
 }
 
+/** What a yes would do, since the words that were read as a change may not have meant one. */
+function changeText({ raw: { to, owner, due, later } }: Call): string {
+  if (to === 'done') return " Then I'll mark it as done."
+  if (owner)
+    return ` Then it goes to ${NONE.test(owner) ? 'nobody' : ['me', 'myself'].includes(owner) ? 'you' : owner}.`
+  return due || later ? " Then I'll change its due day." : ''
+}
+
 /** Asks which of these actions is meant, or whether it's the only one. */
 export function whichAction(
   actions: readonly ReviewLine[],
@@ -155,7 +164,10 @@ export function whichAction(
   const labelled = (action: ReviewLine): string => `${actionReference(action, actions, areOwn)}: ${action.text}`
   const [only, other] = actions
   if (only && !other)
-    return confirmation(`Do you mean ${shortened(labelled(only), 200).replace(/\.$/, '')}?`, callFor(only))
+    return confirmation(
+      `Do you mean ${shortened(labelled(only), 200).replace(/\.$/, '')}?${changeText(callFor(only))}`,
+      callFor(only),
+    )
   const more = actions.length > MOST_OFFERED ? ` ${actions.length} fit, so more of its words would help.` : ''
   return new Refusal('which', `Which action do you mean?${more}`, '/slo actions').offering(
     actions

@@ -22,6 +22,7 @@ import { beginsWithVerb } from '../../../values/actions.ts'
 import { dueDaysMeant, NONE } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { readActionName } from '../../../values/review/action-name.ts'
+import { namesIncident } from '../../../values/review/label-scope.ts'
 import { isTicket } from '../../../values/review/ticket.ts'
 import { ANY_TIME } from '../../../values/time.ts'
 import { ENDED_WORDS } from '../../slo/typed.ts'
@@ -121,6 +122,13 @@ const withTicket = ending((ticket) => isTicket(ticket) && { ticket })
 const withState = ending((word) => [...DONE, 'open'].includes(word) && { to: word === 'open' ? 'open' : 'done' })
 const ownerFirst: Split = ([owner, ...words]) =>
   isMention(owner) && words[0] ? { owner, line: words.join(' ') } : undefined
+/** "Extend cache TTL to 2 days" may be a task of its own, even if another has those words. */
+const orNewAction =
+  (split: Split): Split =>
+  (...args) => {
+    const change = split(...args)
+    return change && readActionName(change.line ?? '').keywords[0] ? { ...change, unsure: 'yes' } : change
+  }
 const whole =
   (change: Change = {}): Split =>
   (words) => ({ line: withoutJoints(words), ...change })
@@ -135,7 +143,7 @@ const VERBS: readonly (readonly [verbs: readonly string[], ...splits: Split[]])[
   [['take', 'claim'], whole({ owner: 'me' })],
   [['unassign'], whole({ owner: 'none' })],
   [['due', 'postpone', 'snooze', 'defer', 'reschedule'], withDay, whole()],
-  [['push', 'move', 'delay', 'extend'], withIncident, withDay],
+  [['push', 'move', 'delay', 'extend'], withIncident, orNewAction(withDay)],
   [['link', 'ticket'], withTicket],
   [['mark'], withState],
   [['edit'], whole()],
@@ -208,6 +216,10 @@ export const ACTIONS: readonly Alias[] = [
   alias(
     [ACTION, SETS, ['to', 'for', ''], slot((text) => isIncident(text.replace(':', ''))), TEXT],
     (_, which, text) => `/slo note ${which.replace(':', '')} action: ${text}`,
+  ),
+  alias(
+    [ACTION, maybe(SETS), ['to', 'for', 'on'], slot((text) => text.endsWith(':') && namesIncident(text)), TEXT],
+    (_, which, text) => `/slo note action for ${which} ${text}`,
   ),
   alias([ACTION, OF_INCIDENT, SETS, OWN_TEXT], (which, _, text) => `/slo note ${which} action: ${text}`),
   alias(['actions', SETS, TEXT], (verb, text) => `/slo note action: ${verb} ${text}`),

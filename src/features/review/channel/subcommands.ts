@@ -19,6 +19,7 @@ import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
 import { dropCounted, loadCounted } from './counted.ts'
 import { addToLatest, findTarget, stayingHere } from './meant-action.ts'
+import { withNamedIncident } from './named-incident.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { openListed, rememberReview } from './remember.ts'
 import { checkMember, isMember, settleUpdates } from './rows.ts'
@@ -103,7 +104,8 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
     return target.elsewhere ? stayingHere(reply, target.elsewhere, context) : reply
   }
   const onReview = (call: Call): Promise<Reply> => runOnReview(call, context, run)
-  return (await addToLatest(given, context, onReview)) ?? onReview(await withMeantReview(given, context))
+  const named = await withNamedIncident(given, context)
+  return (await addToLatest(named, context, onReview)) ?? onReview(await withMeantReview(named, context))
 }
 
 async function runOnReview(call: Call, context: Context, run: Run): Promise<Reply> {

@@ -12,6 +12,7 @@ import { LESSONS } from '../../../values/review/kinds.ts'
 import type { LineToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
 import { words } from '../../../values/scan/words.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { withIanaName, zoneFor } from '../../../values/time-zones.ts'
 import { placeInTime, type TimedLine } from '../../../values/timeline/instants.ts'
@@ -167,6 +168,8 @@ export function lineToDrafts(
   askerZone = review.clock.zone,
 ): LineDraft[] {
   const { person, forwarded } = context.asker
+  // "Action for checkout" says which service it's about.
+  const isService = labelOwner && review.slo && nameKey(labelOwner) === review.slo.key
   if (kind === 'action')
     return actionsIn(text, person, review.clock, context.library.search.knows).map((action, nth) => ({
       kind,
@@ -176,6 +179,7 @@ export function lineToDrafts(
       ...(action.owner === mention(person) && forwarded?.includes(text) && { owner: null }),
       // The owner in the label doesn't replace the owner that a later action in the list names.
       ...(labelOwner &&
+        !isService &&
         !(nth > 0 && action.owner) && { owner: unlessRefused(() => owner.read(labelOwner, context)) || null }),
       ...(day && { due: dueDayIn(day, review.clock) ?? null }),
     }))

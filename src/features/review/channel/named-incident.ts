@@ -1,0 +1,105 @@
+// Finds the incident that a new action names in words: "the DNS incident", "Monday's outage" or "checkout".
+
+import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { quoted, Refusal } from '../../../declarations/refusal.ts'
+import { cut } from '../../../format/text.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { pointerIn } from '../../../values/pointer.ts'
+import { namesIncident } from '../../../values/review/label-scope.ts'
+import { linesToKeep } from '../../../values/review/labels.ts'
+import { findName, mentionsIn } from '../../../values/slo-names.ts'
+import { valuesIn } from '../../../values/values.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { incidentLine } from '../../slo/incident.ts'
+import { hasReview, outageText } from '../../slo/pending/impact.ts'
+import { loadUnloggedHistory, onePerReview, referenceTo, referredKey } from '../record/channel.ts'
+import { hasOwnReview, NEW } from '../record/find.ts'
+import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
+import { incidentId, indexIncidents, lineMatcher, searchWords } from '../search/incident-index.ts'
+import { loadChoices } from './ask.ts'
+
+const MOST_CHOICES = 4
+
+/** The incidents whose note or review has most of these words, each as the call that names it. The latest comes first. */
+async function loadFitting(call: Call, words: string, slos: readonly SloRow[], context: Context): Promise<Choice[]> {
+  const clock = await clockOf(context)
+  const index = await indexIncidents(words, slos, () => true, context)
+  const logged = (await loadUnplannedIncidents(slos, 0, clock.now.epochMilliseconds + 1, context))
+    .filter(({ slo: { place }, incident: { number } }) => index.items.get(incidentId({ place, number }))?.isClose)
+    .map(({ slo, incident }) => ({
+      label: incidentLine({ ...incident, note: '' }, clock, slo.name),
+      call: withArguments(call, { name: slo.name, incident: `${incident.number}` }),
+      startsAt: incident.startsAt,
+    }))
+  const match = lineMatcher(words, slos, context)
+  const unlogged = onePerReview((await loadUnloggedHistory(context, call.raw.name)).filter(hasReview))
+    .filter(({ lines, isDismissed }) => !isDismissed && match(lines)?.isClose)
+    .map((each) => ({
+      label: `Unconfirmed: ${outageText(each, clock)}`,
+      call: withArguments(call, { incident: referenceTo(each) }),
+      startsAt: each.startsAt,
+    }))
+  return [...logged, ...unlogged].sort((a, b) => b.startsAt - a.startsAt)
+}
+
+async function fitsOwnReview(words: string, slos: readonly SloRow[], context: Context): Promise<boolean> {
+  const { lines, incidents } = await threadReview(context)
+  const notes = incidents.map(({ note }) => ({ place: '', number: 0, kind: 'incident' as const, text: note }))
+  return lineMatcher(words, slos, context)([...lines, ...notes])?.isClose ?? false
+}
+
+const whichIncident = (question: string, choices: readonly Choice[]): Refusal =>
+  new Refusal('which', question, '/slo incidents', [], 'incident').offering(
+    choices.slice(0, MOST_CHOICES).map(({ label, call }) => ({ label: cut(label, 70), call })),
+  )
+
+/** @param call has no incident, and goes to the thread's own review if the words may mean that */
+async function findByWords(call: Call, phrase: string, slos: readonly SloRow[], context: Context): Promise<Call> {
+  const isInReview = hasOwnReview(context)
+  if (isInReview && (await fitsOwnReview(phrase, slos, context))) return call
+  const fitting = await loadFitting(call, phrase, slos, context)
+  const [first, other] = fitting
+  if (first && !other && !isInReview) return first.call
+  // A thread's own outage may have words that nobody has told me.
+  const own = isInReview ? [{ label: "This thread's", call: withArguments(call, { incident: NEW }) }] : []
+  if (first) throw whichIncident(`Which one is ${quoted(phrase)}?`, [...own, ...fitting])
+  const latest = isInReview ? [] : await loadChoices(withArguments(call, { incident: 'last' }), undefined, context)
+  if (!latest[0]) return call
+  throw whichIncident(`I can't find ${quoted(phrase)}, so I haven't added anything. Which incident is it for?`, latest)
+}
+
+/**
+ * Writes the incident that a new action's words name into its call. Any other call stays as it is.
+ * Throws a Refusal that offers incidents unless exactly one fits.
+ */
+export async function withNamedIncident(given: Call, context: Context): Promise<Call> {
+  if (given.form !== 'note') return given
+  const { text = '', kind, incident, name } = given.raw
+  const lines = kind ? [] : linesToKeep(text)
+  const [first] = lines
+  const named = new Set(lines.flatMap((line) => line.incident ?? []))
+  // The first line's "for #1" has become the call's incident already.
+  const isOtherNumber = (each: string): boolean => each.startsWith('#') && each !== `#${incident}`
+  if (named.size > 1 || (incident !== undefined && [...named].some(isOtherNumber)))
+    throw new Refusal(
+      'which',
+      "Those are for several incidents, so I've added none. Send one message for each incident.",
+    )
+  const phrase = incident ?? [...named][0]
+  if (phrase === undefined) {
+    const slo = first?.owner && !name && !hasOwnReview(context) && findName(first.owner, await loadSlos(context))
+    return slo ? withArguments(given, { name: slo.name }) : given
+  }
+  // A list such as "#1, #2" and a review's reference are read where the review is found.
+  if (!namesIncident(phrase) || incident?.startsWith('#') || referredKey(incident)) return given
+  const all = await loadSlos(context)
+  const [mentioned] = mentionsIn(phrase, all)
+  const slo = findName(name ?? (mentioned ? phrase.slice(mentioned.from, mentioned.to) : ''), all)
+  const call = withArguments(given, { incident: '', name: name ?? slo?.name })
+  const day = valuesIn(phrase).find((value) => value.kind === 'day' || value.kind === 'period')
+  const pointed = pointerIn(phrase).incident ?? day?.text
+  if (pointed) return withArguments(call, { incident: pointed })
+  return searchWords(phrase, all)[0] ? findByWords(call, phrase, slo ? [slo] : all, context) : call
+}
