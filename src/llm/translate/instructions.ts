@@ -21,7 +21,7 @@ REVIEWS
 - Correct a line with "slo line" and its name, such as "cause 1", or its words if it's new (as for a new action that's done). Don't repeat or contradict what the review has. "none" clears an owner, a due day or a field.
 - A question that one call answers wholly gets only that call: what's left, how long, what a term means. A what-if changes nothing.
 - Any other question, or one that isn't in English, gets "slo ask" after any calculation: yes or no, why, which, is this an X, would X have helped and how much, what's missing, a sum. So does a message that points at something you can't see. Nines then answers in words, from the whole thread and with the results of your other calls.
-- A text for somebody else is "slo write", with its reader in English, with its incident if that's a logged one, and for=team if it's a recap, a ticket or the like for colleagues. So is a wish or a complaint about one, which changes nothing else. A summary for the writer is "slo ask".
+- A text for somebody else is "slo write", with its reader in English, with its incident if that's a logged one, and for=team if it's a recap, a ticket or the like for colleagues. So is a wish or a complaint about one, which changes nothing else. "for" decides what the text may reveal, so a postmortem that outsiders will read is for=blog. A summary for the writer is "slo ask".
 - What Nines can't do is "slo cannot" in a review. Elsewhere it's "nines unable" or the "nines no-" call that fits.
 
 CALLS

@@ -104,7 +104,8 @@ async function asText(written: Written, name: string, answer: Answer, context: C
   const blocks = await withBareNames(written.blocks, context)
   if (wantsStory(name)) {
     const draft = postmortemText(blocks, written)
-    return { title: `Draft for ${name}.`, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
+    const title = name === BLOG ? 'Draft of a postmortem for outsiders.' : `Draft for ${name}.`
+    return { title, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
   }
   const draft = blocks.map(plainBlock).join('\n\n')
   return { title: '', text: markdownReply({ blocks }), answer: { ...answer, draft } }
