@@ -23,7 +23,7 @@ import { outageFeatures, phaseFeatures, shareCandidates } from './extent.ts'
 import { linesOf } from './lines.ts'
 import { sift } from './sift.ts'
 import { type JudgedItem, reportsRelapse, reportsTrouble, strongest, surroundings } from './signs.ts'
-import { earlierStart, findAllClear, plainReports, saysDownNow, statedValues } from './statements.ts'
+import { earlierStart, findAllClear, findEverybody, plainReports, saysDownNow, statedValues } from './statements.ts'
 import {
   endCandidates,
   noEndFeatures,
@@ -85,7 +85,7 @@ async function pickShares(model: LinearModel, thread: ReadThread): Promise<Pick<
   const { all } = thread
   const candidates = shareCandidates(thread)
   const everybody = strongest(all, (signs) => signs.everybody)
-  const saysAll = everybody && everybody.signs.everybody >= 0.25 ? everybody.item : undefined
+  const saysAll = findEverybody(all, everybody && everybody.signs.everybody >= 0.25 ? everybody : undefined)
   const [best, ...others] = merged(candidates, await rank(model, candidates.map(featuresOf)), ({ percent }) => percent)
   const rest =
     best && best.percent < 100 && best.percent !== 50 ? { ...best, percent: exact(100 - best.percent) } : undefined

@@ -6,10 +6,14 @@ import type { StatedValue } from '../../declarations/domain/heard.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
 import type { HeardTime, Item } from '../../features/review/transcripts.ts'
 import type { Ms } from '../../store/schema.ts'
+import { phrasesIn } from '../../values/outage/clauses.ts'
+import { saysAllFailed } from '../../values/outage/extent.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
+import { EVERYBODY } from '../../values/outage/share.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { isLookAlike } from '../review/begin.ts'
+import { meansEverybody } from '../review/claims.ts'
 import { deniesOutage } from '../tagger/denials.ts'
 import { isLiveReport, type JudgedItem, reportsRecovery, reportsRelapse, reportsTrouble } from './signs.ts'
 import { toMinute } from './times.ts'
@@ -29,6 +33,22 @@ export function plainReports(people: readonly JudgedItem[]): Item[] {
 
 export const saysDownNow = (message: JudgedItem): boolean =>
   isLiveReport(message) && TROUBLE.test(message.text) && !reportsRecovery(message) && !message.text.includes('?')
+
+/**
+ * The message that says that it hit everybody. Undefined if somebody denies that, or makes an exception.
+ * @param guessed the one that the model takes for it
+ */
+export function findEverybody(all: readonly JudgedItem[], guessed: JudgedItem | undefined): Item | undefined {
+  const claims = all.filter(({ item, text }) => !item.isApp && EVERYBODY.test(text) && !text.includes('?'))
+  const last = claims.findLast((each) => each === guessed || TROUBLE.test(each.text))
+  if (last && !meansEverybody(last.text)) return undefined
+  const isPlain = ({ text }: JudgedItem): boolean =>
+    phrasesIn(text).some(
+      ({ from, to }) => EVERYBODY.test(text.slice(from, to)) && saysAllFailed([text.slice(from, to)]),
+    )
+  const isOfAll = last && reportsTrouble(last) && isPlain(last) && saysAllFailed(all.map(({ text }) => text))
+  return (guessed ?? (isOfAll ? last : undefined))?.item
+}
 
 /** The last message that says of the same thing as a report that it works again: "api is down", and then "api is back". */
 export function findAllClear(all: readonly JudgedItem[]): Item | undefined {

@@ -40,6 +40,20 @@ test('a suspected relapse is a question, and a press says that it is still down'
   expect(running.row).not.toContain('Still down')
 })
 
+test.each([
+  ['checkout is throwing errors since 14:05, all requests failing. looking', true],
+  ['checkout is down since 14:05, all requests failing', true],
+  ['checkout is throwing errors since 14:05. are all requests failing?', false],
+  ['checkout is throwing errors since 14:05, all requests failing in the EU region', false],
+  ['checkout is throwing errors since 14:05\n14:10 Mia not all requests failing', false],
+])('"%s" says that it hit everybody: %s', async (said, isAll) => {
+  const chat = await openThread(`14:06 Ana ${said}
+    14:20 Raj bad deploy, rolling back
+    14:31 Raj rollback done, recovered at 14:30`)
+
+  expect((await chat.askAt('14:40', 'what did that cost us?')).text).toMatch(isAll ? /down for everybody/ : /at most/)
+})
+
 describe('a postmortem', () => {
   test('says itself that its times are a guess, and tells customers nothing until it is kept', async () => {
     const chat = await openThread()
