@@ -40,6 +40,15 @@ async function open(lines = OUTAGE, env = {}, stored = remembering()) {
 }
 
 describe('the answer', () => {
+  test("holds a deploy by the policy's minimum for a target that isn't saved", async () => {
+    const chat = await open()
+    await chat.say('/slo forget checkout || /slo policy min=90', ELSEWHERE)
+    await chat.say('/budget 99.9 30d 14:05-14:41 33%')
+    model.reads(finds({ outages: [PHASES] }))
+
+    expect((await chat.ask('slo deploy', wrote(WORDS))).text).toMatch(/^Hold the deploy: .*73% of the budget is left/)
+  })
+
   test.each([
     'slo ask',
     'slo measure what=cost',

@@ -87,7 +87,7 @@ function shortfallText(status: SloStatus, name: string, minimum: number | undefi
   if (hasEnough(likely, minimum))
     return `whether ${name} has your policy's ${minimum}% left depends on ${reasonText(assessment)}.`
   const counted = countingText(likely)
-  return `${counted && `${counted.slice(2)}, `}${minimumText(likely, minimum, true)}`
+  return `${counted && `${counted.slice(2)}, `}${minimumText(likely, minimum, status.slo.name !== '')}`
 }
 
 /** A model words a verdict, but doesn't reach it. So if the answer isn't a yes, Nines says that itself. */
