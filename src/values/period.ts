@@ -2,6 +2,7 @@
 
 import type { Context } from '../declarations/context.ts'
 import type { Period } from '../declarations/domain/budget.ts'
+import { Refusal } from '../declarations/refusal.ts'
 import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
@@ -21,10 +22,18 @@ export const isAllTime = (text: string): boolean => /^all(?: time)?$/i.test(text
 
 const BEFORE_LAST = ' before last'
 
+/** For "next month" and the like. Undefined for any other text. */
+export function refusalOfNext(text: string): Refusal | undefined {
+  const unit = WHOLE_UNITS.find((each) => text.toLowerCase() === `next ${each}`)
+  return unit ? new Refusal('no-data', `Next ${unit} hasn't begun yet, so I have no record of it.`) : undefined
+}
+
 /** Throws a Refusal for what isn't a period. Days and calendar periods are those of `zone`. */
 export async function readPeriod(text: string, context: Context, zone: string): Promise<Period> {
   const { now } = context.asker
   const to = now.epochMilliseconds
+  const tooEarly = refusalOfNext(text)
+  if (tooEarly) throw tooEarly
   if (isAllTime(text)) return { from: 0, to, kind: 'rolling', text: 'so far' }
   if (/^since /i.test(text)) {
     const { from } = await readPeriod(text.slice(6), context, zone)

@@ -219,6 +219,12 @@ test('a credit goes by the share of events that worked', async () => {
   expect(text.split('\n')[0]).not.toContain('minutes')
 })
 
+test('a tier that is missed by one event is never rounded into a met one', async () => {
+  const { chat } = await played('/slo set hooks 99.9 traffic="2000M a day" || /slo log 10:00-11:00 failed=60000001')
+
+  expect((await chat.send(slo('measure', { what: 'credit', tiers: '10% below 99.9' }))).answer.creditRatio).toBe(0.1)
+})
+
 test('logging without a count says how to give one', async () => {
   expect((await played(`${SET} || /slo log 14:00-15:00`)).reply.text).toContain('/slo edit 1 failed=')
 })

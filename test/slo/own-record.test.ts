@@ -103,6 +103,11 @@ test.each([
   ["we'll take checkout down for 20 minutes on Saturday", /^Over budget by 7 minutes .* on 21 Nov/],
   ['can we take checkout down on Saturday 10:00-10:20?', /^Over budget by 7 minutes .* on 21 Nov/],
   ['checkout maintenance tomorrow 10:00-10:20, ok?', /^Over budget by 7 minutes .* on 21 Nov/],
+  ['/nines maintenance checkout 20m sunday', /^Over budget by 7 minutes .* on 22 Nov/],
+  ['/slo maintenance checkout 20m sunday for the new database', /^Over budget by 7 minutes .* on 22 Nov/],
+  ['planned checkout maintenance on Sunday, 20 minutes', /^Over budget by 7 minutes .* on 22 Nov/],
+  ['checkout has a 20 minute maintenance window on Sunday', /^Over budget by 7 minutes .* on 22 Nov/],
+  ['scheduled downtime Sunday 02:00-02:20 for checkout, is that ok?', /^Over budget by 7 minutes .* on 22 Nov/],
   ['is 25 minutes of maintenance on search ok on 2 December?', /^198 minutes left \(99\.5% in December/],
 ])('"%s" is a what-if on that day, and stores nothing', async (question, answer) => {
   const { text } = await chat.say(`^${question}`)
@@ -121,14 +126,75 @@ test.each([
   'what will the 50 minute outage on Monday cost us?',
   'api down 50 minutes, a fix is coming tomorrow',
   'api down 50 minutes and we need a fix by Monday',
+  '/slo maintenance overran, api down 50m sunday',
+  '/slo maintenance 50m sunday, it broke api',
+  '/slo maintenance api 50m sunday, ran over',
+  '/slo maintenance api 50m 1 September',
+  'unplanned maintenance api 50m sunday',
+  'api down 50 minutes on Sunday outside the maintenance window',
+  'api down 50 minutes, we will do the postmortem next week',
 ])('"%s" isn\'t taken for downtime that is ahead', async (said) => {
-  expect((await openChat().say(`/slo set api 99.9 30d || ^${said}`)).text).not.toMatch(/if you lose/)
+  expect((await openChat().say(`/slo set api 99.9 30d || ^${said}`)).text).not.toMatch(/if you lose|which day/)
 })
 
 test("downtime on two days ahead isn't taken for last weekend's", async () => {
   const { text } = await chat.say('^checkout will be down for 15 minutes on Saturday and for 20 minutes on Sunday')
 
   expect(text).toMatch(/^I can only look ahead to one day/)
+})
+
+test.each([
+  ['can we afford 20 minutes of downtime on checkout next month?', '1 Dec', /^11 minutes left .* on 1 Dec/],
+  ['checkout will be down for 20 minutes in December', '31 Dec', /^23 minutes left .* on 31 Dec/],
+  ['what if checkout is down for 20 minutes next week?', '27 Nov', /^11 minutes left .* on 27 Nov/],
+])('"%s" asks for the day, and never counts today', async (question, day, answer) => {
+  const asked = await chat.say(`^${question}`)
+  const label = asked.row.find((each) => each.endsWith(` ${day}`)) ?? day
+
+  expect(asked.text).toMatch(/^On which day\?/)
+  expect((await chat.press(asked.tokenOf(label))).text).toMatch(answer)
+})
+
+test('downtime next month asks for the SLO too', async () => {
+  const day = await chat.say('^can we afford 20 minutes of downtime next month?')
+  const slo = await chat.press(day.tokenOf('Tue 1 Dec'))
+
+  expect((await chat.press(slo.tokenOf('search'))).text).toMatch(/^203 minutes left \(99\.5% in December/)
+})
+
+test('a look ahead says that it counts a running outage until then', async () => {
+  const { text } = await openChat().say(
+    '/slo set api 99.9 30d || /slo log api since 16:55 || ^can we afford 5 minutes of downtime on Sunday?',
+  )
+
+  expect(text).toMatch(/^Over budget by 42 hours .* and the outage that's running lasts until then\./)
+})
+
+test.each(['how much budget will checkout have next month?', '/slo checkout next quarter', '/slo next week'])(
+  '"%s" hears that it is too early, and can ask when the budget comes back',
+  async (question) => {
+    const asked = await chat.say(`^${question}`)
+
+    expect(asked.text).toMatch(/^Next \w+ hasn't begun yet/)
+    expect(asked.text).not.toContain('/budget')
+    expect((await chat.press(asked.tokenOf('When checkout gets budget back'))).text).toContain(
+      '18 minutes back on 24 Nov',
+    )
+  },
+)
+
+test.each([
+  '/slo search December 2026',
+  '/slo show period="December 2026"',
+  '/slo show search period="December 2026" figure=uptime',
+  '/slo show period="December 2026" figure=track',
+  '/slo show search versus="December 2026"',
+  'what sla credit do we owe for search in December 2026?',
+])('"%s" gives a month that lies ahead no uptime', async (question) => {
+  const { text } = await chat.say(`^${question}`)
+
+  expect(text).toContain("hasn't begun yet")
+  expect(text).not.toMatch(/100%|on track|is met/)
 })
 
 test("the time before a record begins isn't time without a failure", async () => {

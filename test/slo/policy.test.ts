@@ -81,6 +81,16 @@ test("another channel goes by the minimum of the SLO's own", async () => {
   )
 })
 
+test("a channel's own higher minimum counts when it looks ahead at a shared SLO", async () => {
+  const [chat, other] = [openChat(), { place: 'other' }]
+  await chat.say('/slo set api 99.9 30d shared || /slo log api 2026-10-25 09:00-09:20 || /slo log api yesterday 15m')
+  await chat.say(PLAIN)
+  await chat.say('/slo policy min=80', other)
+
+  expect((await chat.say('^when can we deploy api again?', other)).text).toMatch(/^You have the policy's 80% .* 19 Dec/)
+  expect((await chat.say('^can we take api down for 1 minute on 2 December?', other)).text).toContain('than the 80%')
+})
+
 test('"when can we deploy again?" gets the day on which the minimum is back', async () => {
   const { text } = await openChat().say(`${SPENT} || ${PLAIN} || ^when can we deploy api again?`)
 

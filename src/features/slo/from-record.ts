@@ -13,12 +13,12 @@ import { DAY_MS, lengthText } from '../../values/time.ts'
 import { isBounded } from './amounts.ts'
 import { requireData } from './budget-status.ts'
 import { dayText } from './incident-time.ts'
-import { isUntracked, periodDowntime, type SloStatus, windowAsTyped } from './ledger.ts'
+import { hasBegun, isUntracked, periodDowntime, type SloStatus, windowAsTyped } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText } from './pending/text.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { loadAssessedStatus } from './remaining.ts'
-import { usedText } from './standing.ts'
+import { notBegunText, usedText } from './standing.ts'
 import { basisText, lateStartOf, uptimeText } from './status.ts'
 
 export type Filled = Pick<Candidate, 'call' | 'readings'>
@@ -34,9 +34,10 @@ function sourceText(status: SloStatus, detail = ''): string {
   ]).join(' ')
 }
 
-/** Throws a Refusal for a period before the SLO was saved, since an empty record then says nothing. */
+/** Throws a Refusal for a period that lies ahead or before the SLO was saved, since an empty record then says nothing. */
 async function loadTracked(slo: SloRow, period: string | undefined, context: Context): Promise<SloStatus> {
   const status = requireData(await loadAssessedStatus(slo, period, context))
+  if (!hasBegun(status)) throw new Refusal('no-data', notBegunText(status))
   if (!isUntracked(status)) return status
   throw new Refusal(
     'no-data',
@@ -62,6 +63,12 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   return { call: withArguments(call, { left: sign(status.spent) === 0 ? '' : `${share}% left` }), readings }
 }
 
+/** The values of /calc sla-credit for a period. Rounding down keeps a missed tier missed, and a credit that grows in steps whole. */
+export function creditValues({ availability, period }: SloStatus): Record<'availability' | 'month', string> {
+  const percent = ratio(floor(mul(most(ZERO, availability), ratio(10n ** 10n))), 10n ** 8n)
+  return { availability: `${toFixed(percent, 8)}%`, month: `${Math.round((period.to - period.from) / DAY_MS)}d` }
+}
+
 /** A credit gets the availability and not the downtime, which its thread would take for an outage that somebody has told. */
 async function withAvailability(
   call: Call,
@@ -70,14 +77,11 @@ async function withAvailability(
   context: Context,
 ): Promise<Filled> {
   const status = await loadTracked(slo, call.raw.month ?? period ?? 'this month', context)
-  // Rounding down keeps a credit that grows in steps from losing its last step.
-  const percent = ratio(floor(mul(most(ZERO, status.availability), ratio(10n ** 10n))), 10n ** 8n)
-  const month = `${Math.round((status.period.to - status.period.from) / DAY_MS)}d`
   // A status has the uptime so far, which is lower.
   const isRunning = status.period.to > status.clock.now.epochMilliseconds && !isMeasured(status)
   const rest = isRunning ? ' It only holds if nothing else happens.' : ''
   return {
-    call: withArguments(call, { availability: `${toFixed(percent, 8)}%`, month }),
+    call: withArguments(call, creditValues(status)),
     readings: [`${sourceText(status, `, with ${usedText(status)}`)}${rest}${basisText(status)}`],
   }
 }

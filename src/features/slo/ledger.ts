@@ -214,6 +214,8 @@ export const savedAt = (slo: SloRow): Ms => objectiveAt(slo, 0).since
 export const isUntracked = ({ slo, period, incidents, clock }: SloPeriod): boolean =>
   !slo.indicator && incidents.length === 0 && savedAt(slo) >= period.to && period.to < clock.now.epochMilliseconds
 
+export const hasBegun = ({ period, clock }: SloPeriod): boolean => period.from <= clock.now.epochMilliseconds
+
 /** The ledger numbers its incidents from 1. One that is only reported or imagined has the number 0. */
 export const isLogged = ({ number }: Pick<Incident, 'number'>): boolean => number > 0
 export const isUnlogged = ({ number }: Pick<Incident, 'number'>): boolean => number === 0

@@ -1,7 +1,7 @@
 // /slo show: where one SLO stands, or all of them.
 
 import { z } from 'zod'
-import { sloCall } from '../../declarations/call.ts'
+import { type Choice, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -24,7 +24,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { calendarName } from '../../values/calendar-names.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
 import { todayOf } from '../../values/day.ts'
-import { type Period, readPeriod } from '../../values/period.ts'
+import { type Period, readPeriod, refusalOfNext } from '../../values/period.ts'
 import { periodBefore } from '../../values/period-before.ts'
 import { balanceWords } from './amounts.ts'
 import { toldOn } from './assumptions.ts'
@@ -33,7 +33,7 @@ import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-cont
 import { statusWithIncidents } from './cost.ts'
 import { threadAboutSlo } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
-import { type BudgetStatus, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
+import { type BudgetStatus, hasBegun, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, impactText } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
@@ -48,6 +48,7 @@ import {
   figureKind,
   figureLine,
   holdsItsPace,
+  notBegunText,
   paceText,
   shareText,
   trackText,
@@ -129,6 +130,7 @@ function overviewRow(status: BudgetStatus, figure?: Figure): { text: Text; note:
   const name = bold(status.slo.name)
   if ('problem' in status) return { text: spans(name, `: unknown. ${status.problem}`), note: [] }
   if (isUntracked(status)) return { text: spans(name, ': no record, because you only saved it later'), note: [] }
+  if (!hasBegun(status)) return { text: spans(name, `: ${leadingFigure(status, undefined)}`), note: [] }
   const source = isMeasured(status) ? `, from Prometheus with ${coverageText(status)}` : ''
   const trouble = currentTrouble(status)
   const caveats = `${countingText(status)}${trouble ? `, and ${trouble.what}` : ''}`
@@ -164,6 +166,11 @@ export function overviewLead(all: readonly BudgetStatus[]): string {
   ])
   if (trouble[0]) return `${trouble.slice(0, 3).join('; ')}.`
   return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
+}
+
+function figureLead(all: readonly BudgetStatus[], figure: Figure | undefined): string {
+  if (all[0] && !all.some(hasBegun)) return notBegunText(all[0])
+  return ((figure === 'pace' || figure === 'track') && paceLead(all, figure)) || overviewLead(all)
 }
 
 /** Builds the reply for several SLOs: `lead`, then a line for each. The text and the JSON each have the worst first, by their own figures. */
@@ -205,6 +212,12 @@ function reviewedText(status: SloStatus, { thread: { subject } }: Context): stri
 }
 
 const MOST_WITH_BUTTONS = 10
+const MOST_OFFERED = 3
+
+const recoveryChoice = ({ name }: SloRow): Choice => ({
+  label: `When ${name} gets budget back`,
+  call: sloCall('would', { name, recovery: 'yes' }),
+})
 
 /** The value of `versus` for the period before the one that is shown. */
 const BEFORE = 'before'
@@ -246,6 +259,8 @@ export const show = subcommand({
     // The overview also includes the SLOs that other channels share.
     const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
+    const tooEarly = refusalOfNext(period ?? '')
+    if (tooEarly) throw tooEarly.offering(slos.slice(0, MOST_OFFERED).map(recoveryChoice))
     const pairs = await Promise.all(
       slos.map(async (slo) =>
         versus
@@ -258,7 +273,6 @@ export const show = subcommand({
     const loaded = pairs.map(({ status }) => status)
     const all = worstFirst(loaded)
     const one = name === undefined ? undefined : all.map(requireData)[0]
-    const lead = ((figure === 'pace' || figure === 'track') && paceLead(all, figure)) || overviewLead(all)
     const reply = one
       ? statusReply(one, context, [
           one.met && atRiskText(one) ? `${atRiskText(one)}.\n` : '',
@@ -269,7 +283,7 @@ export const show = subcommand({
           versus ? `\n${compared(one)}` : '',
           figure && !isMeasured(one) && !currentTrouble(one) ? '' : outlook(one),
         ])
-      : overviewReply([bold(lead)], loaded, (each) => {
+      : overviewReply([bold(figureLead(all, figure))], loaded, (each) => {
           const row = overviewRow(each, figure)
           const details = sloCall('show', { name: each.slo.name, period, figure, versus })
           return {

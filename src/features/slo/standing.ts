@@ -6,7 +6,7 @@ import { capitalized, possessive } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
 import { choice } from '../../values/choice.ts'
 import { bareAmountText, isBounded, leftText, partText } from './amounts.ts'
-import { isUntracked, type SloStatus } from './ledger.ts'
+import { hasBegun, isUntracked, type SloStatus } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText, reasonText } from './pending/text.ts'
 import { assessmentOf, currentTrouble, holdsEitherWay } from './pending/verdict.ts'
@@ -32,6 +32,9 @@ const isRunning = ({ period, clock }: SloStatus): boolean => period.to > clock.n
 const soFar = (status: SloStatus): string => (isRunning(status) ? ' so far' : '')
 const atMost = (status: SloStatus): string => (isBounded(status) ? 'at most ' : '')
 const shareUsed = ({ spent, budget }: SloStatus): Ratio => (sign(budget) === 0 ? ZERO : div(spent, budget))
+
+export const notBegunText = ({ period }: Pick<SloStatus, 'period'>): string =>
+  `${period.name ?? 'That period'} hasn't begun yet.`
 
 /** Such as "99.945% in February 2027". */
 export const uptimeInPeriod = (status: SloStatus): string =>
@@ -127,6 +130,7 @@ const uptimeLine = (status: SloStatus): Span[] => [
 /** The first line of a status. Without a figure, it leads with what's left. */
 export function figureLine(status: SloStatus, figure: Figure | undefined): Span[] {
   if (isUntracked(status)) return statusLine(status)
+  if (!hasBegun(status)) return [...statusLine(status), plain(` ${notBegunText(status)}`)]
   const isOver = status.period.to < status.clock.now.epochMilliseconds
   if (figure === undefined) {
     const uptime = `${isBounded(status) ? 'at least ' : ''}${uptimeText(status)}${soFar(status)}`
@@ -144,6 +148,8 @@ function leadingWith(figure: Figure, status: SloStatus, isOver: boolean): Span[]
 
 /** Sets another period beside a status, as in "Better than in January 2027: 99.879%, with 54 minutes down." */
 export function comparedText(status: SloStatus, other: SloStatus): string {
+  if (!hasBegun(status)) return ''
+  if (!hasBegun(other)) return notBegunText(other)
   const when = `${other.period.text}${soFar(other)}`
   if (isUntracked(other))
     return `I have no record ${when} to compare with, because you only saved ${other.slo.name} later.`

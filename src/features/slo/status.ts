@@ -122,7 +122,6 @@ export function balanceInSeconds(shown: Spending | BudgetStatus): Seconds<number
 /** People log incidents of the last few weeks when they save an SLO, but hardly older ones. */
 const BACKFILLED_MS = 31 * DAY_MS
 
-/** Says that a period began long before anything was tracked. Empty for the SLO's own window. */
 /** When the record begins, if that's long after the period does. */
 export function lateStartOf({ slo, period, incidents, clock }: SloStatus): number | undefined {
   const trackedFrom = Math.min(savedAt(slo), incidents[0]?.startsAt ?? Number.POSITIVE_INFINITY)
@@ -130,6 +129,7 @@ export function lateStartOf({ slo, period, incidents, clock }: SloStatus): numbe
   return isLate ? trackedFrom : undefined
 }
 
+/** Says that a period began long before anything was tracked. Empty for the SLO's own window. */
 export function lateStartText(status: SloStatus): string {
   const { slo, clock } = status
   return lateStartOf(status) !== undefined && !slo.indicator

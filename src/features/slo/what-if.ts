@@ -24,7 +24,7 @@ import { clockForTimes } from './ask-zone.ts'
 import { namingShare } from './assumptions.ts'
 import { correctedNameText, sloMeant } from './command-context.ts'
 import { guessReply } from './condition.ts'
-import { withVerdict } from './deploy.ts'
+import { minimumFor, withVerdict } from './deploy.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
 import { applyIncidentChange, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { incidentLength, type SloStatus } from './ledger.ts'
@@ -32,7 +32,7 @@ import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, y
 import { assessWithPending } from './pending/load.ts'
 import { hasEnough } from './pending/verdict.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
-import { ownPolicyText } from './policy.ts'
+import { loadPolicy, ownPolicyText } from './policy.ts'
 import { isAlike } from './read-incidents.ts'
 import { recoveryText } from './recovery.ts'
 import { loadStatusOver } from './remaining.ts'
@@ -199,11 +199,13 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
   const assumed = [!isServiceLine && supposedText(said, clock, context.thread.subject?.isHeard), missing]
     .filter(Boolean)
     .join(' ')
+  const ruled =
+    recovery && deploy === 'yes' ? { ...status, minimum: minimumFor(status, await loadPolicy(context)) } : status
   // "When can we deploy?" gets no "now" if the team's policy may say otherwise.
   const isVerdict =
-    deploy === 'yes' && (!recovery || (hasEnough(status) && (await ownPolicyText(context)) !== undefined))
+    deploy === 'yes' && (!recovery || (hasEnough(ruled) && (await ownPolicyText(context)) !== undefined))
   const numbers = [
-    recovery === 'yes' ? `${recoveryText(status, deploy === 'yes' && !isVerdict)}\n` : '',
+    recovery === 'yes' ? `${recoveryText(ruled, deploy === 'yes' && !isVerdict)}\n` : '',
     ...(raw.uptime ? figureLine(status, 'uptime') : statusLine(status)),
     correctedNameText(name, slo),
     assumed && `\n${assumed}`,

@@ -7,14 +7,15 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, type Reply, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized } from '../../../format/text.ts'
-import { most, mul, ratio, toFixed, toNumber, ZERO } from '../../../math/rational.ts'
+import { toNumber } from '../../../math/rational.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { exact } from '../../../values/scan/numbers.ts'
-import { DAY_MS, lengthText } from '../../../values/time.ts'
+import { lengthText } from '../../../values/time.ts'
 import { requireData } from '../../slo/budget-status.ts'
+import { creditValues } from '../../slo/from-record.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
   type BudgetStatus,
@@ -82,17 +83,16 @@ async function loadMonths(review: Review, context: Context): Promise<readonly Sl
   return worstFirst(costs.map((cost) => requireData('problem' in cost ? cost : cost.window)))
 }
 
-const creditValues = ({ spent, availability, traffic, period }: SloStatus): Raw => ({
-  ...(traffic
-    ? { availability: `${toFixed(mul(most(ZERO, availability), ratio(100)), 8)}%` }
-    : { downtime: lengthText(toNumber(spent)) }),
-  month: `${Math.round((period.to - period.from) / DAY_MS)}d`,
-})
+/** A review speaks of downtime, unless its SLO counts events. */
+function monthOptions(status: SloStatus): Raw {
+  const values = creditValues(status)
+  return status.traffic ? values : { downtime: lengthText(toNumber(status.spent)), month: values.month }
+}
 
 /** The values of /calc sla-credit for the worst month of the incident. */
 export async function worstMonthOptions(review: Review, context: Context): Promise<Raw> {
   const [worst] = await loadMonths(review, context)
-  return worst ? creditValues(worst) : {}
+  return worst ? monthOptions(worst) : {}
 }
 
 /**
@@ -101,7 +101,7 @@ export async function worstMonthOptions(review: Review, context: Context): Promi
 async function creditReply(tiers: string | undefined, review: Review, context: Context): Promise<Reply> {
   const months = await loadMonths(review, context)
   const replies = await Promise.all(
-    months.map((month) => delegateTo(calcCall('sla-credit', { tiers, ...creditValues(month) }), context)),
+    months.map((month) => delegateTo(calcCall('sla-credit', { tiers, ...monthOptions(month) }), context)),
   )
   const worst = replies[0] as Reply
   if (months.length === 1) return worst

@@ -17,11 +17,13 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { requireData } from '../../slo/budget-status.ts'
 import { outagesInWords } from '../../slo/calls.ts'
-import { sloMeant } from '../../slo/command-context.ts'
+import { loadSlos, sloMeant } from '../../slo/command-context.ts'
+import { minimumFor } from '../../slo/deploy.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged } from '../../slo/ledger.ts'
-import { hasEnough } from '../../slo/pending/verdict.ts'
+import { currentTrouble, hasEnough } from '../../slo/pending/verdict.ts'
+import { loadPolicy } from '../../slo/policy.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { PLANNED_HINT } from '../../slo/suppose.ts'
@@ -66,7 +68,9 @@ async function findSubject(args: WhatIfArguments, isOfIncident: boolean, context
   if (isOfIncident || args.incident !== undefined) return findOutage(args, context)
   const { subject } = context.thread
   if (subject?.hasOthers) return { review: await loadReview(subject, context), incident: undefined }
-  const slo = args.name && { slo: (await sloMeant(args.name, context)).name }
+  // Downtime ahead is on one of the saved SLOs, so with several it asks which.
+  const needsName = args.on && !args.target && !subject?.slo && !subject?.target && (await loadSlos(context))[1]
+  const slo = (args.name || needsName) && { slo: (await sloMeant(args.name, context)).name }
   // The thread's outages don't count against another service.
   const isOther = slo && subject?.slo !== undefined && subject.slo !== slo.slo
   return {
@@ -109,16 +113,18 @@ async function budgetAhead(
   })
   if (!budgetStatus) throw noTarget()
   const status = requireData(budgetStatus)
+  const minimum = minimumFor(status, await loadPolicy(context))
+  const meanwhile = currentTrouble(status) ? "the outage that's running lasts" : 'nothing else'
   const day = dateText(ahead[0]?.startsAt ?? 0, imagined.clock.zone)
   const what = args.another ? `you lose ${listText(ahead.map(lossText))}` : 'the same happens'
   return {
     blocks: [
       text(
         bold(leftText(status)),
-        ` (${objectiveText(status)}) if ${what} on ${day}, and nothing else until then.`,
+        ` (${objectiveText(status)}) if ${what} on ${day}, and ${meanwhile} until then.`,
         status.met &&
-          !hasEnough(status) &&
-          ` That's less than the ${status.minimum}% that your policy wants for a deploy.`,
+          !hasEnough(status, minimum) &&
+          ` That's less than the ${minimum}% that your policy wants for a deploy.`,
         args.another && `\n${PLANNED_HINT}`,
       ),
     ],
