@@ -2,7 +2,7 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { requireData } from '../../slo/budget-status.ts'
-import { type Cost, inOrder } from '../../slo/cost.ts'
+import { type Cost, inOrder, overAt } from '../../slo/cost.ts'
 import { isUnlogged, type SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
 import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
@@ -29,11 +29,13 @@ function withEarlierOutages(cost: Cost, { incidents: [picked] }: Review, { incid
 export async function withUnconfirmed(costs: readonly Cost[], review: Review, context: Context): Promise<Cost[]> {
   const pending = await loadPendingImpacts(context, false)
   const options = { isInWords: context.isInWords ?? false, isApart: review.subject.isApart }
+  // A calendar window also has the reviews that came later.
+  const begunBy = ({ incidents }: Cost) =>
+    pending.filter(({ startsAt }) => startsAt < overAt(incidents, review.clock.now.epochMilliseconds))
   return costs
     .map((cost) => ({
       ...cost,
-      // A calendar window also has the reviews that came later.
-      end: cost.period.kind === 'rolling' ? likelyStatus(cost.end, pending, options) : cost.end,
+      end: likelyStatus(cost.end, begunBy(cost), options),
       window: likelyStatus(cost.window, pending, options),
     }))
     .map((cost) => ({ ...cost, start: balanceBefore(cost) }))
