@@ -174,7 +174,7 @@ describe('the material', () => {
 })
 
 describe('a text after a conversation', () => {
-  async function afterAnswers(setup: readonly string[], reader: string) {
+  async function afterAnswers(setup: readonly string[], reader: string, named = reader) {
     const chat = openChat({}, (await openModelBot(model.env)).bot)
     for (const command of setup) await chat.say(command)
     for (const answer of ['Their gateway drops idle sockets.', 'That took 0% of the budget.']) {
@@ -182,13 +182,19 @@ describe('a text after a conversation', () => {
       await chat.say('why do our calls to the mailer hang?')
     }
     model.says(calls(`slo write for="${reader}"`), wrote('Calls hang.'))
-    return chat.say(`put that into a few lines for ${reader}`)
+    return chat.say(`put that into a few lines for ${named}`)
   }
 
   test.each(['team', 'a ticket', 'a recap'])('for %s has all of it, and goes to the thread', async (reader) => {
     const { to } = await afterAnswers(['/slo set checkout 99.9 30d'], reader)
 
     expect([to, lastRequest()]).toEqual(['place', expect.stringMatching(/idle sockets.*0% of the budget/s)])
+  })
+
+  test.each(['team', 'blog'])('may be for=%s, as the prompt says, though nobody wrote that word', async (reader) => {
+    await afterAnswers([], reader, 'those who missed it')
+
+    expect(JSON.stringify(model.requests)).not.toContain('Nines refused')
   })
 
   test('for a vendor has the answers that are on no budget', async () => {

@@ -200,7 +200,7 @@ export const writeSubcommand = subcommand({
   options: {
     for: optional(
       reader,
-      '"postmortem", "blog" (one for outsiders), "managers", "customers" or the reader. Else the last one',
+      '"postmortem", "blog" (for outsiders), "team", "managers", "customers" or a reader. Else the last one',
     ),
     wish: optional(wishKind, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
