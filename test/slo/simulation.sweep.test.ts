@@ -186,11 +186,15 @@ const VIEWS: Record<string, (world: World, outage: Outage) => Promise<void>> = {
       expectCosts((await world.say(`${view} ${outage.id}`)).answer, world, reviewed)
   },
   async breach(world, outage) {
-    const isMet = costs(world.serviceOf(outage), outage, world.outages, world.now).every((cost) => cost.isMet)
-    expect((await world.say(`measure what=breach incident=${outage.id} name=${outage.service}`)).text).toMatch(
-      // An outage that was only told can take back the ledger's no.
-      isMet ? /^(?:\w+: )?(?:No|That depends on .* unconfirmed outage.*[Oo]ver budget)/s : /^(?:\w+: )?Yes/,
-    )
+    const service = world.serviceOf(outage)
+    const isMet = costs(service, outage, world.outages, world.now).every((cost) => cost.isMet)
+    const { text } = await world.say(`measure what=breach incident=${outage.id} name=${outage.service}`)
+    // An outage that was only told can take back the ledger's no. If today's window is over budget without it too, that's a yes.
+    const today = windowAt(service, world.now)
+    const isOverToday = spent(service, world.outages, today) > allowed(service, today, world.now)
+    const isOverAnyway = isOverToday && /^(?:\w+: )?Yes.*That counts .*unconfirmed.*over budget by/s.test(text)
+    const no = /^(?:\w+: )?(?:No|That depends on .* unconfirmed outage.*[Oo]ver budget)/s
+    expect(text).toMatch(isMet && !isOverAnyway ? no : /^(?:\w+: )?Yes/)
   },
   async 'what if it had never happened'(world, outage) {
     const service = world.serviceOf(outage)

@@ -8,12 +8,14 @@ const HIDDEN = commands.flatMap(({ name, subcommands }) =>
 )
 const KEY_OR_EXACT_SHARE = /\b(?:review|told|after|offer|subject)=|\d\.\d{5,}% (?:left|used)|\d@\w|\dT\d/
 
-export function checkSuggestions({ blocks }: Pick<Reply, 'blocks'>): void {
+/** @param typed a suggestion may repeat what was typed, however odd that is */
+export function checkSuggestions({ blocks }: Pick<Reply, 'blocks'>, typed: string): void {
   for (const spans of blocks.flatMap((block) => (block.kind === 'text' ? [block.text] : [])))
     spans.forEach((span, at) => {
       const before = spans[at - 1]
       if (span.kind !== 'code' || before?.kind !== 'plain' || !/Try [^.]*$/.test(before.text)) return
-      if (HIDDEN.some((start) => `${span.text} `.startsWith(start)) || KEY_OR_EXACT_SHARE.test(span.text))
+      const hasKey = KEY_OR_EXACT_SHARE.test(span.text) && !KEY_OR_EXACT_SHARE.test(typed)
+      if (hasKey || HIDDEN.some((start) => `${span.text} `.startsWith(start)))
         throw new Error(`Nobody would type the suggestion ${span.text}`)
     })
 }

@@ -35,9 +35,9 @@ export async function openBot(more: Partial<BotOptions> = {}): Promise<Bot> {
     ...more,
     onEvent: watchFaults(more).onEvent,
   })
-  const answer: Bot['answer'] = async (...input) => {
-    const outcome = await bot.answer(...input)
-    checkSuggestions(outcome.reply)
+  const answer: Bot['answer'] = async (input, ...more) => {
+    const outcome = await bot.answer(input, ...more)
+    checkSuggestions(outcome.reply, ('say' in input && input.say) || ('command' in input && input.command) || '')
     return outcome
   }
   return { ...bot, answer }

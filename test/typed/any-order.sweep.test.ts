@@ -9,6 +9,7 @@ import { isAskable, type Subcommand } from '../../src/declarations/command.ts'
 import type { Context } from '../../src/declarations/context.ts'
 import type { ValueKind } from '../../src/declarations/option.ts'
 import { unlessRefused } from '../../src/declarations/refusal.ts'
+import { canUseRecord } from '../../src/values/asked-figure.ts'
 import { FRIDAY } from '../support/chat.ts'
 import { runsOf } from '../support/sweeps.ts'
 import { asker, library, openBot } from '../support/world.ts'
@@ -98,7 +99,8 @@ test.each(FORMS)('/$command $name', async ({ command, name, subcommand }) => {
     })
     const [typed, meant] = [await answerTo({ command: line }), await answerTo({ call })]
     const isPlain = given.every(({ quote, value }) => quote !== '' || !value.includes(' '))
-    const mayRefuse = !isPlain || meant.type === 'refusal'
+    // A typed calculation takes what it lacks from a saved SLO, and there are two.
+    const mayRefuse = !isPlain || meant.type === 'refusal' || (canUseRecord(call) && typed.code === 'which')
     // Some forms are only for buttons, and their names may be words of a sentence.
     if (!isAskable(subcommand) && typed.type !== 'reached') return
 

@@ -118,7 +118,7 @@ export const next = subcommand({
   about: 'Asks the next practice question',
   hidden: 'plumbing',
   options: SITTING,
-  example: '/quiz next',
+  example: EXAMPLE,
   run(args, context, raw): Promise<Reply> {
     // A typed line doesn't carry the round and its topics, as a button does.
     const going = Object.keys(raw).length === 0 && defined(sittingIn(ownPractice(context) ?? {}))
