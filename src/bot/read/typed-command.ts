@@ -75,7 +75,8 @@ export async function readAfterHome(line: CommandLine, context: Context): Promis
   const { commands, library } = context
   if (command.name !== HOME || !hasSlash) return undefined
   const beginsWithTerm = beginningsOf(rest).some((words, at) => at > 0 && library.isName(words))
-  if (beginsWithTerm || rest.endsWith('?')) return undefined
+  // A bare "/nines review" starts one.
+  if (beginsWithTerm || rest.endsWith('?') || rest.toLowerCase() === 'review') return undefined
   const lookUp = isWholeSentence(rest) ? undefined : lookUpLine(rest, line, commands)
   const group = splitCommand(`/${rest}`, commands, '')
   const owned = lookUp ?? (group?.rest === rest ? group : undefined)

@@ -148,6 +148,7 @@ test.each([
   ],
   ['action for #1: test the backups\naction for #2: rotate the keys', /several incidents/],
   ['/nines actions', /4 actions are open/],
+  ['/nines review', /started a review/],
   ['/nines actions Mia', /1 action is open for Mia/],
   ['/slo actions dns', /DNS TTL/],
   ['/slo action what is open?', /4 actions are open/],
