@@ -85,7 +85,7 @@ function fieldText(name: string, value: unknown, zone: string, isInEvents: boole
   if (typeof value !== 'number') return `${name} ${value}`
   if (/seconds$/i.test(name)) return `${name.replace(/seconds$/i, '') || 'length'} ${lengthText(value)}`
   if (name === 'spentRatio') return `${name} ${partOfBudget(fromNumber(value))}`
-  return /Ratio$|^share$|^availability$/.test(name)
+  return /Ratio$|^(?:share|availability|uptime)$/.test(name)
     ? `${name} ${digits(value * 100, 100)}%`
     : `${name} ${digits(value)}`
 }
@@ -154,7 +154,8 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
   // A list's fields only have the logged incidents, while its words also count the unconfirmed ones.
   const isOfLedger =
-    ['incident-list', 'slos'].includes(reply.answer.type) && replyText.toLowerCase().includes('unconfirmed')
+    ['incident-list', 'slos', 'slo-report'].includes(reply.answer.type) &&
+    replyText.toLowerCase().includes('unconfirmed')
   const label = isOfLedger ? 'Exactly, without what is unconfirmed' : 'Exactly'
   const text = /\d/.test(figures) ? `${replyText}\n${label}: ${figures}` : replyText
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.

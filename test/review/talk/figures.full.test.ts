@@ -257,6 +257,18 @@ describe('what the model is told counts unconfirmed outages alike', () => {
   test("and says that a list's figures leave them out", async () => {
     expect(await askBesideOne(calls('slo incidents'))).toContain('Exactly, without what is unconfirmed: ')
   })
+
+  test("and that a report's do", async () => {
+    const team = await openTeam()
+    await team.thread().plain.say('checkout was down today from 09:00 to 09:10, all requests failed')
+    await team.thread().say('how did this month go?', calls('slo report period="this month"; slo ask'), wrote('Well.'))
+
+    expect(JSON.stringify(model.requests.at(-1))).toMatch(/> slo report.*Exactly, without what is unconfirmed: /)
+  })
+
+  test('and has the uptime in percent, as the model would write it', async () => {
+    expect(await askBesideOne(calls('slo show name=checkout'))).toMatch(/, uptime 99\.\d+%/)
+  })
 })
 
 describe('an update of logged figures', () => {
