@@ -115,7 +115,8 @@ export async function destinationOf(review: Review, context: Context): Promise<{
   if (!slo)
     return { suffix: subject.target ? ` (${subject.target}%${subject.window ? ` over ${subject.window}` : ''})` : '' }
   const channel = await channelToShareWith(slo, context.asker)
-  if (channel) return { suffix: ` on ${cut(slo.name, 14)} and share with ${cut(channel, 16)}`, sharing: 'yes' }
+  if (channel)
+    return { suffix: ` on ${shortened(slo.name, 14)} and share with ${shortened(channel, 20)}`, sharing: 'yes' }
   const own = (await loadSlos(context)).filter(({ place }) => place === placeOf(context.asker))
   return { suffix: own.length === 1 && own[0]?.key === slo.key ? '' : ` on ${cut(slo.name, 30)}` }
 }

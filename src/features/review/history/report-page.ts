@@ -106,11 +106,12 @@ export function headline(report: ReliabilityReport): string {
   )
   const verb = (group: readonly BudgetStatus[]): string =>
     (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
+  const all = met.length === 2 ? 'both SLOs' : `all ${met.length} SLOs`
   const parts = compact([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
     ...budgetStatuses.map((each) => atRiskText(each, { isPast: !isRunning(report) })),
     met.length > 0 &&
-      `${met.length > 1 && met.length === budgetStatuses.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
+      `${met.length > 1 && met.length === budgetStatuses.length ? all : names(met)} ${verb(met)} within budget`,
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
     untracked.length > 0 && `nothing is logged for ${names(untracked)}, which you only saved later`,
   ])
