@@ -38,6 +38,13 @@ async function costOf(build: () => unknown): Promise<{ ms: number; mb: number }>
   return { ms, mb: heapMb() - before }
 }
 
+/** They begin with a long word, since eight common ones would find nothing. */
+function eightWords(text = ''): string {
+  const words = text.split(' ')
+  const start = words.findIndex((word, at) => at >= 40 && word.length > 6)
+  return words.slice(start, start + 8).join(' ')
+}
+
 /** The median time of the whole answer, for a few words and for a paste. Each is taken from another document. */
 async function searchTimes(folder: Folder): Promise<{ short: number; paste: number }> {
   const library = await openLibrary()
@@ -50,7 +57,7 @@ async function searchTimes(folder: Folder): Promise<{ short: number; paste: numb
   }
   const [short, paste]: [number[], number[]] = [[], []]
   for (let run = 0; run < SEARCHES; run++) {
-    short.push(await cpuMs(() => search(texts[run]?.split(' ').slice(40, 48).join(' '))))
+    short.push(await cpuMs(() => search(eightWords(texts[run]))))
     paste.push(await cpuMs(() => search(texts[SEARCHES + run]?.replace(/\s+/g, ' ').slice(0, 4000))))
   }
   return { short: median(short), paste: median(paste) }
