@@ -37,7 +37,7 @@ export async function openBot(more: Partial<BotOptions> = {}): Promise<Bot> {
   })
   const answer: Bot['answer'] = async (input, ...more) => {
     const outcome = await bot.answer(input, ...more)
-    checkSuggestions(outcome.reply, ('say' in input && input.say) || ('command' in input && input.command) || '')
+    checkSuggestions(outcome.reply, input)
     return outcome
   }
   return { ...bot, answer }
