@@ -23,11 +23,11 @@ const drawable = z.discriminatedUnion('type', [
   }),
 ])
 
-const WIDTH = 680
+const WIDTH = 764
 const LEFT = 64
 const LINE = 22
 const BLOCK_GAP = 6
-/** In characters, with room to spare because the reader's browser picks the font. */
+/** In characters, with room for a fallback font as wide as DejaVu Sans, because the reader's browser picks it. */
 const LONGEST_LINE = 78
 
 const escaped = (text: string): string => text.replace(/[&<>]/g, (one) => `&#${one.charCodeAt(0)};`)
@@ -84,7 +84,7 @@ export function threadPicture(messages: readonly (Said | Reply)[], place = 'Thre
   function buttons(labels: readonly string[]): void {
     let x = LEFT
     for (const label of labels) {
-      const width = label.length * 7 + 24
+      const width = label.length * 8 + 24
       shapes.push(
         `<rect x="${x}" y="${y + 12}" width="${width}" height="28" rx="6" fill="none" stroke="#bbb"/>`,
         `<text x="${x + width / 2}" y="${y + 31}" text-anchor="middle" font-size="13" font-weight="700">${escaped(label)}</text>`,
@@ -96,8 +96,8 @@ export function threadPicture(messages: readonly (Said | Reply)[], place = 'Thre
   function answer(reply: Reply): void {
     author('Nines', '#1f6f5c')
     shapes.push(
-      `<rect x="${LEFT + 48}" y="${y - 12}" width="28" height="14" rx="2" fill="#e8e8e8"/>`,
-      `<text x="${LEFT + 62}" y="${y - 1}" text-anchor="middle" font-size="10" fill="#555">APP</text>`,
+      `<rect x="${LEFT + 52}" y="${y - 12}" width="28" height="14" rx="2" fill="#e8e8e8"/>`,
+      `<text x="${LEFT + 66}" y="${y - 1}" text-anchor="middle" font-size="10" fill="#555">APP</text>`,
     )
     for (const block of z.array(drawable).parse(render(reply).flatMap(({ blocks }) => blocks))) {
       if (block.type === 'actions') buttons(block.elements.map(({ text }) => text.text))
