@@ -1,30 +1,47 @@
-// The tables of plain forms in docs/reference/sentences.md.
+// The plain forms in docs/reference/sentences.md.
 
+import { ACTION_FORMS } from '../src/english/plain-forms/action-list.ts'
+import { BUDGET_FORMS } from '../src/english/plain-forms/budget.ts'
 import { CHANNEL_FORMS } from '../src/english/plain-forms/channel.ts'
 import type { PlainForm } from '../src/english/plain-forms/form.ts'
+import { HISTORY_FORMS } from '../src/english/plain-forms/history.ts'
+import { LEARNING_FORMS } from '../src/english/plain-forms/learning.ts'
 import { LEDGER_FORMS } from '../src/english/plain-forms/ledger.ts'
+import { QUESTION_FORMS } from '../src/english/plain-forms/questions.ts'
 import { RECORD_FORMS } from '../src/english/plain-forms/record.ts'
 import { REVIEW_FORMS } from '../src/english/plain-forms/review.ts'
+import { SUM_FORMS } from '../src/english/plain-forms/sums.ts'
 import { PLAIN_FORMS } from '../src/english/plain-forms/table.ts'
 import { cell } from './markdown.ts'
 
-/** People need to know which words change data without a question, so these have a table of their own. */
+/** These get a description, since a remark such as "it's back" doesn't say what it changes. */
 const CHANGES = [...RECORD_FORMS, ...LEDGER_FORMS, ...REVIEW_FORMS, ...CHANNEL_FORMS]
+
+/** These say what they ask for, so their examples are enough. */
+const REQUESTS: Readonly<Record<string, readonly PlainForm[]>> = {
+  'This incident': QUESTION_FORMS,
+  'Past incidents': HISTORY_FORMS,
+  Actions: ACTION_FORMS,
+  'Budgets and targets': [...BUDGET_FORMS, ...SUM_FORMS],
+  'Learning and the quiz': LEARNING_FORMS,
+}
+
+function exampleList(title: string, forms: readonly PlainForm[]): string[] {
+  return [`### ${title}`, '', ...forms.map(({ examples }) => `- ${examples.join(' · ')}`), '']
+}
 
 const row = ({ does, examples }: PlainForm): string => `| ${does} | ${examples.map(cell).join('<br>')} |`
 
 export function sentenceTables(): string[] {
+  const listed = new Set([...CHANGES, ...Object.values(REQUESTS).flat()])
+  const others = PLAIN_FORMS.filter((form) => !listed.has(form))
   return [
     '## Plain forms',
     '',
-    'A form has to match the whole message, though close wordings work too. If it could mean something else in your thread, Nines asks first.',
+    'A form has to match the whole message, though close wordings work too. If it could mean something else in your thread, Nines asks first. A short one such as "why?" refers to the last reply. If you ask to reset the leaderboard or set up several SLOs, Nines only explains what you can do.',
     '',
-    '### Questions and other requests',
-    '',
-    '| What it does | For example |',
-    '|---|---|',
-    ...PLAIN_FORMS.filter((form) => !CHANGES.includes(form)).map(row),
-    '',
+    ...Object.entries(REQUESTS).flatMap(([title, forms]) => exampleList(title, forms)),
+    ...exampleList('Other requests', others),
     '### Changes to reviews, SLOs and settings',
     '',
     '| What it does | For example |',

@@ -9,7 +9,7 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
 import { matchWhole, type SlotValues } from '../templates/template.ts'
 
 export interface PlainForm {
-  /** For the manual: "Logs an incident". */
+  /** Such as "Logs an incident". The manual shows it in its table of changes. */
   readonly does: string
   /** In the notation of `template.ts`. */
   readonly templates: readonly string[]
