@@ -95,7 +95,7 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
         ]),
   ])
   if (incidents.length + lines.length === 0 && !review.target && !review.facts)
-    return ['This thread has no review yet.']
+    return ['Nobody has told Nines of an outage in this thread.']
   const listed = incidents.map((incident, at) => {
     const detected = detectedAt(review, incident)
     const service = hasSeveralServices(review) ? affectedService(review, incident) : undefined
@@ -117,7 +117,10 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
       ? []
       : `Known so far${service ? ` of ${service.name}` : ''}: ${slotsText(facts, clock)}`
   })
-  return [`${name}: ${fields}`, ...(listed[0] || partial[0] ? [...listed, ...partial] : ['No outage yet.'])]
+  return [
+    `${name}: ${fields}`,
+    ...(listed[0] || partial[0] ? [...listed, ...partial] : ['It has no outage that counts.']),
+  ]
 }
 
 /** A line's name as `slo line` takes it, such as "action 2". */

@@ -163,7 +163,10 @@ export async function openTeam({
       channelReader: {
         describe: (other = place) => channels.describe('W1', other),
         readThread: (id: string) => channels.read('W1', place, id, 0),
-      } as NonNullable<Asker['channelReader']>,
+        read: async ({ from, to }: { from: number; to: number }) => ({
+          messages: (await channels.read('W1', place, '', from)).messages.filter((each) => each.at <= to),
+        }),
+      } as unknown as NonNullable<Asker['channelReader']>,
       ...(thread && { thread, conversation: { id: thread }, recent: () => channels.read('W1', place, thread, 0) }),
     })
   async function answer(input: Parameters<Bot['answer']>[0], where: Where): Promise<Reply> {

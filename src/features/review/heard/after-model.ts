@@ -93,7 +93,7 @@ export async function ownVerdict(reading: ThreadReading | undefined, context: Co
     return assessed(own && 'met' in status ? statusWithIncidents(status, own.incidents) : status, pending)
   })
   // The outage may only be in the question, or on a target that isn't saved. From the talk, the call's own reply is only a guess.
-  const ofCall = !(await loadTalk(context))[0] && reply?.restsOn?.status
+  const ofCall = (await loadTalk(context)).every(({ isEarlier }) => isEarlier) && reply?.restsOn?.status
   const ofTarget = reading?.review.incidents[0] && !reading.review.slo && (await budgetToday(reading.review, context))
   const all = compact([...(await Promise.all(statuses)), ofCall, ofTarget])
   const policy = await loadPolicy(context)

@@ -12,11 +12,13 @@ import { writerOf } from '../../../replies/model-words.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { isVerdict } from '../channel/budgets.ts'
-import { NEW } from '../record/find.ts'
+import { hasOwnReview, NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, loggedIncidents } from '../record/review.ts'
 import type { Wanted } from '../talk/request.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
+import { isWatchedForOthers } from '../watch/asked.ts'
+import { withOutageTalk } from '../watch/outage-talk.ts'
 import { afterModel, ownVerdict, withButtonsUnder } from './after-model.ts'
 import { contextOf, withoutChanges, withoutHeard } from './copy.ts'
 import { listUnread } from './list-heard.ts'
@@ -177,6 +179,20 @@ function withReading(reading: ThreadReading): Hearing {
 
 type HearAlone = (context: Context) => Promise<Hearing | undefined>
 
+/** A channel that is watched for another has no record of its own. So a question that opens a thread there goes by its last outages. */
+async function withTalkToGoOn(call: Call, context: Context): Promise<Context> {
+  const mayMeanOutage = isForWriter(call, context) || isOfIncident(call, context)
+  if (!mayMeanOutage || hasOwnReview(context) || !(await isWatchedForOthers(context))) return context
+  return (await loadTalk(context)).length > 0 ? context : withOutageTalk(undefined, context)
+}
+
+/** Few of the team's lines may be shown in such a channel, so a writer gets the talk that they came from. */
+async function withTalkOfOutage(reading: ThreadReading): Promise<ThreadReading> {
+  const { hasOutage, review, context } = reading
+  if (!hasOutage || !(await isWatchedForOthers(context))) return reading
+  return { ...reading, context: await withOutageTalk(review, context) }
+}
+
 /**
  * Undefined unless the model is there, and the call is for its own words or may depend on the thread's talk.
  * @param hearAlone how the thread is read if the model fails
@@ -184,11 +200,12 @@ type HearAlone = (context: Context) => Promise<Hearing | undefined>
 export async function hearForModel(
   call: Call,
   isPressed: boolean,
-  context: Context,
+  asked: Context,
   hearAlone: HearAlone,
 ): Promise<Hearing | undefined> {
-  const { model, asker } = context
+  const { model, asker } = asked
   if (!model || model.failure()) return undefined
+  const context = await withTalkToGoOn(call, asked)
   const hasTalk = asker.conversation !== undefined && (await loadTalk(context)).length > 0
   const isOwn = isForWriter(call, context)
   if (!isOwn && !(hasTalk && needsReading(call, isPressed, context))) return undefined
@@ -209,7 +226,7 @@ export async function hearForModel(
 
   const { known, parts, hasOutage, record } = reading
   const hearing = isOwn
-    ? inOwnWords(reading, true, hearAlone, reading.context)
+    ? inOwnWords(await withTalkOfOutage(reading), true, hearAlone, reading.context)
     : hasOutage
       ? withReading(reading)
       : withoutOutage('none', record, false, reading.context)

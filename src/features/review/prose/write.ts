@@ -37,6 +37,7 @@ import { CUSTOMERS, callWithoutModel, isForCustomers, MANAGERS, POSTMORTEM } fro
 import { loadPostmortem } from '../views/postmortem.ts'
 import { costSection } from '../views/postmortem-parts.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
+import { withOutageTalk } from '../watch/outage-talk.ts'
 import { assumedText } from '../wording/caveats.ts'
 import { answerFor, asDraft, draftReply, isPrivateFor, type Order, wantsStory } from './draft-reply.ts'
 import { LONGEST_WISH, printWishes, wishKind, withWish, wordsOf } from './wishes.ts'
@@ -137,21 +138,27 @@ async function reviewFor(which: Which, message: string | undefined, context: Con
   })
 }
 
-/** A context that also reads the thread in which the outage was handled. Undefined if it does already, or may not. */
-async function withOwnThread(record: Review, context: Context): Promise<Context | undefined> {
+/** The context that also reads the thread in which the outage was handled, if it may. */
+async function withOwnThread(record: Review, context: Context): Promise<Context> {
   const { asker } = context
-  if (!asker.lookingBackOn || asker.isPrivateThread || !record.incidents[0]) return undefined
+  if (!asker.lookingBackOn || asker.isPrivateThread) return context
   const room = await findRoom(record, context)
-  if (!room || room === (asker.thread ?? asker.place)) return undefined
+  if (!room || room === (asker.thread ?? asker.place)) return context
   const { review } = record.key
   const { recent } = asker.lookingBackOn({ looksBackOn: { review, room }, subject: { ...record.subject, review } })
-  const wider = { ...context, asker: { ...asker, ...(recent && { recent }) } }
+  return { ...context, asker: { ...asker, ...(recent && { recent }) } }
+}
+
+/** Undefined unless people have said more about the outage elsewhere in this channel. */
+async function withMoreTalk(record: Review, context: Context): Promise<Context | undefined> {
+  if (record.incidents.length === 0) return undefined
+  const wider = await withOutageTalk(record, await withOwnThread(record, context))
   return (await loadTalk(wider)).length > (await loadTalk(context)).length ? wider : undefined
 }
 
 /** Undefined if the model fails. */
 async function writeDraft(task: Task, order: Order, writer: Model, context: Context): Promise<Reply | undefined> {
-  const wider = await withOwnThread(order.record, context)
+  const wider = await withMoreTalk(order.record, context)
   const written = await writer.write({ ...task, authors: mentionsIn(printWishes(order.wishes)) }, wider ?? context)
   if (!written?.blocks[0]) return undefined
   const reply = await draftReply(written, order, context)
