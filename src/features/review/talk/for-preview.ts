@@ -11,8 +11,8 @@ import type { ImportPreview } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
 import { areAtOnce, placeFigures, type Said, type TalkLine, type TalkOutage } from './findings.ts'
+import { loadRecord } from './load-record.ts'
 import { readTalk } from './read.ts'
-import { loadRecord } from './record.ts'
 
 export type Preview = Required<Pick<ImportPreview, 'facts' | 'proposals' | 'scope'>>
 

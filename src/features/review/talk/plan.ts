@@ -1,5 +1,6 @@
 // What a reading would change of a record, as drafts of its reviews and rows of the channel's list.
 
+import { hash } from 'node:crypto'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -11,7 +12,7 @@ import { type ToldOutage, toldOutageOf } from '../facts/told-outage.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { planEdits } from '../record/planner.ts'
 import { affectedService, NO_SUBJECT, type Review } from '../record/review.ts'
-import { type Figures, figuresOfIncident, placeFigures, type TalkOutage } from './findings.ts'
+import { type Figures, figuresOfIncident, lastSourceAt, placeFigures, type TalkOutage } from './findings.ts'
 import { type Entry, isAbout, type TalkRecord } from './record.ts'
 
 export interface Scope {
@@ -130,4 +131,17 @@ export const listingOfCorrection = ({ incident, slo, listing }: Correction, { cl
   subject: { ...NO_SUBJECT, slo: slo?.name },
   zone: clock.zone,
   reported: figuresOf(incident, clock),
+})
+
+const MOST_LINKS = 4
+
+export const shortDigest = (value: unknown, length = 10): string =>
+  hash('sha256', JSON.stringify(value), 'base64url').slice(0, length)
+
+export const markOf = (finding: TalkOutage, { thread }: Scope): ReadMark => ({
+  at: lastSourceAt(finding),
+  thread,
+  slo: finding.slo,
+  rough: finding.rough,
+  links: [...new Set(compact(finding.sources.map(({ link }) => link)))].slice(-MOST_LINKS),
 })

@@ -12,8 +12,9 @@ import { listingOf } from '../channel/remember.ts'
 import { findOwner, findRow, nextWeekdayMorning, originOf } from '../channel/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
+import { loadRecord } from './load-record.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
-import { loadRecord, type TalkRecord } from './record.ts'
+import type { TalkRecord } from './record.ts'
 
 /** The starts of these outages, for `loadRecord`. */
 export const startsOf = ({ outages }: Findings): Ms[] =>

@@ -1,0 +1,93 @@
+// Finds the record's outage that a finding is about, and the part of a finding that people haven't dismissed.
+
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import {
+  areAtOnce,
+  type Figures,
+  lastSourceAt,
+  lengthOf,
+  placeFigures,
+  type TalkOutage,
+  type TalkPhase,
+} from './findings.ts'
+import type { RecordOutage, TalkRecord } from './record.ts'
+
+export interface Match {
+  /** The outage whose id the model gave, unless that's too far from the finding. People may have dismissed it. */
+  readonly named: RecordOutage | undefined
+  /** The outage that the finding changes: the named one, or else one at the same time. */
+  readonly known: RecordOutage | undefined
+}
+
+/** An unknown SLO may be any. */
+const mayShareSlo = (one: TalkOutage, other: TalkOutage): boolean => one.slo === other.slo || !one.slo || !other.slo
+
+export const areSameOutage = (one: TalkOutage, other: TalkOutage): boolean =>
+  mayShareSlo(one, other) && one.isPlanned === other.isPlanned && areAtOnce(one.phases, other.phases)
+
+/** Whether a finding is near enough to an outage to correct it: in the range of its start, within half a day, or at its time of day on another. */
+function mayCorrect({ phases }: Figures, known: Figures): boolean {
+  const gaps = phases.flatMap((one) =>
+    known.phases.map(({ from }) => Math.abs((one.from ?? Number.NaN) - (from ?? Number.NaN))),
+  )
+  const isInRange = phases.some(({ from = 0 }) =>
+    known.phases.some((each) => each.earliest && from >= each.earliest && from <= (each.from ?? 0)),
+  )
+  return isInRange || gaps.some((gap) => !(gap > DAY_MS / 2) || gap % DAY_MS === 0)
+}
+
+/** A new finding that only has a day may be of another outage, and mustn't replace one with times. */
+const wouldLoseTimes = (known: RecordOutage, { phases }: Figures): boolean =>
+  known.holder === 'reading' &&
+  known.phases.some(({ from }) => from) &&
+  !phases.some(({ from, seconds }) => from ?? seconds)
+
+/** Whether a phase with a vague share surely lasted far longer than all that people have set, whose share then says nothing of it. */
+function outlasts({ shares, from, to, lastSign = to ?? 0 }: TalkPhase, set: readonly TalkPhase[]): boolean {
+  const setSeconds = set.reduce((sum, each) => sum + lengthOf(each), 0)
+  return shares !== undefined && from !== undefined && (lastSign - from) / 1000 > 2 * setSeconds
+}
+
+function mayChange(finding: TalkOutage, { holder, phases }: RecordOutage): boolean {
+  if (holder === 'people') return !finding.phases.some((each) => outlasts(each, phases))
+  return holder === 'reading'
+}
+
+export function matchOutage(finding: TalkOutage, { outages, about }: TalkRecord): Match {
+  const named = outages.find((each) => each.id === finding.id && (each.id === about || mayCorrect(finding, each)))
+  if (named && mayChange(finding, named)) return { named, known: named }
+  // The record may have changed while the model read, and a model may give a known outage a new id.
+  const known = outages.findLast(
+    (each) => mayChange(finding, each) && areSameOutage(each, finding) && !wouldLoseTimes(each, finding),
+  )
+  return { named, known }
+}
+
+/** The phases that people have dismissed or removed, unless they've put the known outage in their place. */
+function dismissedPhases(finding: TalkOutage, { named, known }: Match, record: TalkRecord): TalkPhase[] {
+  return [...record.outages, ...record.gone]
+    .filter((each) => each.holder === 'gone' && (each === named || mayShareSlo(each, finding)))
+    .filter(({ phases }) => !known || !areAtOnce(phases, known.phases))
+    .flatMap(({ phases }) => phases)
+}
+
+/**
+ * Leaves out the time that people have dismissed. What goes on for far longer than that is another outage from then on.
+ * Undefined if nothing is left that could have happened.
+ */
+export function withoutDismissed(finding: TalkOutage, match: Match, record: TalkRecord): TalkOutage | undefined {
+  if (match.named?.holder === 'gone' && lastSourceAt(finding) <= match.named.since) return undefined
+  const dismissed = dismissedPhases(finding, match, record)
+  const phases = finding.phases.flatMap((phase) => {
+    const ends = dismissed.flatMap((each) => (areAtOnce([each], [phase]) ? (each.to ?? Infinity) : []))
+    if (ends.length === 0) return phase
+    const from: Ms = Math.max(...ends)
+    const to = phase.to === null ? lastSourceAt(finding) : phase.to
+    const isMostlyLater = phase.from && to && to - from > from - phase.from
+    return isMostlyLater ? { ...phase, from } : []
+  })
+  const rest = { ...finding, phases }
+  return phases.length > 0 && unlessRefused(() => placeFigures(rest, record.clock)) ? rest : undefined
+}
