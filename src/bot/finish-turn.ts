@@ -55,7 +55,9 @@ export async function saveTurn(laidOut: Finished, turn: OpenTurn): Promise<Finis
   const kept = withLateJoin(changes, thread, asker)
   const isSaved = !lookups.failure && (await progress.finish(kept, result.outcome))
   if (!isSaved) return { result: await withLayout(withUnsavedWarning(result, thread, kept), turn), kept }
-  await listInChannel(result, kept, { ...loaded.context, asker: progress.keeper }).catch(turn.onStoreProblem)
+  await listInChannel(result, progress.results, kept, { ...loaded.context, asker: progress.keeper }).catch(
+    turn.onStoreProblem,
+  )
   return { result, kept }
 }
 

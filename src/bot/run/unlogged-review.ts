@@ -3,6 +3,7 @@
 import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { Result } from '../../declarations/model.ts'
 import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
 import { MOST_EARLIER, type Subject, type Thread } from '../../declarations/thread.ts'
@@ -86,8 +87,23 @@ export async function keptOutages(changes: Thread, call: Call, context: Context)
 }
 
 /** Lets the channel's other threads find the review that a turn has changed. */
-export async function listInChannel({ outcome, writes = false, request }: TurnResult, kept: Thread, context: Context) {
+export async function listInChannel(
+  { outcome, writes = false, request }: TurnResult,
+  made: readonly Result[],
+  kept: Thread,
+  context: Context,
+) {
   const thread = { ...context.thread, ...kept }
-  const turn = { thread, writes, form: request?.call.form, raw: request?.call.raw, isPublic: outcome.to === 'place' }
+  const forms = made.map(({ call }) => call.form)
+  // A draft for customers makes the whole reply private, though its message has told everybody of the outage.
+  const isToldOpenly = 'draft' in outcome.reply.answer && made.some(({ reply }) => reply.changed && !reply.private)
+  const turn = {
+    thread,
+    writes,
+    forms,
+    form: request?.call.form,
+    raw: request?.call.raw,
+    isPublic: outcome.to === 'place' || isToldOpenly,
+  }
   for (const command of context.commands) await command.afterSave?.(turn, context)
 }

@@ -260,6 +260,8 @@ export interface SavedTurn {
   readonly thread: Thread
   /** The subcommand that ran. */
   readonly form: string | undefined
+  /** All that ran, if a message made several calls. */
+  readonly forms?: readonly string[]
   readonly raw: Raw | undefined
   readonly writes: boolean
   /** The whole channel sees the reply. */

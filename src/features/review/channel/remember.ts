@@ -115,8 +115,10 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   const { form, raw, isPublic } = turn
   const { subject } = turn.thread
   const { asker, thread } = context
+  // The same message may go on with a question, whose call is then the turn's last.
+  const telling = turn.forms?.findLast((each) => TELLING.includes(each)) ?? form
   // "Checkout was down 14:00 to 14:30" gets its budget without a write, but the thread keeps that outage as a fact.
-  const writes = turn.writes || (form === 'would' && toldIn({ subject }).length > toldIn(thread).length)
+  const writes = turn.writes || (telling === 'would' && toldIn({ subject }).length > toldIn(thread).length)
   if (!asker.conversation || asker.isPrivateThread || subject?.review === undefined) return
   if (!writes && isDeepStrictEqual(subject, thread.subject)) return
   const isSame = subject.review === thread.subject?.review
@@ -135,7 +137,7 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   const isDismissed = raw?.counts === 'no' && raw.review === subject.review
   // A sum's row says who gave it, and stays hidden until it has a line. With times of day, a member's would count at once.
   const isLengthOnly = review.incidents[0] && review.incidents.every(({ clocked }) => !clocked)
-  if (!listed && toldBy === 'members' && !isDismissed && !isLengthOnly && !isMoreThanSum(review, form)) return
+  if (!listed && toldBy === 'members' && !isDismissed && !isLengthOnly && !isMoreThanSum(review, telling)) return
   const withdrawal = withdrawalOf(review, listed, form, context)
   const columns = {
     toldBy,

@@ -1,6 +1,7 @@
 // Finds what the asker's own thread has left open: its doubts, its waiting corrections, and outages that no channel's list has.
 
 import { sloCall } from '../../../declarations/call.ts'
+import { hasTrait } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
@@ -19,6 +20,7 @@ import { type ToldOutage, toldOutagesOf } from '../facts/told-outage.ts'
 import { proposals } from '../offers/proposals.ts'
 import { loadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
+import { hasOutage } from '../record/review.ts'
 
 /** Words that Nines couldn't place in these slots may have made the outage longer by any amount. */
 const OF_LENGTH = ['relapse', 'start', 'end', 'length']
@@ -104,6 +106,17 @@ async function findUnclear(context: Context): Promise<PendingImpact[]> {
   })
 }
 
+/** An outage of this very message that got a question back. The thread only notes that once the message has been answered. */
+async function findAskedBack(context: Context): Promise<PendingImpact | undefined> {
+  const { exchange, commands, thread, asker } = context
+  const told = exchange?.results.find(
+    ({ call, reply }) => reply.answer.type === 'refusal' && call.raw.when && hasTrait(commands, call, 'setsTimes'),
+  )
+  if (!told || hasOutage(thread.subject)) return undefined
+  const slo = findName(told.call.raw.name ?? '', await loadSlos(context))
+  return { kind: 'report', what: "the outage that you've just told me of", slo, startsAt: asker.now.epochMilliseconds }
+}
+
 /** A question in a review that names no SLO is about all of its services, even one that has no times yet. */
 async function findOwnDoubts(subject: Subject, context: Context, isOfLedger: boolean): Promise<PendingImpact[]> {
   // A correction that waits would hide the stored facts, and their doubts with them.
@@ -119,7 +132,9 @@ export async function findPendingInThread(context: Context, isOfLedger: boolean)
   const unconfirmed = await findUnconfirmed(context)
   const key = { ...placeKey(asker), review: subject?.review ?? '' }
   const listed = isOfLedger && unconfirmed[0] && (await withStore(context, (store) => store.channelReviews.find(key)))
-  const isOffList = asker.direct || asker.isPrivateThread || (listed && listed.toldBy === 'guests')
+  // A review is only listed once its message has been answered, and that message may ask for a verdict too.
+  const isJustTold = !listed && context.exchange?.results.some(({ reply }) => reply.changed)
+  const isOffList = isJustTold || asker.direct || asker.isPrivateThread || (listed && listed.toldBy === 'guests')
   // "Don't count it" wasn't said of what still waits for a yes.
   const isOpen = ({ kind, incident }: PendingImpact) =>
     kind === 'correction' ||
@@ -128,6 +143,7 @@ export async function findPendingInThread(context: Context, isOfLedger: boolean)
     ...(subject?.review === undefined ? [] : await findOwnDoubts(subject, context, isOfLedger)),
     ...unconfirmed.filter(isOpen),
     ...(await findUnclear(context)),
+    await findAskedBack(context),
     talkDoubt,
   ])
 }
