@@ -1,7 +1,9 @@
 // What holds for any ranges that a model gives: the truth lies in the budget's range, an answer never widens that, and all views agree.
 
+import { Client, InMemoryTransport } from '@modelcontextprotocol/client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { createServers } from '../../../adapters/mcp/app.ts'
 import { type Tool, toolsOf } from '../../../adapters/mcp/tools.ts'
 import { commands } from '../../../src/commands.ts'
 import type { Call } from '../../../src/declarations/call.ts'
@@ -122,4 +124,20 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
   const spent = { start: [0, 0, 9, 9, 9], end: Array(5).fill(150), share: Array(5).fill(60) }
   await fc.assert(property, { numRuns: 25, examples: [[[spent, spent]]] })
   expect(seen.size).toBe(3)
+})
+
+test("an assistant's figures count the talk that its verdict has just had read", async () => {
+  const team = await openTeam()
+  await team.say('05-03 10:00', 'checkout was down 09:00-09:30')
+  team.setClock('05-03 10:01')
+  team.model.reads(finds({ outages: ['09:00-09:30 100%'] }))
+  const [near, far] = InMemoryTransport.createLinkedPair()
+  await createServers(team.main.bot, ['channel'])(() => team.askerIn({})).connect(far)
+  const client = new Client({ name: 'test', version: '1' })
+  await client.connect(near)
+  const { content } = await client.callTool({ name: 'slo_status', arguments: {} })
+  await client.close()
+
+  expect(JSON.stringify(content)).toContain('13 minutes left')
+  expect(JSON.stringify(content)).not.toContain('no downtime')
 })

@@ -177,7 +177,7 @@ export async function openTeam({
   const note = ({ place, thread, at }: Message, change: 'new' | 'edited' | 'deleted') =>
     main.watcher.isWatched('W1', place) && main.watcher.noteTalk({ workspace: 'W1', place, thread, at, change }, now())
   const team = {
-    ...{ model, posts, facts, state, logged, events, config, openReplica, main },
+    ...{ model, posts, facts, state, logged, events, config, openReplica, main, askerIn },
     setClock: (time: string): void => void Object.assign(state, { now: at(time) }),
     send: (say: string, where: Where = {}) => answer({ say }, where),
     ask: async (say: string, where: Where = {}) => plainReply(await answer({ say }, where)),
