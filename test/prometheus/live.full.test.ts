@@ -136,8 +136,8 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
   test.each([
     ['shop', /^Yes.*from Prometheus/],
-    ['stopped', /^No, unless it's the fix: .* no data since today 11:00/],
-    ['deserted', /^No, unless it's the fix: .* no requests since today 11:00/],
+    ['stopped', /^That depends: is checkout up\? .* no data since today 11:00/],
+    ['deserted', /^That depends: is checkout up\? .* no requests since today 11:00/],
     ['burning', /^No, unless it's the fix: .* burning/],
     ['idle', /^I can't tell.*no requests/],
   ])('"can we deploy?" on %s', async (job, expected) => {

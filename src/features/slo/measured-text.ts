@@ -66,6 +66,8 @@ export const periodText = ({ measured, period, clock }: SloStatus): string =>
 export interface Trouble {
   readonly verb: 'is' | 'has had'
   readonly what: string
+  /** Prometheus only shows silence, which may be a broken scrape as well as a dead service. */
+  readonly isSilence?: true
 }
 
 export function measuredTrouble(status: MeasuredStatus): Trouble | undefined {
@@ -73,13 +75,13 @@ export function measuredTrouble(status: MeasuredStatus): Trouble | undefined {
   const now = clock.now.epochMilliseconds
   if (period.to < now) return undefined
   const stopped = findDataGaps(measured.steps, elapsedSpan(status)).find(({ to }) => to === now)
-  if (stopped) return { verb: 'has had', what: `no data since ${timeText(stopped.from, clock)}` }
+  if (stopped) return { verb: 'has had', what: `no data since ${timeText(stopped.from, clock)}`, isSilence: true }
   const latest = measured.steps.filter(({ to }) => to > now - STEP_MS)
   // A dead service gets no requests and so counts no errors, which would look healthy.
   const silent = measured.steps.findLastIndex(({ total }) => total > 0)
   const before = measured.steps.slice(0, silent + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, at) => total > 0 || at === 0))
-    return { verb: 'has had', what: `no requests since ${timeText(before.at(-1)?.to ?? now, clock)}` }
+    return { verb: 'has had', what: `no requests since ${timeText(before.at(-1)?.to ?? now, clock)}`, isSilence: true }
   return isFastBurn(sumOf(measured.counted.filter((step) => latest.includes(step))), allowedErrorRate(status))
     ? { verb: 'is', what: 'burning its budget fast right now' }
     : undefined

@@ -249,6 +249,8 @@ export function wordVerdict(
   if (state === 'fits') return fitsWords(verdict, all, policy, style, context)
   if (state === 'running')
     return short(`${no}, unless it's the fix: ${nameOf(assessment.logged)} ${trouble?.verb} ${trouble?.what}.`)
+  if (state === 'silent')
+    return short(`That depends: is ${nameOf(assessment.logged)} up? It ${trouble?.verb} ${trouble?.what}.`)
   if (state !== 'spent') return short(`That depends on ${reasonText(assessment)}.`)
 
   const shortfall = minimumText(verdict, all.length > 1, policy, context)

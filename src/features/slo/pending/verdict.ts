@@ -211,13 +211,25 @@ export function currentTrouble(status: BudgetStatus): Trouble | undefined {
  * - `failing`: chat has told of trouble in the last two hours, and of no end
  * - `spent`: even the least doesn't fit
  * - `running`: the ledger, the thread or Prometheus shows trouble right now
+ * - `silent`: Prometheus has had no data or no requests lately
  * - `unread`: a watch couldn't read some talk
  * - `disputed`: chat says that it's failing, and Prometheus that it isn't
  * - `no-end`: an outage has no end, and no bound yet
  * - `size`: an outage's most doesn't fit
  * - `doubt`: something else is open, such as a correction
  */
-export const STATES = ['failing', 'spent', 'running', 'unread', 'disputed', 'no-end', 'size', 'doubt', 'fits'] as const
+export const STATES = [
+  'failing',
+  'spent',
+  'running',
+  'silent',
+  'unread',
+  'disputed',
+  'no-end',
+  'size',
+  'doubt',
+  'fits',
+] as const
 
 export interface Verdict {
   readonly state: (typeof STATES)[number]
@@ -273,7 +285,7 @@ export function decideVerdict(assessment: Assessment, minimum = assessment.logge
   const failing = counted.filter(isListed).find(({ incident }) => incident?.size?.ending === 'running')
   if (failing) return { ...known, state: 'failing', impact: failing }
   if (!hasEnough(certain, minimum)) return { ...known, state: 'spent' }
-  if (trouble) return { ...known, state: 'running' }
+  if (trouble) return { ...known, state: trouble.isSilence ? 'silent' : 'running' }
   return { ...known, ...findHold(assessment, minimum) }
 }
 
