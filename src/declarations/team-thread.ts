@@ -59,3 +59,9 @@ export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): 
   const [until, digest] = marker.split(' ')
   return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
 }
+
+/** For a model's words that rest on another thread. Nothing here would notice if one of its messages were deleted. */
+export const asNotKept = (reply: Reply): Reply => ({
+  ...reply,
+  remembered: "(A text from another thread's messages, which isn't kept.)",
+})

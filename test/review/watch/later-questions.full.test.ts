@@ -83,11 +83,9 @@ test('Log below such an answer counts the outage once', async () => {
   expect(await team.ask('/slo review 1')).toContain('Undersized pool')
 })
 
-test('an outage that is only in the question still holds the verdict', async () => {
+test("an answer from another thread's messages isn't kept, since they may be deleted", async () => {
   const team = await withOutage({ place: 'incidents', thread: 't1' })
-  team.model.reads('{}')
-  team.model.says(calls('slo tell name=checkout when=09:00-09:40; slo deploy'), wrote('Better not.'))
-  const question = 'checkout was down 09:00-09:40 today, so can we still deploy?'
+  await requestFor('slo ask', 'incidents', team)
 
-  expect(await team.ask(question, { place: 'incidents', thread: 't2' })).toMatch(/^(Hold releases|No\b|That depends)/m)
+  expect(await team.kept()).not.toContain('Here it is.')
 })

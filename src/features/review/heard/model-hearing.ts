@@ -7,7 +7,7 @@ import type { Model } from '../../../declarations/model.ts'
 import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply, text } from '../../../declarations/reply.ts'
-import { hasNewTalk, lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import { asNotKept, hasNewTalk, lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
@@ -177,6 +177,9 @@ function withReading(reading: ThreadReading): Hearing {
   }
 }
 
+const withoutWriter = (reading: ThreadReading): Hearing =>
+  reading.hasOutage ? withReading(reading) : withoutOutage('none', reading.record, false, reading.context)
+
 type HearAlone = (context: Context) => Promise<Hearing | undefined>
 
 /** A channel that is watched for another has no record of its own. So a question that opens a thread there goes by its last outages. */
@@ -224,15 +227,15 @@ export async function hearForModel(
     )
   if (!reading) return inOwnWords(undefined, false, hearAlone, context)
 
-  const { known, parts, hasOutage, record } = reading
-  const hearing = isOwn
-    ? inOwnWords(await withTalkOfOutage(reading), true, hearAlone, reading.context)
-    : hasOutage
-      ? withReading(reading)
-      : withoutOutage('none', record, false, reading.context)
+  const widened = isOwn ? await withTalkOfOutage(reading) : reading
+  const hasOtherTalk = context !== asked || widened.context !== reading.context
+  const hearing = isOwn ? inOwnWords(widened, true, hearAlone, reading.context) : withoutWriter(reading)
   return {
     ...hearing,
-    known,
-    answer: async (...given) => withParts(await hearing.answer(...given), ...parts),
+    known: reading.known,
+    async answer(...given) {
+      const reply = withParts(await hearing.answer(...given), ...reading.parts)
+      return hasOtherTalk && reply.remembered ? asNotKept(reply) : reply
+    },
   }
 }

@@ -7,7 +7,7 @@ import { optional, type ValueKind } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { loadTalk, opensConversation } from '../../../declarations/team-thread.ts'
+import { asNotKept, loadTalk, opensConversation } from '../../../declarations/team-thread.ts'
 import type { LastDraft } from '../../../declarations/thread.ts'
 import { mentionsIn } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
@@ -162,8 +162,7 @@ async function writeDraft(task: Task, order: Order, writer: Model, context: Cont
   const written = await writer.write({ ...task, authors: mentionsIn(printWishes(order.wishes)) }, wider ?? context)
   if (!written?.blocks[0]) return undefined
   const reply = await draftReply(written, order, context)
-  // Nothing here would notice if a message of that thread were deleted.
-  return wider ? { ...reply, remembered: "(A draft from another thread's messages, which isn't kept.)" } : reply
+  return wider ? asNotKept(reply) : reply
 }
 
 const orLastIncident = (asked: Which, { asker, thread }: Context): Which => ({
