@@ -348,3 +348,23 @@ test('a report gives no time to repair if most lengths are vague', async () => {
 
   expect(await documentOf(team, '/slo report')).toMatch(/^(?!.*to repair).*3 incidents/is)
 })
+
+test('a report ranks a vague night above a short stated outage', async () => {
+  const team = await openTeam()
+  await tell(team, ['01:00-01:10 100%', '02:00..09:00-09:05 100%'], 'down 01:00-01:10, and again at night until 09:05')
+
+  expect(await documentOf(team, '/slo report')).toMatch(/5 to 425 minutes.*\| 10 minutes/s)
+})
+
+test("a report lists the other open actions beside an overdue one, which names its outage's day", async () => {
+  const team = await openTeam()
+  await team.say('05-03 10:00', `${STUCK}. I'll add an alert by Friday, and write a runbook`, HOME)
+  const lines = [
+    { kind: 'action', text: 'Add an alert', due: '2027-05-07' },
+    { kind: 'action', text: 'Write a runbook' },
+  ]
+  team.model.reads(finds({ outages: [OVERNIGHT], lines }), '{}')
+  await team.tickAt('05-03 10:16', '05-12 10:00')
+
+  expect(await documentOf(team, '/slo report')).toMatch(/add an alert[^\n]*checkout, 3 May.*write a runbook/is)
+})

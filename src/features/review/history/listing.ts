@@ -5,6 +5,7 @@ import { type Args, optional } from '../../../declarations/option.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { periodBefore } from '../../../values/period-before.ts'
@@ -117,12 +118,20 @@ export async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonl
 
 export const unloggedOf = (entry: Entry): PastOutage | undefined => ('owner' in entry ? entry.unlogged : entry)
 
-/** The incidents by the share of their SLO's budget that they spent, the worst first. */
+function weightedLength(incident: Incident, now: Ms): Ms {
+  const length = incidentLength(incident, now)
+  const isFull = incident.share === '1/1' && !incident.phases
+  return isFull || length === 0 ? length : length * toNumber(meanShare(incident, now))
+}
+
+/** The incidents by the share of their SLO's budget that they spent, the worst first. A range counts by its middle. */
 export function worstIncidents(incidents: readonly PastIncident[], now: Ms): PastIncident[] {
   const cost = (each: PastIncident): Ms => {
-    const { failed, owner } = each
+    const { failed, owner, size } = each
     if (failed && owner.traffic) return (1000 * Number(failed)) / toNumber(eventsPerSecond(owner.traffic))
-    return incidentLength(each, now) * (each.share === '1/1' && !each.phases ? 1 : toNumber(meanShare(each, now)))
+    return size?.isVague
+      ? (weightedLength(size.least, now) + weightedLength(size.most, now)) / 2
+      : weightedLength(each, now)
   }
   // A target of 100% has no budget to divide by.
   const budget = ({ target, window }: SloRow): number => Math.max(1e-9, 100 - Number(target)) * windowDays(window)

@@ -6,7 +6,7 @@ import { capitalized, listText, shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { chartText } from '../../../replies/chart-text.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
 import { soFarText } from '../../../values/period-before.ts'
@@ -190,7 +190,12 @@ function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[]
     isRated && began.length > 0 && table('Incidents by severity', head, rows),
     more(severities.length, MOST.severities, ''),
     remarks.length > 0 && text(remarks.join(' ')),
-    worst.length > 1 && text(worst.length > shown ? 'These cost the most:' : 'The costliest come first:'),
+    worst.length > 1 &&
+      text(
+        worst.length > shown
+          ? 'These took the most of their budgets:'
+          : 'Those that took the most of their budgets come first:',
+      ),
     worst.length > 0 && (began.every(isLogged) ? outageList : outageTable)(worst.slice(0, shown), report, named),
     uncounted[0] && text("I can't count these:"),
     uncounted[0] && list(uncounted.slice(-MOST.unreviewed).map((each) => spans(named(pastOutageLine(each, clock))))),
@@ -274,15 +279,24 @@ function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   ]
 }
 
-function actionBlocks({ open, overdue, clock }: ReliabilityReport, named: Named): Maybe<Block>[] {
+/** An unconfirmed outage has no number, so it goes by its SLO and its day. */
+function outageOfAction({ incident, review }: ReviewLine, { figures, before, clock }: ReliabilityReport): string {
+  if (incident) return `#${incident}`
+  const outage = [...figures.began, ...before.began].find(({ unlogged }) => unlogged?.review === review)
+  return outage ? `${outage.owner.name}, ${dateText(outage.startsAt, clock.zone)}` : 'Unconfirmed'
+}
+
+function actionBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
+  const { open, overdue, clock } = report
+  const others = open.length <= MOST.inTable ? open.filter((action) => !overdue.includes(action)) : []
   const undated = open.filter(({ due }) => !due).length
   const rows = overdue
     .slice(0, MOST.actions)
-    .map(({ text: action, owner, due, incident, ticket }) => [
-      named(ticket ? `${action} (${ticket})` : action),
-      named(owner ?? 'Nobody'),
-      dueText(due ?? '', clock),
-      incident ? `#${incident}` : 'Unconfirmed',
+    .map((action) => [
+      named(action.ticket ? `${action.text} (${action.ticket})` : action.text),
+      named(action.owner ?? 'Nobody'),
+      dueText(action.due ?? '', clock),
+      outageOfAction(action, report),
     ])
   const today =
     overdue.length > 0
@@ -293,12 +307,10 @@ function actionBlocks({ open, overdue, clock }: ReliabilityReport, named: Named)
       open.length > 0 ? today : 'No actions are open.',
       undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
     ),
-    rows.length === 0 &&
-      open.length > 0 &&
-      open.length <= MOST.inTable &&
-      list(open.map((action) => spans(named(capitalized(actionText(action, clock)))))),
     rows.length > 0 && table('Overdue actions', ['Action', 'Owner', 'Was due', 'Incident'], rows),
     more(overdue.length, MOST.actions, 'Export them with /slo actions overdue csv.'),
+    rows.length > 0 && others.length > 0 && text('Also open:'),
+    others.length > 0 && list(others.map((action) => spans(named(capitalized(actionText(action, clock)))))),
   ]
 }
 
@@ -346,7 +358,7 @@ export function reportPage(
       ? section('Time to detect and repair', timeBlocks(report))
       : []),
     ...(hasIncidents ? section('Causes that came back', causeBlocks(report, named)) : []),
-    ...section(report.overdue.length > 0 ? 'Overdue actions' : 'Actions', actionBlocks(report, named)),
+    ...section('Actions', actionBlocks(report, named)),
     ...(report.unreviewed.length > 0 || figures.began.some(isLogged)
       ? section('Incidents without a review', unreviewedBlocks(report, named))
       : []),

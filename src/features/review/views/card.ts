@@ -115,7 +115,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
 }
 
 function budgetLines(costs: Costs, precision: Precision): string {
-  if (costs.length === 0) return 'Tell me your SLO to see what it took of the budget.'
+  if (costs.length === 0) return "I'll know what it took of the budget once I know its SLO."
   const lines = costs.map((cost) => {
     if ('problem' in cost) return 'The budget is unknown right now.'
     if (cost.incidents.some(({ size }) => size?.isVague && size.ending !== 'over'))

@@ -15,7 +15,8 @@ import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
-import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
+import { noTimesYet } from '../facts/doubts.ts'
+import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
 import { affectedService, hasSeveralServices, joinedCauses, type Review } from '../record/review.ts'
 import { threadOfFacts } from '../record/thread.ts'
@@ -82,7 +83,7 @@ export async function loadPostmortem(
     slo,
     clock,
   } = named
-  if (!first) throw noOutage()
+  if (!first) throw noTimesYet(stored)
   const [costs, similar] = await Promise.all([
     costsOfReview(named, context),
     searchHistory(
