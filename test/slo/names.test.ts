@@ -66,6 +66,11 @@ describe('a name without an SLO', () => {
     ['billing', 'billing returned 500s for 10 minutes'],
     ['billing', 'billing was throwing errors for 10 minutes'],
     ['billing', 'billing timed out for 10 minutes'],
+    ['billing', 'the billing service returned 500s for 20 minutes'],
+    ['billing', 'our billing api was down for 20 minutes'],
+    ['billing', 'we had a 20 minute billing outage'],
+    ['user', 'user service was down 10 minutes'],
+    ['queue', 'queue was down for 20 minutes'],
     ['shop-uk', '/slo set shop-us 99.9 || /slo deploy shop-uk'],
   ])('"%s" gets a question in: %s', async (name, said) => {
     expect((await replyTo(said)).text).toContain(`There's no SLO called “${name}” here. Which`)
@@ -96,8 +101,21 @@ test.each([
   'can we ship risky changes?',
   'queries timed out for 10 minutes',
   'redis threw errors for 10 minutes',
+  'the queue was down for 10 minutes',
+  'the entire service was down for 10 minutes',
+  'we had a 20 minute global outage',
+  'we had a 20 minute database outage',
 ])('"%s" names no other service', async (said) => {
   const { text } = await replyTo(said)
   expect(text).toContain('checkout')
   expect(text).not.toContain('no SLO called')
+})
+
+test.each([
+  'yesterday billing threw errors for 20 minutes',
+  'billing crashed at 10:00 and came back at 10:20',
+  'billing outage from 10:00 to 10:20',
+  'billing has been unreachable since 10:30',
+])('"%s" is not put on the only SLO', async (said) => {
+  expect((await replyTo(said)).text).toContain('no SLO called “billing”')
 })

@@ -3,13 +3,13 @@
 import type { Message } from '../../declarations/message.ts'
 import { sloNamesIn } from '../named-slos.ts'
 import { wordSet } from '../scan/chat-words.ts'
-import { isStop, words } from '../scan/words.ts'
+import { words } from '../scan/words.ts'
 import { nameKey } from '../slo-names.ts'
 import { replaceRange } from '../spots.ts'
 import { cuesOf, START } from '../timeline/cues.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../timeline/words.ts'
 import { phrasesIn } from './clauses.ts'
-import { isSaidToFail, neighboursOf } from './name-place.ts'
+import { failingServiceIn } from './failing-service.ts'
 import { vagueShares } from './report.ts'
 import { EVERYBODY } from './share.ts'
 import { isCommonWord, strangerIn } from './vocabulary.ts'
@@ -76,16 +76,12 @@ const namesPart = (word: string, text: string): boolean =>
 
 const TRAFFIC = wordSet('calls queries connections reads writes pages endpoints')
 
-/** "Billing" in "billing returned 500s". Parts and requests fail in any service's outage, so they name none. */
-function failingServiceIn(text: string): string | undefined {
-  const [word] = /^\p{L}[\p{L}\d_-]*(?= )/u.exec(text) ?? []
-  if (!word || !isSaidToFail(neighboursOf(text, { from: 0, to: word.length }))) return undefined
-  const isPart = has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
-  return isPart || isCommonWord(word) || isStop(word.toLowerCase()) ? undefined : word
-}
+const isPart = (word: string): boolean => has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
 
 /** The name of a service that has no SLO. Where there's only one SLO, a part is a part of that. */
 export function otherServiceIn(text: string, slos: readonly unknown[]): string | undefined {
-  const word = strangerIn(text) ?? (slos.length > 0 ? failingServiceIn(text) : undefined)
+  const failing = slos.length > 0 && failingServiceIn(text, isPart)
+  if (failing) return failing
+  const word = strangerIn(text)
   return word && slos.length === 1 && namesPart(word, text) ? undefined : word
 }

@@ -44,7 +44,7 @@ export function isSaidToBeDown(around: Neighbours): boolean {
   return OUTAGES.has(state) && next !== 'to' && next !== 'by'
 }
 
-const FAILS = wordSet('degraded erroring errored failing broken')
+const FAILS = wordSet('degraded erroring errored failing broken crashed')
 const SERVES = wordSet('returned returning returns threw throwing throws served serving gave giving')
 
 /** "Status timed out" and "status returned 500s", but not "Ada returned at 10". */
@@ -95,10 +95,12 @@ export function standsAsUnknownName(around: Neighbours): boolean {
   return endsPhrase && (isAskedAbout(around) || before[0] === 'for' || before[0] === 'on')
 }
 
+export const looksLikeAdjective = (word: string): boolean =>
+  ['ly', 'al', 'all', 'ed', 'ive', 'um', 'td'].some((ending) => word.toLowerCase().endsWith(ending))
+
 /** "Billing uptime?" and "can billing afford it?", but not "yearly uptime?". */
 export function hasFigureAsked(word: string, around: Neighbours): boolean {
   const { before, after } = around
   if (after[0] === 'afford') return isAskedAbout(around)
-  const isAdjective = ['ly', 'al', 'all', 'ed', 'ive', 'um', 'td'].some((ending) => word.toLowerCase().endsWith(ending))
-  return after[0] === 'uptime' && before.length === 0 && !isAdjective
+  return after[0] === 'uptime' && before.length === 0 && !looksLikeAdjective(word)
 }
