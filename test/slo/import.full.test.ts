@@ -270,6 +270,7 @@ test.each([
   ['2026-11-14 14:02,-5,,', 'duration'],
   ['2026-11-14 14:02,5,130%,', 'share'],
   ['2026-11-14 14:02,5,,maybe', 'a yes or a no'],
+  ['2026-11-14 14:02,5,12,5%,no', 'more cells'],
   ['2026-10-25 02:30,5,,', 'happened twice'],
 ])('%j is left out with its line, and two of them refuse the file', async (row, why) => {
   const { upload, press, ledger } = await channel()
@@ -281,8 +282,16 @@ test.each([
   expect(await ledger()).toEqual([PLAIN])
 })
 
-test("a row with more cells than the header refuses the file, since others' may have slipped too", async () => {
-  const file = 'Start,Minutes,Share,Planned\n2026-11-13 14:02,47,,\n2026-11-14 14:02,5,12,5%,no'
+test.each([
+  [
+    'another row has slipped too',
+    'Start,Minutes,Note\n2026-11-13 14:02,47,\n2026-11-14 14:02,5,5,dns\n2026-11-15 14:02,7,5,',
+  ],
+  [
+    'it may end an outage in a log',
+    'Monitor,State,Time\ncheckout,down,2026-11-13 14:02\ncheckout,up,2026-11-13 14:49,ok\ncheckout,up,2026-11-14 14:49',
+  ],
+])('a row with more cells than the header refuses the file if %s', async (_, file) => {
   expect(await (await channel()).upload(file)).toMatch(/^Line 3.*more cells/)
 })
 

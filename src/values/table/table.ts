@@ -19,6 +19,8 @@ export interface Row {
 export interface Table {
   readonly columns: readonly Column[]
   readonly rows: readonly Row[]
+  /** The rows with more cells than the header. They aren't among `rows`, since any of their cells may have slipped. */
+  readonly wideRows?: readonly Row[]
   /** What stands above the header. It may name a time zone or a year. */
   readonly title: string
   /** Whether "2.820" can only be a decimal. With semicolons or tabs between the cells, the point may mark thousands. */
@@ -77,6 +79,17 @@ function anyHeader(text: string): Header | undefined {
   return headers.sort((a, b) => a.line - b.line || b.columns.length - a.columns.length)[0]
 }
 
+/** If more than a tenth of the rows can't be read, the columns have probably been misunderstood. One is always allowed. */
+export const mostFaulty = (rows: number): number => Math.max(1, rows / 10)
+
+export const TOO_WIDE = 'has more cells than the header. If a cell contains the separator, put it in quotes.'
+
+/** Throws a Refusal if there are any, for a reader that can't leave a row out. */
+export function refuseWideRows({ wideRows = [] }: Pick<Table, 'wideRows'>): void {
+  const wide = wideRows.find(({ cells }) => cells.at(-1)) ?? wideRows[0]
+  if (wide) throw badFile(`${wide.where} ${TOO_WIDE}`)
+}
+
 /** Finds and parses the table, or throws a Refusal. With `takesAny`, its header needs no known name. */
 export function readTable(text: string, takesAny = false): Table {
   const header = findHeader(text) ?? (takesAny ? anyHeader(text) : undefined)
@@ -96,20 +109,25 @@ export function readTable(text: string, takesAny = false): Table {
   // Pages that were pasted together repeat the header, and Markdown underlines it.
   const rows = rest.filter(({ cells }) => cells.some((cell, at) => cell !== names[at] && !/^[-:=+`]*$/.test(cell)))
   if (rows.length > MOST_ROWS) throw tooManyRows()
-  const wide = rows.find(({ cells }) => cells.slice(names.length).some(Boolean))
-  if (wide)
-    throw badFile(`${wide.where} has more cells than the header. If a cell contains the separator, put it in quotes.`)
+  // Once a cell has slipped, a spare one that is empty may have slipped too.
+  const hasSlipped = rows.some(({ cells }) => cells.slice(names.length).some(Boolean))
+  const isWide = ({ cells }: Row): boolean => hasSlipped && cells.length > names.length
+  const wideRows = rows.filter(isWide)
+  if (wideRows.length === rows.length || wideRows.length > mostFaulty(rows.length)) refuseWideRows({ wideRows })
   // If spaces separate the cells, a short row doesn't show which of its cells is empty.
   const narrow = separator === SPACES && rows.find(({ cells }) => cells.length < names.length)
   if (narrow) throw badFile(`${narrow.where} has an empty cell, and I can't tell which. Send me the table as a file.`)
   let heading: string | undefined
   return {
     columns: names.map(recogniseColumn),
-    rows: rows.map((row) => {
-      const [only, other] = row.cells.filter(Boolean)
-      if (other === undefined) heading = only
-      return other === undefined ? row : { ...row, heading }
-    }),
+    wideRows,
+    rows: rows
+      .filter((row) => !isWide(row))
+      .map((row) => {
+        const [only, other] = row.cells.filter(Boolean)
+        if (other === undefined) heading = only
+        return other === undefined ? row : { ...row, heading }
+      }),
     title,
     hasDecimalPoints: separator === ',',
   }

@@ -6,7 +6,7 @@ import { matchesOf } from '../../../values/scan/patterns.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp } from '../../../values/table/cells.ts'
 import { type Column, hasTimes as hasStartAndEnd, recogniseColumn, withRole } from '../../../values/table/columns.ts'
 import { ImportQuestion } from '../../../values/table/problems.ts'
-import { readTable, type Table } from '../../../values/table/table.ts'
+import { readTable, refuseWideRows, type Table } from '../../../values/table/table.ts'
 import {
   HEADING,
   hasTimes,
@@ -31,6 +31,12 @@ export function isHeader(line: string): boolean {
   return columns.filter(milestoneOf).length >= 2 || (hasCells && hasStartAndEnd(columns))
 }
 
+function wholeTable(text: string): Table {
+  const table = readTable(text, true)
+  refuseWideRows(table)
+  return table
+}
+
 /** The table from its header on. If spaces separate its cells, only its milestones are kept, with tabs between them. */
 function tableIn(text: string): Table | undefined {
   const lines = text.split('\n')
@@ -38,10 +44,10 @@ function tableIn(text: string): Table | undefined {
   const [header = '', ...below] = lines.slice(at)
   const rows = below.filter((row) => /\d/.test(row))
   if (at < 0 || rows.length === 0 || rows.some((row) => matchesOf(row, LABELLED).length > 1)) return undefined
-  if (SEPARATOR.test(header)) return readTable([header, ...rows].join('\n'), true)
+  if (SEPARATOR.test(header)) return wholeTable([header, ...rows].join('\n'))
   const names = header.split(' ').filter((name) => milestoneOf(recogniseColumn(name, 0)))
   const cells = rows.map((row) => matchesOf(row, STAMPS).map(([stamp]) => stamp))
-  return readTable([names, ...cells].map((each) => each.join('\t')).join('\n'), true)
+  return wholeTable([names, ...cells].map((each) => each.join('\t')).join('\n'))
 }
 
 /** A column that no milestone names, such as "From", is the start or the end if an import takes it for that. */

@@ -8,7 +8,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { INSTANT } from '../../../values/table/cells.ts'
 import { type Column, hasTimes } from '../../../values/table/columns.ts'
 import { type Answers, badFile, FORMATS, faultAt, mapRows, UnknownLayout } from '../../../values/table/problems.ts'
-import { type Row, type Table, trimCell } from '../../../values/table/table.ts'
+import { mostFaulty, type Row, refuseWideRows, type Table, TOO_WIDE, trimCell } from '../../../values/table/table.ts'
 import { isAboutZone } from '../../../values/timeline/stamps.ts'
 import { COLUMNS } from '../csv.ts'
 import { withOwnCounts } from './details.ts'
@@ -61,7 +61,9 @@ export async function readIncidents(
   const sheet = { ...whole, rows, title: trimCell([...onZones, table.title].join('\n')) }
   const isNinesCsv = hasNinesFormat(sheet)
   refuseListOfSlos(sheet)
-  if (!isLog(sheet)) checkColumns(sheet, isNinesCsv)
+  // In a log, a missing row may be the end of an outage.
+  if (isLog(sheet)) refuseWideRows(sheet)
+  else checkColumns(sheet, isNinesCsv)
   const parts = await readRows(sheet, leave, await createRowReader(sheet, slos, clock, isNinesCsv, leave, whole))
   const incidents = isNinesCsv ? parts.map(({ incident }) => incident) : joinIncidentRows(parts, sheet)
   return {
@@ -77,17 +79,16 @@ export async function readIncidents(
   }
 }
 
-/** If more rows can't be read, the columns have probably been misunderstood. One is always allowed. */
-const MOST_FAULTY_SHARE = 0.1
-
 /** Leaves out the odd row that can't be read, and says why. Throws the first one's Refusal if there are many, or if nothing else is left. */
 async function readRows(
   sheet: Sheet,
   leave: LeaveOut,
   read: (row: Row) => readonly IncidentPart[],
 ): Promise<IncidentPart[]> {
-  const most = Math.max(1, sheet.rows.length * MOST_FAULTY_SHARE)
-  const faults: { where: string; message: string }[] = []
+  const { wideRows = [] } = sheet
+  const most = mostFaulty(sheet.rows.length + wideRows.length)
+  const faults = wideRows.map(({ where }) => ({ where, message: `It ${TOO_WIDE}` }))
+  for (const row of wideRows) leave(row, 'unreadable')
   const parts = await mapRows(sheet.rows, (row) => {
     try {
       return faults.length > most ? [] : read(row)
