@@ -12,6 +12,7 @@ import { type Option, optional, type ValueKind } from '../declarations/option.ts
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { code, type Reply, text } from '../declarations/reply.ts'
 import { goAhead, subcommand } from '../declarations/subcommand.ts'
+import { zoneLabel } from '../format/zone.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { unlessSlow } from '../store/attempt.ts'
 import type { Ms, WeeklyRow } from '../store/schema.ts'
@@ -76,7 +77,7 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
       const next: Occurrence[] = []
       while (next.length < 3) next.push(nextOccurrence(weeklyRecurrence(change), next.at(-1)?.at ?? context.asker.now))
       return goAhead(
-        `That posts ${post.subject} here every week at ${change.time} in ${change.zone}.${nextDatesText(next)}`,
+        `That posts ${post.subject} here every week at ${change.time} ${zoneLabel(change.zone)}.${nextDatesText(next)}`,
       )
     },
     async overwrites({ when }, { asker, store }): Promise<Overwrite | undefined> {

@@ -11,13 +11,13 @@ const THREAD = { conversation: { id: 'T1' } }
 describe('a change of the schedule', () => {
   test.each([
     ['/quiz', DAILY, ''],
-    [DAILY, '/quiz time 10:00', 'Before: 09:00 in Europe/Berlin.'],
+    [DAILY, '/quiz time 10:00', 'Before: 09:00 Berlin time.'],
     ['/quiz daily 09:00 UTC fri,mon', '/quiz time 10:00', 'Before: 09:00'],
     [DAILY, '/quiz daily 09:00 Europe/Berlin security', 'Before: weekdays, all topics.'],
     [DAILY, '/quiz level harder', 'Before: mixed questions.'],
     [DAILY, '/quiz pause from 23 Dec to 2 Jan', 'Before: no pause.'],
     [`${DAILY}; /quiz pause until 1 Dec`, '/quiz resume', 'Before: paused through 30 November 2026.'],
-    [DAILY, '/quiz off', 'Before: 09:00 in Europe/Berlin, weekdays'],
+    [DAILY, '/quiz off', 'Before: 09:00 Berlin time, weekdays'],
     [DAILY, '/quiz skip', ''],
   ])('after %s, by %s, tells the channel and has Undo', async (earlier, line, said) => {
     const world = await openQuizWorld()

@@ -21,7 +21,7 @@ describe('a schedule', () => {
     const { reply, text, to } = await daily(world)
 
     expect(to).toBe('place')
-    expect(text).toContain('One question at 09:00 in Europe/Berlin, weekdays, from all topics.')
+    expect(text).toContain('One question at 09:00 Berlin time, weekdays, from all topics.')
     expect(reply.answer).toMatchObject({
       act: 'set',
       schedule: { time: '09:00', zone: 'Europe/Berlin', days: 'weekdays', topics: [], paused: false },

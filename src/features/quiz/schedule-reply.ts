@@ -15,6 +15,7 @@ import {
   text,
 } from '../../declarations/reply.ts'
 import { capitalized } from '../../format/text.ts'
+import { zoneLabel } from '../../format/zone.ts'
 import type { Occurrence } from '../../schedule/recurrence.ts'
 import { DAYS } from '../../values/day.ts'
 import { writeDays } from '../../values/schedule.ts'
@@ -68,7 +69,7 @@ const pauseDays = ({ pause, zone }: ScheduleInput): (Temporal.PlainDate | undefi
 /** "One question at 09:00 in Europe/Berlin, weekdays, from all topics.", with a pause that's on or ahead. */
 export function summary(schedule: ScheduleInput, { library }: Context): string {
   const { time, zone, topics: about, level, pause } = schedule
-  const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} in ${zone}, ${daysText(schedule)}, from ${topicsText(about, library)}.`
+  const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} ${zoneLabel(zone)}, ${daysText(schedule)}, from ${topicsText(about, library)}.`
   if (!pause) return usual
   const [from, until] = pauseDays(schedule)
   const end = until ? through(until) : 'until you resume it'
@@ -83,7 +84,7 @@ export function replacedText(old: ScheduleInput, saved: ScheduleInput | undefine
     const [from, until] = pauseDays(schedule)
     const paused = compact([pause ? 'paused' : 'no pause', from && `from ${long(from)}`, until && through(until)])
     return [
-      `${time} in ${zone}`,
+      `${time} ${zoneLabel(zone)}`,
       daysText(schedule),
       topicsText(topics, library),
       `${level} questions`,
@@ -106,7 +107,7 @@ export const occurrenceSpans = ({ date: day, at }: Occurrence, zone: string): Sp
     month: 'short',
     year: 'numeric',
   })
-  return [...spans(`${name}, ${time} in ${zone} (`), { kind: 'time', at: at.epochMilliseconds }, ...spans(')')]
+  return [...spans(`${name}, ${time} ${zoneLabel(zone)} (`), { kind: 'time', at: at.epochMilliseconds }, ...spans(')')]
 }
 
 export function scheduleReply(

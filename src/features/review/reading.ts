@@ -49,7 +49,6 @@ export {
   unloggedIncidents,
 } from './record/review.ts'
 export { onlyService, serviceNamed } from './record/services.ts'
-export { zoneLabel } from './record/time-text.ts'
 export { scopeSchema } from './record/undo-call.ts'
 export { bestMatches, sharedWords, timelineEvents } from './timeline/events.ts'
 export { timesCall } from './timeline/times.ts'

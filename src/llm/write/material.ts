@@ -23,12 +23,12 @@ import {
   loadUnloggedHistory,
   type Review,
   threadReview,
-  zoneLabel,
 } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
+import { zoneLabel } from '../../format/zone.ts'
 import { peopleLines } from '../../replies/people-lines.ts'
 import { plainBlock } from '../../replies/plain-text.ts'
 import { alertInSight, namesAndLinks, readAlert } from '../../values/review/alert-names.ts'

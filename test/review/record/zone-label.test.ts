@@ -1,7 +1,7 @@
 // A zone is printed as people write it, and that reads back as the same time.
 
 import { expect, test } from 'vitest'
-import { zoneLabel } from '../../../src/features/review/reading.ts'
+import { zoneLabel } from '../../../src/format/zone.ts'
 import { readOffset, zoneNamed } from '../../../src/values/time-zones.ts'
 import { FRIDAY } from '../../support/chat.ts'
 

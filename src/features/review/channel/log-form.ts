@@ -6,6 +6,7 @@ import { needed, optional, type ValueKind } from '../../../declarations/option.t
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
@@ -22,7 +23,6 @@ import { changedSince } from '../record/edits.ts'
 import { loadReview } from '../record/load.ts'
 import { affectedService, hasSeveralServices } from '../record/review.ts'
 import { SHARING_TEXT } from '../record/sharing.ts'
-import { zoneLabel } from '../record/time-text.ts'
 import { readSizeFields, sizeFields } from './size-form.ts'
 
 /** A correction is of an outage that is known already. */

@@ -8,6 +8,7 @@ import { type Button, compact, type Reply, text } from '../../../declarations/re
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { actionDetails, actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
@@ -18,7 +19,6 @@ import { timeBeside } from '../record/instants.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import { freeText } from '../record/options.ts'
 import { linesOfKind, nearestIncident, type Snapshot } from '../record/review.ts'
-import { zoneLabel } from '../record/time-text.ts'
 
 /** A reply names at most this many new lines of one kind, and spells out at most this many edited lines. */
 const MOST_NAMED = 4

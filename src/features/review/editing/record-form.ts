@@ -7,6 +7,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { type Block, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized, clean, cut, listText, shortened } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
@@ -37,7 +38,6 @@ import {
   type ReviewedIncident,
 } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
-import { zoneLabel } from '../record/time-text.ts'
 import { reviewTitle } from '../wording/what-happened.ts'
 
 /** Even the platform with the largest forms only takes 100 blocks in one. */

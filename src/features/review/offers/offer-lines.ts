@@ -2,12 +2,12 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import { quoted } from '../../../declarations/refusal.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { kindOfLabel, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { stampsIn, zonesIn } from '../../../values/timeline/stamps.ts'
 import { isRunning, linesOfKind, type Review } from '../record/review.ts'
-import { zoneLabel } from '../record/time-text.ts'
 
 export const meantText = ({ label, call }: Choice): string =>
   `${call.form === 'note' ? 'Add that to the timeline' : call.form === 'line' ? label : `Do you mean ${quoted(label)}`}? I haven't changed anything yet.`

@@ -7,13 +7,13 @@ import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { Store } from '../../../store/store.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
 import { incidentText, tookText } from '../../slo/incident.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { freeText } from '../record/options.ts'
-import { zoneLabel } from '../record/time-text.ts'
 
 const ASK_AFTER_MS = 4 * 3_600_000
 const BATCH = 20

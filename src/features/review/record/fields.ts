@@ -7,6 +7,7 @@ import { type Option, optional, type ValueKind } from '../../../declarations/opt
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Field } from '../../../declarations/reply.ts'
 import { countText } from '../../../format/numbers.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { DETAILS, type Detail, type Details } from '../../../store/schema.ts'
 import { owner } from '../../../values/actions.ts'
 import { zone } from '../../../values/asker-zone.ts'
@@ -20,7 +21,6 @@ import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { readName } from '../../slo/set.ts'
 import { prose } from './options.ts'
 import type { ReviewFields } from './review.ts'
-import { zoneLabel } from './time-text.ts'
 
 export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 'picks'> {
   /** The description of the field's option, shown in menus and to a language model. */

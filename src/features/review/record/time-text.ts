@@ -8,25 +8,6 @@ import { dateText } from '../../../values/day.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import { clockText } from '../../slo/incident-time.ts'
 
-/** The zones that people don't call by the city in their IANA name. */
-const ZONE_NAMES: Readonly<Record<string, string>> = {
-  'America/New_York': 'Eastern',
-  'America/Chicago': 'Central',
-  'America/Denver': 'Mountain',
-  'America/Los_Angeles': 'Pacific',
-  'Asia/Calcutta': 'India',
-  'Asia/Kolkata': 'India',
-  'Asia/Shanghai': 'China',
-}
-
-/** A zone as people write it: "Berlin time", "Pacific time" or "UTC+5:30". */
-export function zoneLabel(zone: string): string {
-  // IANA counts its offsets the other way round.
-  const name = zone.replace('Etc/GMT-', '+').replace('Etc/GMT+', '-').replace('Etc/', '')
-  if (!name.includes('/')) return name.replace(/^([+-])0?(?=\d)/, 'UTC$1').replace(':00', '')
-  return `${ZONE_NAMES[name] ?? name.split('/').at(-1)?.replaceAll('_', ' ')} time`
-}
-
 /** Whether a length keeps its tenths of a minute. Without them, "38 minutes at 60% is 22.5" would look wrong. */
 export const hasTenths = (length: Ms): boolean =>
   length > 3 * 60_000 && Math.round(length / 6000) % 10 !== 0 && length < DAY_MS

@@ -7,6 +7,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Field, Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { cut } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { sloNamesIn } from '../../../values/named-slos.ts'
@@ -26,7 +27,6 @@ import { clockText } from '../../slo/incident-time.ts'
 import { impact, note, sloName, when } from '../../slo/options.ts'
 import { ended } from '../offers/still-down.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
-import { zoneLabel } from '../record/time-text.ts'
 
 export const draftAnswer = z.strictObject({ type: z.literal('incident-form') })
 

@@ -1,6 +1,7 @@
 import { type Block, bold, heading, type Span, spans, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, oneLine, withStop } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import {
   CAUSES,
@@ -25,7 +26,7 @@ import { isGuessed, likeliestLine, namedLines, titleOfLine } from '../record/cau
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import { byService, hasSeveralServices, incidentNotes, linesOfKind, type Review } from '../record/review.ts'
-import { longDate, zoneLabel } from '../record/time-text.ts'
+import { longDate } from '../record/time-text.ts'
 import type { Similar } from '../search/similar.ts'
 import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
 import { hiddenText, waitingText } from '../wording/caveats.ts'

@@ -16,6 +16,7 @@ import {
 } from '../../../declarations/reply.ts'
 import { countText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { mul, ratio } from '../../../math/rational.ts'
 import { withLinks } from '../../../replies/links.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
@@ -49,7 +50,7 @@ import {
   linesOfKind,
   type Review,
 } from '../record/review.ts'
-import { longDate, minutesText, sinceStartText, zoneLabel } from '../record/time-text.ts'
+import { longDate, minutesText, sinceStartText } from '../record/time-text.ts'
 import type { Similar } from '../search/similar.ts'
 import { hasOwnImpact, isUndated, numbersText, reviewTitle } from '../wording/what-happened.ts'
 

@@ -5,8 +5,8 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Field, type Reply, START_FORM } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { loadSlos } from '../../slo/command-context.ts'
-import { zoneLabel } from '../record/time-text.ts'
 
 export const startReview = subcommand({
   about: 'A form to start an incident review',

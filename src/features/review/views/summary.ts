@@ -20,6 +20,7 @@ import {
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, withStop } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -55,7 +56,6 @@ import {
   type Review,
 } from '../record/review.ts'
 import { threadAboutReview, threadAfter, threadAfterQuestion, threadOfFacts } from '../record/thread.ts'
-import { zoneLabel } from '../record/time-text.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
 import { entryFor } from '../search/failures.ts'
 import { timelineItems } from '../timeline/events.ts'

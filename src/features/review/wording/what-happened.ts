@@ -2,6 +2,7 @@
 
 import { shareText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged, isUnlogged } from '../../slo/ledger.ts'
@@ -17,7 +18,7 @@ import {
   type Review,
 } from '../record/review.ts'
 import { onlyService } from '../record/services.ts'
-import { fromToText, longDate, minutesText, zoneLabel } from '../record/time-text.ts'
+import { fromToText, longDate, minutesText } from '../record/time-text.ts'
 
 /** Names the review's services, such as "api" or "api and web". */
 export const serviceNamesText = (review: Review): string =>
