@@ -54,6 +54,7 @@ export interface KnownCalls {
     'change-heard': Words<'offer logs sharing'>
     'change-outage': Words<'phases failed name target window another sharing until review lacks logs'>
     'choose-quotes': 'offer'
+    'compare-incidents': Words<'incident other'>
     connect: Words<'name errors good total up from'>
     continue: Words<'name number review start match'>
     'count-listed': Words<'review counts guessed of until'>

@@ -6,7 +6,7 @@ import { type Intent, type Rule, STAGES } from './intent.ts'
 import { TERM_SUMMARY } from './named-term.ts'
 import { DROP_ACTION } from './plain-forms/action-list.ts'
 import { CHANGE_MINIMUM } from './plain-forms/budget.ts'
-import { NAMED_INCIDENT } from './plain-forms/named-incident.ts'
+import { COMPARED_INCIDENTS, NAMED_INCIDENT } from './plain-forms/named-incident.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
 import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
@@ -66,6 +66,7 @@ export const INTENTS: readonly Intent[] = [
   CONVERT_RESULT,
   CLUSTER,
   LISTED_ACTION,
+  COMPARED_INCIDENTS,
   NAMED_INCIDENT,
   WHILE_AWAY,
   ACROSS,

@@ -111,6 +111,8 @@ async function offerOf(call: Call, readerContext: ReaderContext): Promise<Confir
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   const raw = await pinRaw(subcommand.options, call.raw, context, subcommand.example)
   const effect = await subcommand.effect?.(raw, context)
+  if (call.form === 'line' && !effect)
+    throw new Refusal('changed-since', "That's what I have already, so I've changed nothing.")
   const about = subcommand.about.replace(/^./, (first) => first.toLowerCase())
   const question =
     effect?.question ??

@@ -147,7 +147,7 @@ export interface IncidentText extends IncidentKey {
   readonly text: string
 }
 
-/** What questions across incidents need of a line. Only a cause and the detection come with their text. */
+/** What questions across incidents need of a line. Only the title, a cause and the detection come with their text. */
 export type PastLine = Pick<ReviewLine, 'incident' | 'review' | 'kind' | 'text' | 'happenedAt' | 'role'>
 
 /** A channel, and the SLOs that it may read (at least one). */
@@ -243,9 +243,9 @@ export function storedReviews(db: Db, engine: Engine) {
     async between(reader: Reader, from: Ms, to: Ms): Promise<PastLine[]> {
       const { rows } = await sql<PastLine>`
         select l.incident, l.review, l.kind, l.happened_at as "happenedAt", l.role,
-          case when l.kind in (${sql.join([...LINE_GROUPS.causes, 'detected'])}) then l.text else '' end as text
+          case when l.kind in (${sql.join([...LINE_GROUPS.causes, 'detected', 'title'])}) then l.text else '' end as text
         ${readableLines(reader)} and i.starts_at < ${to} and (i.ends_at is null or i.ends_at > ${from})
-          and l.kind not in ('title', 'zone') and (l.kind <> 'timeline' or l.role is not null)
+          and l.kind <> 'zone' and (l.kind <> 'timeline' or l.role is not null)
         order by l.id`.execute(db.withoutPlugins())
       return rows
     },

@@ -66,7 +66,9 @@ export function keptByThread(answered: TurnResult, input: Input, context: Contex
   const { type } = outcome.reply.answer
   if (isAside(answered, input, asker, before)) {
     const { question, about, scenario, ...others } = changes
-    return calculates ? {} : others
+    if (calculates) return {}
+    // "Hint" and "next" only go to a practice question if that was the last answer.
+    return others.practice ? { ...others, answered: type } : others
   }
   // A review is written without a yes, so its last change can still be undone after a few questions.
   const isDraft = before.subject?.review !== undefined && before.subject.incidents.length === 0

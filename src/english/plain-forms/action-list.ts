@@ -260,6 +260,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     does: 'Says how an action stands',
     templates: [
       `(is|was) {task} (${DONE}|[still] open|overdue|assigned) [yet|already] [?]`,
+      `why is {task} [still] (open|<late>|not ${DONE}) [yet] [?]`,
       "who (owns|has|is (doing|on|working on)|'s (doing|on|working on)) {task} [?]",
       "when (is|'s|was) {task} due [?]",
       "(whose is|who (is|'s) (responsible for|the owner of)) {task} [?]",

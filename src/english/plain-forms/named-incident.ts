@@ -5,6 +5,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
+import { findName, placeOf } from '../../values/slo-names.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { matchWhole } from '../templates/template.ts'
@@ -39,7 +40,7 @@ const REQUESTS: readonly (readonly [template: string, call: ToCall])[] = [
   ['how (do|can|could) we (prevent|avoid) {term}', () => sloCall('prevent')],
   ['when (was {term}|did {term} happen)', (question) => sloCall('recall', { what: 'day', question })],
   [
-    `what happened ${OF}|(tell me [more] about|show [me]|open|summarize|summarise) {term}`,
+    `what happened ${OF}|(tell me [more] about|show [me]|open|find|summarize|summarise) {term}`,
     // A summary has today's budget, which would lack an outage that is only in people's talk.
     (question, thread) =>
       thread.wasHeard && !isReview(thread)
@@ -56,6 +57,41 @@ async function aboutNamed(phrase: string, call: Call, readerContext: ReaderConte
   if (other)
     throw new Refusal('which', 'Which incident do you mean?', '/slo incidents').offering(choices.slice(0, MOST_OFFERED))
   return only && { call: only.call, isCertain: true, readings: only.label ? [`That's about ${only.label}.`] : [] }
+}
+
+const WORSE = '(worse|better|longer|shorter|bigger|smaller|more expensive)'
+/** Here {task} is the first incident, and {term} the second. */
+const COMPARISON = [
+  `(was|is) {task} [any] (${WORSE} than|as (bad|long) as) {term}`,
+  'did {task} (cost [us] (more|less)|last longer) than {term}',
+  '(compare {task} (and|with|to)|how (does|did) {task} compare (with|to)) {term}',
+  `which [one] (was|is) ${WORSE} [,|:] {task} or {term}`,
+].join('|')
+const THIS_ONE = ['it', 'that', 'this', 'this one', 'this incident', 'this outage']
+
+/** Undefined unless the phrase names exactly one logged incident of this channel. */
+async function numberNamed(phrase: string, readerContext: ReaderContext): Promise<string | undefined> {
+  const [only, other] = await incidentsNamed(phrase, readerContext)
+  const { incident, name } = only?.which ?? {}
+  const isHere = !name || findName(name, readerContext.slos)?.place === placeOf(readerContext.context.asker)
+  return !other && isHere && Number(incident) > 0 ? incident : undefined
+}
+
+export const COMPARED_INCIDENTS: Intent = {
+  name: 'two incidents to compare',
+  stage: 'label',
+  catches: `${LOGGED} || ^/slo log checkout 5m yesterday || was this worse than #1?`,
+  leaves: `${LOGGED} || was this worse than expected?`,
+  async propose(message, readerContext) {
+    const { slos, thread } = readerContext
+    if (slos.length === 0 || message.text.length > LONGEST_SENTENCE) return undefined
+    const { task = '', term } = matchWhole(`(${COMPARISON}) [?]`, message, readerContext) ?? {}
+    const other = term && (await numberNamed(term, readerContext))
+    if (!other) return undefined
+    const isOwn = THIS_ONE.includes(task.toLowerCase()) && (isReview(thread) || thread.wasHeard)
+    const incident = isOwn ? undefined : await numberNamed(task, readerContext)
+    return isOwn || incident ? { call: sloCall('compare-incidents', { incident, other }), isCertain: true } : undefined
+  },
 }
 
 /** It's no plain form, because words only suggest an incident. */

@@ -24,7 +24,7 @@ const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
   ['Says what it lacks', "what ('s|is) [still] missing", "what's missing?", sloCall('review', { part: 'missing' })],
   [
     'Lists its actions',
-    "who owns what|what ('s|is) still open",
+    "who owns what|what ('s|is) still open|[are there] any actions from (it|this|that)",
     "what's still open?",
     sloCall('review', { part: 'actions' }),
   ],
@@ -83,6 +83,12 @@ const WITHOUT_MODEL: typeof QUESTIONS = [
     sloCall('recall', { what: 'fix', question: 'fix' }),
   ],
   [
+    'Names its people',
+    'who [else|all] ((was|were|is) involved [in]|worked on|took part [in]|helped [with]) [it|this|(the|this) (incident|outage)]',
+    'who was involved?',
+    sloCall('recall', { what: 'involved', question: 'who' }),
+  ],
+  [
     'Gives its severity',
     "what (severity (is|was) (this|it)|('s|is|was) (the|its) severity)",
     'what severity was it?',
@@ -136,6 +142,20 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     after: AFTER,
     read: (_, __, { thread }) =>
       isReview(thread) && !thread.alert && !thread.document ? sloCall('review', { part: 'missing' }) : undefined,
+  },
+  {
+    does: 'Gives its SLO',
+    templates: ["what ('s|is) our (SLO [target]|target) [again|here] [?]"],
+    examples: ["what's our SLO?"],
+    after: LOGGED,
+    read(_, __, { thread }) {
+      const { slo, isHeard, incidents = [] } = thread.subject ?? {}
+      // An answer from people's talk says that it isn't in the record yet, which the SLO is.
+      const isOnlyHeard = isHeard && incidents.length === 0
+      return isReview(thread) && slo && !isOnlyHeard
+        ? sloCall('recall', { what: 'target', question: 'SLO' })
+        : undefined
+    },
   },
   {
     does: 'Says when it was',

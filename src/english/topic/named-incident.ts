@@ -66,7 +66,7 @@ async function incidentsWith(wanted: readonly string[], readerContext: ReaderCon
 
 /** All that fit, the latest first. There are none if the phrase may mean the thread's own unlogged outage. */
 export async function incidentsNamed(phrase: string, readerContext: ReaderContext): Promise<NamedIncident[]> {
-  const { thread, slos } = readerContext
+  const { thread, slos, context } = readerContext
   const { incident, rest } = pointerIn(phrase)
   if (slos.length === 0) return []
   if (rest === 'it' && Number(incident) > 0) return [{ which: { incident } }]
@@ -75,8 +75,13 @@ export async function incidentsNamed(phrase: string, readerContext: ReaderContex
   const name = said.filter((word) => !HEADS.includes(word) && word !== 'the')
   if (name.join(' ') === 'last time' || (hasHead && name.length > 0 && name.every((word) => EARLIER.includes(word))))
     return said.includes('one') ? [] : citedIncident(readerContext, said)
-  if (!['the', 'our', 'that'].includes(said[0] ?? '') || rest !== phrase || valuesIn(phrase).length > 0) return []
+  if (rest !== phrase || valuesIn(phrase).length > 0) return []
   const wanted = keywords(name.join(' '))
+  // Without an article, only a proper name is an incident's: "Kestrel", but not "retry storms".
+  if (!['the', 'our', 'that'].includes(said[0] ?? '')) {
+    const isProper = /^\p{Lu}/u.test(phrase) && !context.library.search.knows(said[0] ?? '')
+    return isProper && !isReview(thread) ? incidentsWith(wanted, readerContext) : []
+  }
   // "The retry storm" may name an incident, but in a review it's more likely one of its steps.
   const mayName = hasHead || (wanted.length > 1 && !isReview(thread))
   return mayName ? incidentsWith(wanted, readerContext) : []

@@ -75,6 +75,7 @@ import { proposals } from './offers/proposals.ts'
 import { ended } from './offers/still-down.ts'
 import { suggestion } from './offers/suggestion.ts'
 import { workingSubcommand, writeSubcommand } from './prose/write.ts'
+import { compareIncidents } from './questions/compare-incidents.ts'
 import { measureSubcommand } from './questions/measure.ts'
 import { measureAnswer } from './questions/measure-budget.ts'
 import { nameIt, prevent } from './questions/prevent.ts'
@@ -135,6 +136,7 @@ export const sloWithReviews = command({
     'move-on': moveOn,
     'same-incident': sameIncident,
     recall,
+    'compare-incidents': compareIncidents,
     why,
     'postmortem-of': postmortemOf,
     'replace-outages': replaceOutages,

@@ -46,7 +46,11 @@ describe('filters', () => {
     ['severity=none', [5], 'without a severity'],
     ['severity=P1', [], 'The severities in use are SEV1 and SEV2'],
     ['about=deploys', [2, 4], '1 has no cause or note to search'],
-    ['about=cert or deploy severity=1', [3], 'with severity SEV1 and with “cert or deploy” in the cause or note'],
+    [
+      'about=cert or deploy severity=1',
+      [3],
+      'with severity SEV1 and with “cert or deploy” in the title, cause or note',
+    ],
     ['missing=cause', [4, 5], '#5: 17 minutes'],
     ['missing=actions', [2, 3, 4, 5], "They're #2, #3, #4 and #5."],
   ])('%s names itself and what it counted', async (filter, ids, said) => {

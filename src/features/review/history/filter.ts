@@ -38,7 +38,7 @@ const gap = oneOf('gap', Object.keys(GAPS) as Gap[], (given): Gap | undefined =>
 
 export const FILTERS = {
   severity: optional(severities, 'Only these, such as SEV1 or SEV1,SEV2'),
-  about: optional(topic, 'Only those with these words in their cause or note'),
+  about: optional(topic, 'Only those with these words in their title, cause or note'),
   missing: optional({ ...gap, example: '/slo incidents missing=cause' }, 'Only those whose review lacks this'),
   lead: optional(owner, 'Only those that this person led'),
   running: optional(yesOrNo, 'Whether they still run'),
@@ -52,7 +52,7 @@ export const lacks = (incident: PastIncident, missing: Gap): boolean =>
 const causesAndNote = (incident: PastIncident): string[] => compact([...lineTexts(incident, CAUSES), incident.note])
 
 export function mentions(incident: PastIncident, { choices }: Topic): boolean {
-  const words = new Set(causesAndNote(incident).flatMap(keywords))
+  const words = new Set([...lineTexts(incident, ['title']), ...causesAndNote(incident)].flatMap(keywords))
   return choices.some((wanted) => wanted.every((word) => words.has(word)))
 }
 
@@ -82,7 +82,7 @@ export const filterText = ({ severity, about, missing, lead, running, length }: 
       severity &&
         (severity.join() === NO_SEVERITY ? 'without a severity' : `with severity ${listText(severity, 'or')}`),
       lead !== undefined && (lead ? `led by ${lead}` : 'without a lead'),
-      about && `with ${quoted(about.text)} in the cause or note`,
+      about && `with ${quoted(about.text)} in the title, cause or note`,
       missing && GAPS[missing].phrase,
     ]),
   )

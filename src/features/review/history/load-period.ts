@@ -44,7 +44,7 @@ const REVIEW_SPAN_MS = 7 * DAY_MS
  */
 function groupByReview(incidents: readonly Incident[], lines: readonly PastLine[]) {
   const byNumber = Map.groupBy(lines, ({ incident }) => incident)
-  const findings = lines.filter(({ kind }) => kind !== 'timeline' && kind !== 'detected')
+  const findings = lines.filter(({ kind }) => !['timeline', 'detected', 'title'].includes(kind))
   const hasFindings = new Set(findings.map(({ incident }) => incident))
   const byReview = new Map(findings.map(({ review, incident }) => [review, incident]))
   const byStart = new Map(lines.filter(({ role }) => role === 'start').map((line) => [line.happenedAt, line.incident]))
@@ -146,7 +146,7 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
         ...incident,
         owner,
         lines: review.lines,
-        isHidden: isElsewhere || (review.lines.length === 0 && hasHiddenLines(incident)),
+        isHidden: isElsewhere || (review.lines.every(({ kind }) => kind === 'title') && hasHiddenLines(incident)),
         timeToDetect: timeToDetect(record, incident),
       }))
     })

@@ -13,6 +13,7 @@ import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { affectedService, nearestIncident, type Review } from '../record/review.ts'
+import { minutesText } from '../record/time-text.ts'
 import { searchWords } from '../search/incident-index.ts'
 import { bestMatches, isTimedFix, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
 
@@ -86,12 +87,25 @@ function isRole(phrase: string, { slo }: Review): boolean {
   return role !== 'start' || others.length === 0
 }
 
+/** People's first message during the outage hints at its detection, but may be about anything. */
+function firstMessageText(review: Review): string {
+  const [incident, other] = review.incidents
+  if (!incident?.clocked || incident.size?.isVague || other) return ''
+  const { startsAt, endsAt } = incident
+  const first = timelineEvents(review).find(
+    ({ at, line }) => line?.author && at > startsAt && at < (endsAt ?? Infinity),
+  )
+  if (!first?.line) return ''
+  return ` Its next line is ${minutesText(first.at - startsAt)} after the start: ${quoted(first.line.text, 100)}.`
+}
+
 /** Returns the event that a phrase most likely means, or else a sentence that says what the timeline lacks. */
 export function eventFor(phrase: string, review: Review): TimelineEvent | string {
   const { role, clause } = namedEventIn(phrase)
+  const hint = role === 'detected' ? firstMessageText(review) : ''
   return (
     eventsFor(phrase, review)[0] ??
-    `The timeline doesn't say when ${isRole(phrase, review) && clause ? clause : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
+    `The timeline doesn't say when ${isRole(phrase, review) && clause ? clause : `${quoted(phrase)} was`}.${hint} Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
   )
 }
 

@@ -7,6 +7,7 @@ import { needed, optional } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { compact, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { listText } from '../../../format/text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, REMEDIES, SUSPECTS } from '../../../values/review/kinds.ts'
@@ -15,6 +16,7 @@ import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
+import { promiseText } from '../../slo/set.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
@@ -23,7 +25,7 @@ import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { isRunning, isShareDoubted, linesOfKind, openActions } from '../record/review.ts'
+import { byService, isRunning, isShareDoubted, linesOfKind, openActions } from '../record/review.ts'
 import { threadAfterQuestion } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
 import { sharedWords, timelineEvents } from '../timeline/events.ts'
@@ -151,6 +153,28 @@ function recallPeople(_: string, review: Review): Recalled {
   return { lead: 'Nobody has an action yet in this review. This is the latest from each person.', lines: latest }
 }
 
+/** Only the people that the record names, so it doesn't claim that they're all. */
+function recallInvolved(_: string, review: Review): Recalled {
+  const roles = {
+    Lead: review.incidents.map(({ lead }) => lead),
+    'Quoted in the review': inOrder(review.lines).map(({ author }) => author),
+    'Owners of actions': linesOfKind(review, 'action').map(({ owner }) => owner),
+  }
+  const sentences = Object.entries(roles).flatMap(([role, people]) => {
+    const names = [...new Set(people.flatMap((name) => name || []))]
+    return names.length > 0 ? `${role}: ${listText(names)}.` : []
+  })
+  if (sentences.length > 0) return { lead: sentences.join('\n'), lines: [] }
+  return quotesOr('I have no lead, owner or quoted person for this review', [], review)
+}
+
+function recallTarget(_: string, review: Review): Recalled {
+  const sentences = byService(review).flatMap(({ slo }) =>
+    slo ? `The SLO of ${slo.name} is ${promiseText(slo)}.` : [],
+  )
+  return { lead: sentences.join(' ') || 'This review has no saved SLO.', lines: [] }
+}
+
 function recallRuledOut(question: string, review: Review): Recalled {
   const named = matchingLines(question, { lines: linesOfKind(review, ...SUSPECTS) }, 0)
   const denied = linesOfKind(review, 'ruled-out')
@@ -227,6 +251,8 @@ const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => 
   owner: recallOwner,
   tried: recallTried,
   people: recallPeople,
+  involved: recallInvolved,
+  target: recallTarget,
   state: recallState,
 }
 

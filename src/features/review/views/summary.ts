@@ -32,6 +32,7 @@ import { WHICH } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
+import { openHere } from '../actions/find-action.ts'
 import { ticketsButton } from '../actions/tickets.ts'
 import { asStored, budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
@@ -256,6 +257,16 @@ export const buildReviewAnswer = (
   ...(costs.length > 0 && { costs: costAnswers(costs) }),
 })
 
+/** Asked in a review, "what's open?" may also mean the channel's other actions. */
+async function otherActions({ lines }: Review, context: Context) {
+  const others = (await openHere(undefined, context)).filter(({ id }) => !lines.some((line) => line.id === id))
+  if (others.length === 0) return undefined
+  return {
+    count: text(`Other reviews have ${plural(others.length, 'open action')}.`),
+    button: context.button('All open actions', sloCall('actions', { incident: 'all' })),
+  }
+}
+
 export const reviewSubcommand = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
   traits: { identifiesOutage: true, picksReview: true, mayLackOutage: true },
@@ -284,6 +295,8 @@ export const reviewSubcommand = subcommand({
     const answer = buildReviewAnswer(part, review, costs, balances.at(-1))
     const show = (label: string, other: Part) =>
       context.button(label, sloCall('review', { ...optionsToFindReview(review), part: other }))
+    const listsOwnActions = part === 'actions' && !which.incident
+    const others = listsOwnActions ? await otherActions(review, context) : undefined
     const next =
       part === 'summary'
         ? [
@@ -293,6 +306,7 @@ export const reviewSubcommand = subcommand({
           ]
         : [
             part === 'actions' && (await ticketsButton(openActions(review), optionsToFindReview(review), context)),
+            others?.button,
             part === 'missing' && fillButton(review, context),
             part === CUSTOMERS && draftButton(CUSTOMERS, optionsToFindReview(review), context),
           ]
@@ -305,11 +319,12 @@ export const reviewSubcommand = subcommand({
       blocks: [
         ...(part === 'start' ? [] : assumedText(review, which, context)),
         ...WRITERS[part](asMeasured(review, costs), balances, context),
+        ...compact([others?.count]),
         ...buttons(next),
       ],
       parts: compact([caveat(unconfirmedLinesText(review, LISTED[part] ?? [], context.thread))]),
       answer,
-      thread: { ...topic, ...(part === 'actions' && !which.incident && threadAfterActions(openActions(review), true)) },
+      thread: { ...topic, ...(listsOwnActions && threadAfterActions(openActions(review), true)) },
     }
   },
 })
