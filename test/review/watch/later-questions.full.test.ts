@@ -89,3 +89,76 @@ test("an answer from another thread's messages isn't kept, since they may be del
 
   expect(await team.kept()).not.toContain('Here it is.')
 })
+
+test.each([{ isShared: true }, { isPrivate: true }])('a channel that has become %o gives no talk', async (facts) => {
+  const team = await withOutage({ place: 'incidents', thread: 't1' })
+  team.facts.incidents = facts
+  team.model.reads(finds({ about: 'o1' }))
+  await requestFor('slo ask', 'incidents', team)
+
+  expect(team.sent()).not.toContain(CAUSE)
+})
+
+test('a question is answered though the platform fails', async () => {
+  const team = await withOutage({ place: 'incidents', thread: 't1' })
+  const asker = { ...team.askerIn({ place: 'incidents', thread: 't2' }), recent: async () => ({ messages: [] }) }
+  team.state.isLimited = true
+  team.model.says(calls('slo ask'), wrote('Here it is.'))
+  const { reply } = await team.main.bot.answer({ say: 'tell us about that outage please' }, asker)
+
+  expect(plainReply(reply)).toContain('Here it is.')
+})
+
+describe('after two outages', () => {
+  const where = { place: 'incidents', thread: 't2' }
+
+  async function withTwo(): Promise<Team> {
+    const team = await withOutage({ place: 'incidents', thread: 't1' })
+    await team.say('05-06 11:06', 'checkout was down 11:00-11:05, a bad certificate', { ...where, thread: 't3' })
+    team.model.reads(finds({ outages: ['11:00-11:05 100%'] }))
+    await team.tickAt('05-06 11:25', '05-06 11:45')
+    team.model.reads(finds({ about: 'o1' }))
+    return team
+  }
+
+  test.each([
+    ['o2', '11:00 to 11:05, lasted'],
+    ['', '14:00 to 14:30, lasted'],
+  ])('a follow-up that is about "%s" gets %s', async (about, figures) => {
+    const team = await withTwo()
+    await requestFor('slo ask', 'incidents', team)
+    team.model.reads(finds({ about }))
+
+    expect(await requestFor('slo measure what=cost', 'incidents', team)).toContain(figures)
+    expect(team.model.readings).toHaveLength(1)
+  })
+
+  test("a draft only gets its own outage's talk", async () => {
+    const request = await requestFor(DRAFT, 'incidents', await withTwo())
+
+    expect(request).toContain(CAUSE)
+    expect(request).not.toContain('a bad certificate')
+  })
+
+  test.each([
+    ['incident=1', 'o1'],
+    ['name=checkout', ''],
+  ])('the draft for a third, with %s, gets the talk of neither', async (which, about) => {
+    const team = await withTwo()
+    await team.send('/slo log checkout 2027-05-02 07:00-07:07')
+    team.model.reads(finds({ about }))
+    team.model.says(calls(`${DRAFT} ${which}`), wrote('Here it is.'))
+
+    expect(await team.ask('write the postmortem of checkout incident 1', where)).toContain('for #1 on checkout')
+    expect(team.model.requests.at(-1)?.[1]).not.toMatch(/too small|a bad certificate/)
+  })
+
+  test("a failed draft doesn't make one outage of them", async () => {
+    const team = await withTwo()
+    team.model.says(calls(DRAFT), 400)
+    const reply = await team.ask('tell us about that checkout outage please', where)
+
+    expect(reply).toContain('14:00 to 14:30')
+    expect(reply).not.toMatch(/11:05|certificate|I have no language model/)
+  })
+})

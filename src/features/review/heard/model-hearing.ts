@@ -185,8 +185,31 @@ type HearAlone = (context: Context) => Promise<Hearing | undefined>
 /** A channel that is watched for another has no record of its own. So a question that opens a thread there goes by its last outages. */
 async function withTalkToGoOn(call: Call, context: Context): Promise<Context> {
   const mayMeanOutage = isForWriter(call, context) || isOfIncident(call, context)
-  if (!mayMeanOutage || hasOwnReview(context) || !(await isWatchedForOthers(context))) return context
+  const hasNumber = /^[#\d, ]+$/.test(call.raw.incident ?? '')
+  if (!mayMeanOutage || hasNumber || hasOwnReview(context) || !(await isWatchedForOthers(context))) return context
   return (await loadTalk(context)).length > 0 ? context : withOutageTalk(undefined, context)
+}
+
+/** Borrowed talk may tell of several outages, and each message may mean another. One that means none stays with the last. */
+async function readFor(
+  call: Call,
+  isBorrowed: boolean,
+  model: Model,
+  context: Context,
+): Promise<ThreadReading | undefined> {
+  const { read, ...unread } = context.thread
+  const wanted = await wantedFor(call, model, context)
+  if (isBorrowed && read && context.exchange?.message && !call.raw.wish) {
+    const anew = await readThread(model, wanted, { ...context, thread: unread })
+    if (!anew || anew.hasOutage) return anew
+  }
+  return readThread(model, wanted, context)
+}
+
+/** Whether a call is about the outage that was read, and doesn't name another. */
+function isOfReading(call: Call, { hasOutage, review }: ThreadReading): boolean {
+  const { incident = NEW } = withoutOwnName(call, review).raw
+  return hasOutage && [NEW, 'last'].includes(incident)
 }
 
 /** Few of the team's lines may be shown in such a channel, so a writer gets the talk that they came from. */
@@ -194,6 +217,34 @@ async function withTalkOfOutage(reading: ThreadReading): Promise<ThreadReading> 
   const { hasOutage, review, context } = reading
   if (!hasOutage || !(await isWatchedForOthers(context))) return reading
   return { ...reading, context: await withOutageTalk(review, context) }
+}
+
+/** @param isBorrowed all of the reading's talk is from other threads */
+async function hearingOf(
+  call: Call,
+  reading: ThreadReading,
+  isBorrowed: boolean,
+  asked: Context,
+  hearAlone: HearAlone,
+): Promise<Hearing | undefined> {
+  const isOwn = isForWriter(call, asked)
+  // A question may compare outages, but a draft would mix them up.
+  const isOfOne = isBorrowed && call.form !== 'ask'
+  if (isOfOne && !isOfReading(call, reading)) return isOwn ? inOwnWords(undefined, false, hearAlone, asked) : undefined
+  const narrowed = isOfOne ? { ...reading, context: { ...reading.context, asker: asked.asker } } : reading
+  const widened = isOwn ? await withTalkOfOutage(narrowed) : reading
+  const hasOtherTalk = isBorrowed || widened.context !== reading.context
+  // The built-in reader would take the talk of several threads for one outage.
+  const ifUnwritten = hasOtherTalk ? async () => withoutWriter(reading) : hearAlone
+  const hearing = isOwn ? inOwnWords(widened, true, ifUnwritten, reading.context) : withoutWriter(reading)
+  return {
+    ...hearing,
+    known: reading.known,
+    async answer(...given) {
+      const reply = withParts(await hearing.answer(...given), ...reading.parts)
+      return hasOtherTalk && reply.remembered ? asNotKept(reply) : reply
+    },
+  }
 }
 
 /**
@@ -212,7 +263,8 @@ export async function hearForModel(
   const hasTalk = asker.conversation !== undefined && (await loadTalk(context)).length > 0
   const isOwn = isForWriter(call, context)
   if (!isOwn && !(hasTalk && needsReading(call, isPressed, context))) return undefined
-  const reading = hasTalk ? await readThread(model, await wantedFor(call, model, context), context) : undefined
+  const isBorrowed = context !== asked
+  const reading = hasTalk ? await readFor(call, isBorrowed, model, context) : undefined
   if (hasTalk && !reading) {
     model.overrule('guards')
     return undefined
@@ -226,16 +278,5 @@ export async function hearForModel(
       hasTalk,
     )
   if (!reading) return inOwnWords(undefined, false, hearAlone, context)
-
-  const widened = isOwn ? await withTalkOfOutage(reading) : reading
-  const hasOtherTalk = context !== asked || widened.context !== reading.context
-  const hearing = isOwn ? inOwnWords(widened, true, hearAlone, reading.context) : withoutWriter(reading)
-  return {
-    ...hearing,
-    known: reading.known,
-    async answer(...given) {
-      const reply = withParts(await hearing.answer(...given), ...reading.parts)
-      return hasOtherTalk && reply.remembered ? asNotKept(reply) : reply
-    },
-  }
+  return hearingOf(call, reading, isBorrowed, asked, hearAlone)
 }

@@ -8,6 +8,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { affectedService, type Review } from '../record/review.ts'
 import { isReading, type Team, teamOf } from './channels.ts'
+import { startCheck } from './check-watch.ts'
 import { keepReadable } from './readable.ts'
 import { ABOUT_NONE, type About } from './watched-writes.ts'
 
@@ -63,6 +64,8 @@ async function fetchRooms({ threads, topLevel }: Rooms, watch: WatchRow, team: T
     ...threads.slice(0, MOST_THREADS).map((id) => channelReader?.readThread?.(id)),
   ])
   const said = await keepReadable(mergeMessages(...compact(parts).map(({ messages }) => messages)), watch, team)
+  // The channel's audience may have changed since the watch last checked it.
+  if (await startCheck(team).obstacleTo(watch)) return []
   return said.map(({ author, at, editedAt, link, isApp = false, text, body = text }) => ({
     author,
     at,
@@ -81,8 +84,10 @@ async function loadOutageTalk(review: Review | undefined, context: Context): Pro
     const team = await teamOf(context, watch.place)
     const cursors = team ? await loadOutageCursors(watch, team) : []
     const isItsTeam = !review?.slo || review.slo.place === watch.place
-    if (team && isItsTeam && cursors.length > 0)
-      return fetchRooms(review ? roomsOfReview(cursors, review) : latestRooms(cursors), watch, team)
+    if (!team || !isItsTeam || cursors.length === 0) continue
+    const rooms = review ? roomsOfReview(cursors, review) : latestRooms(cursors)
+    // If the platform fails, the answer still has the record.
+    return fetchRooms(rooms, watch, team).catch(() => [])
   }
   return []
 }
