@@ -53,6 +53,14 @@ async function readAfterFailure(message: Message, readerContext: ReaderContext, 
   return { call: all, steps, modelFailure, ask: confirmation(question, all) }
 }
 
+/** In "can we deploy? It was down from 9 to 10", the answer has to count the outage that follows the question. */
+function withVerdictsAfterTimes<T extends Candidate>(all: readonly T[], { context: { commands } }: ReaderContext): T[] {
+  const end = all.findLastIndex(({ call }) => hasTrait(commands, call, 'setsTimes')) + 1
+  const asks = ({ call }: T): number =>
+    Number(hasTrait(commands, call, 'givesVerdict') && !hasTrait(commands, call, 'isOverview'))
+  return [...all.slice(0, end).sort((a, b) => asks(a) - asks(b)), ...all.slice(end)]
+}
+
 /** A guest's words wait for a yes, whoever has read them. */
 async function withGuestAsked(candidate: Candidate, { context }: ReaderContext): Promise<Candidate> {
   const { call, isCommand } = candidate
@@ -83,8 +91,9 @@ export async function understand(
     if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
   })
   if (!translation) return readAfterFailure(message, readerContext, isPasted)
-  const leftOut = withDependents(translation.candidates, ({ isFaulty }) => isFaulty === true, readerContext.context)
-  const sound = translation.candidates
+  const ordered = withVerdictsAfterTimes(translation.candidates, readerContext)
+  const leftOut = withDependents(ordered, ({ isFaulty }) => isFaulty === true, readerContext.context)
+  const sound = ordered
     .filter((each) => !leftOut.includes(each))
     .map((each) => withExcludedChecked(withClaimAsked(each, message), message, loaded))
     // Among several calls, the period may belong to another.

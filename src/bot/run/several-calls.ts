@@ -19,6 +19,7 @@ import type { Request } from '../turn/input.ts'
 import { addParts, type CallRequest, candidatesOf, type TurnResult } from '../turn/turn.ts'
 import { hasWords, isAsk, isRefused, isUnwritten, withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
+import { listMidway } from './unlogged-review.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
@@ -110,8 +111,9 @@ function resumeAfter(made: TurnResult, run: Run): void {
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
 }
 
-function record(made: TurnResult, run: Run): void {
+async function record(made: TurnResult, run: Run): Promise<void> {
   resumeAfter(made, run)
+  if (run.queue.length > 0 && !isRefused(made)) await listMidway(made, run.context)
   run.made.push(made)
   for (const call of made.whole?.nextCalls ?? [])
     if (!run.queue.some((each) => isDeepStrictEqual(each.call, call))) run.queue.push({ call, isCommand: true })
@@ -201,7 +203,7 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     return better ? makeCall(better) : made
   }
 
-  record(await repaired(first, firstCandidate), run)
+  await record(await repaired(first, firstCandidate), run)
   while (queue.length > 0) {
     if (message) await checkNext(run)
     const next = queue.shift() as QueuedCall
@@ -211,7 +213,7 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
     const canWait = made && !made.writes && !findSubcommand(context.commands, next.call)?.waits
     const isSecondQuestion = made && run.question && isQuestion(made)
     if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
-    else record(made, run)
+    else await record(made, run)
   }
   const isUnanswered =
     translation &&

@@ -228,16 +228,16 @@ function isBareVerb({ raw: { when, ...others } }: Call, { kind }: QuestionBack):
   return Object.keys(others).length === 0 && (when === undefined || (kind === 'confirm' && when.startsWith('since ')))
 }
 
+const tellsOfTrouble = (message: Message): boolean =>
+  TROUBLE.test(message.masked) && !isOfOtherTopic(message) && !isLookAlike(message.text)
+
 /** Whatever Nines asks about an outage that somebody reports or wants logged, it has been told of that outage. */
 async function findUnclear({ awaits, request }: TurnResult, copy: Context): Promise<UnclearReport | undefined> {
   if (!awaits || !request || awaits.isOfModel || copy.asker.readOnly) return undefined
   const { message } = request
-  const isTold =
-    !!message &&
-    reports(message) &&
-    TROUBLE.test(message.masked) &&
-    !isOfOtherTopic(message) &&
-    !isLookAlike(message.text)
+  // A model also understands trouble that is told in another language.
+  const isTranslated = request.translation !== undefined && request.call.form === 'tell'
+  const isTold = !!message && reports(message) && (isTranslated || tellsOfTrouble(message))
   const isMeant = message ? isTold || message.mood === 'order' : !isBareVerb(request.call, awaits)
   return isMeant ? proposalsOf(copy)?.unclearOf(awaits, isTold, copy) : undefined
 }

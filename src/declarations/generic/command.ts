@@ -262,6 +262,8 @@ export interface SavedTurn {
   readonly form: string | undefined
   /** All that ran, if a message made several calls. */
   readonly forms?: readonly string[]
+  /** More of the message's calls follow, so the thread isn't saved yet. */
+  readonly isMidway?: true
   readonly raw: Raw | undefined
   readonly writes: boolean
   /** The whole channel sees the reply. */

@@ -241,7 +241,7 @@ export const sloWithReviews = command({
   afterReport,
   async afterSave(turn, context) {
     await rememberReview(turn, context)
-    await listWaiting(turn, context)
+    if (!turn.isMidway) await listWaiting(turn, context)
   },
   drawReceipts,
   aliases: ALIASES,

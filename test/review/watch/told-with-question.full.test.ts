@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { calls, wrote } from '../../support/model.ts'
-import { openTeam } from './team.ts'
+import { GUEST, openTeam } from './team.ts'
 
 describe.each(['team', 'incidents'])('an outage that is told along with the question, in #%s', (place) => {
   test.each([
@@ -26,6 +26,7 @@ test.each([
   'slo note kind=cause text=DNS',
   'slo ask',
   'slo actions',
+  'nines privacy',
   'concept answer query=DNS',
   'slo write for=managers',
   'slo write for=customers',
@@ -38,4 +39,98 @@ test.each([
   })
 
   expect(await team.ask('/slo deploy checkout')).toMatch(/^No\./)
+})
+
+const TOLD = 'slo tell name=checkout when=09:00-09:50'
+const WORDS = 'checkout was down 09:00-09:50 today'
+const NO_WRITING = { NINES_MODEL_WRITING: '0' }
+
+async function openThread(env: Record<string, string> = {}) {
+  const team = await openTeam({ env })
+  team.setClock('05-03 10:00')
+  function ask(words: string, meant: string, by = 'U1'): Promise<string> {
+    team.model.says(calls(meant), wrote('Go for it.'))
+    return team.ask(words, { thread: 't2', by })
+  }
+  return { team, ask }
+}
+
+test.each([
+  ['actually it ended at 08:55', 'slo edit end=08:55'],
+  ['it also went down at 03:00', 'slo tell when=03:00'],
+])('a change that gets a question back holds its own reply: %s', async (words, meant) => {
+  const { ask } = await openThread()
+  await ask('checkout was down 08:00-08:05 today', 'slo tell name=checkout when=08:00-08:05')
+
+  expect(await ask(`${words}, so can we still deploy?`, `${meant}; slo deploy`)).toMatch(/^That depends/)
+})
+
+test("a guest's outage holds its own reply", async () => {
+  const { ask } = await openThread()
+
+  expect(await ask(`${WORDS}, so can we still deploy?`, `${TOLD}; slo deploy`, GUEST)).toMatch(/^That depends/)
+})
+
+test('an outage that may have hit either service holds its own reply', async () => {
+  const { team, ask } = await openThread(NO_WRITING)
+  await team.send('/slo set search 99.9 30d')
+  const meant = 'slo tell when=09:00-09:50; slo deploy name=checkout'
+
+  expect(await ask('we were down 09:00-09:50, can we deploy checkout?', meant)).toMatch(/^That depends/)
+})
+
+test.each([`${TOLD}; slo deploy`, `slo deploy; ${TOLD}`])('the verdict is that of other threads: %s', async (meant) => {
+  const { ask } = await openThread(NO_WRITING)
+
+  expect(await ask(`can we deploy? ${WORDS}`, meant)).toContain('checkout is 7 minutes over budget')
+})
+
+test('an outage counts though its message turns to another review', async () => {
+  const { team, ask } = await openThread(NO_WRITING)
+  await team.send('/slo log checkout 01:00-01:01')
+  await ask(`${WORDS}, and show me incident 1`, `${TOLD}; slo review incident=1`)
+
+  expect((await team.gate()).verdict).toBe('no')
+})
+
+test('an outage counts while the model writes, and after it has failed', async () => {
+  const { team } = await openThread()
+  let meanwhile = ''
+  team.model.says(calls(`${TOLD}; slo write for=customers`), async () => {
+    meanwhile = (await team.gate()).verdict
+    return 400
+  })
+  await team.send(`${WORDS}, what do we tell customers?`, { thread: 't2' })
+
+  expect([meanwhile, (await team.gate()).verdict]).toEqual(['no', 'no'])
+})
+
+test('an outage that another thread has told of still counts once', async () => {
+  const { team, ask } = await openThread(NO_WRITING)
+  const told = 'slo tell name=checkout when=09:00-09:30'
+  team.model.says(calls(told))
+  await team.send('checkout was down 09:00-09:30 today', { thread: 't1' })
+  const reply = await ask('checkout was down 09:00-09:30 today, can we deploy?', `${told}; slo deploy`)
+
+  expect(reply).toContain('counts once')
+  expect(reply).not.toMatch(/depends|over budget/i)
+  expect(await team.ask('/slo checkout')).toMatch(/^13 minutes left, counting (1|an|one) unconfirmed outage/)
+})
+
+test.each([
+  [50, /^That depends/],
+  [5, /^Yes/],
+])('a length of %i minutes without its service is weighed in its own reply', async (minutes, verdict) => {
+  const { team, ask } = await openThread(NO_WRITING)
+  await team.send('/slo set search 99.9 30d')
+  const meant = `slo tell when=${minutes}m; slo deploy name=checkout`
+
+  expect(await ask(`we were down for ${minutes} minutes today, can we deploy checkout?`, meant)).toMatch(verdict)
+})
+
+test('an outage in another language holds the gate while Nines asks how long it was', async () => {
+  const { team, ask } = await openThread()
+  await ask('checkout ist um 03:00 ausgefallen', 'slo tell name=checkout when=03:00')
+
+  expect((await team.gate()).verdict).toBe('depends')
 })

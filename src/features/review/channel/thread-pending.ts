@@ -1,6 +1,6 @@
 // Finds what the asker's own thread has left open: its doubts, its waiting corrections, and outages that no channel's list has.
 
-import { sloCall } from '../../../declarations/call.ts'
+import { type Call, partsOf, sloCall } from '../../../declarations/call.ts'
 import { hasTrait } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -20,7 +20,6 @@ import { type ToldOutage, toldOutagesOf } from '../facts/told-outage.ts'
 import { proposals } from '../offers/proposals.ts'
 import { loadReview } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
-import { hasOutage } from '../record/review.ts'
 
 /** Words that Nines couldn't place in these slots may have made the outage longer by any amount. */
 const OF_LENGTH = ['relapse', 'start', 'end', 'length']
@@ -106,15 +105,30 @@ async function findUnclear(context: Context): Promise<PendingImpact[]> {
   })
 }
 
-/** An outage of this very message that got a question back. The thread only notes that once the message has been answered. */
+const FIGURES = ['when', 'phases', 'start', 'end', 'length', 'share', 'failed']
+
+/** An outage or a correction of this very message that got a question back. The thread only notes that once the message has been answered. */
 async function findAskedBack(context: Context): Promise<PendingImpact | undefined> {
   const { exchange, commands, thread, asker } = context
-  const told = exchange?.results.find(
-    ({ call, reply }) => reply.answer.type === 'refusal' && call.raw.when && hasTrait(commands, call, 'setsTimes'),
-  )
-  if (!told || hasOutage(thread.subject)) return undefined
-  const slo = findName(told.call.raw.name ?? '', await loadSlos(context))
-  return { kind: 'report', what: "the outage that you've just told me of", slo, startsAt: asker.now.epochMilliseconds }
+  const givesFigures = (call: Call): boolean =>
+    hasTrait(commands, call, 'setsTimes') && FIGURES.some((option) => call.raw[option])
+  // Only the last one counts, since the model may have repaired a call that was refused.
+  const last = exchange?.results.findLast(({ call }) => partsOf(call).some(givesFigures))
+  const told = last?.reply.answer.type === 'refusal' && partsOf(last.call).filter(givesFigures)
+  if (!told || told.every(({ raw }) => raw.planned === 'yes')) return undefined
+  const [name = '', other] = new Set(told.map(({ raw }) => raw.name ?? thread.subject?.slo ?? ''))
+  const slo = other === undefined ? findName(name, await loadSlos(context)) : undefined
+  return { kind: 'report', what: "what you've just told me", slo, startsAt: asker.now.epochMilliseconds }
+}
+
+/** A length that this very message has told without its service. No list has it, and it may have hit any SLO. */
+async function findUnnamed(context: Context): Promise<PendingImpact[]> {
+  const { told = [], slo, service, target } = context.thread.subject ?? {}
+  const isJustTold = context.exchange?.results.some(({ call, reply }) => call.form === 'tell' && reply.changed)
+  if (!isJustTold || (slo ?? service ?? target) || told.some(({ from }) => from !== undefined)) return []
+  const report = { kind: 'report', what: 'which service was down', slo: undefined } as const
+  const incidents = incidentsOfOutages(told, await clockOf(context))
+  return incidents.map((incident) => ({ ...report, incident, startsAt: incident.startsAt }))
 }
 
 /** A question in a review that names no SLO is about all of its services, even one that has no times yet. */
@@ -132,7 +146,7 @@ export async function findPendingInThread(context: Context, isOfLedger: boolean)
   const unconfirmed = await findUnconfirmed(context)
   const key = { ...placeKey(asker), review: subject?.review ?? '' }
   const listed = isOfLedger && unconfirmed[0] && (await withStore(context, (store) => store.channelReviews.find(key)))
-  // A review is only listed once its message has been answered, and that message may ask for a verdict too.
+  // A review may only be listed once its message has been answered, and that message may ask for a verdict too.
   const isJustTold = !listed && context.exchange?.results.some(({ reply }) => reply.changed)
   const isOffList = isJustTold || asker.direct || asker.isPrivateThread || (listed && listed.toldBy === 'guests')
   // "Don't count it" wasn't said of what still waits for a yes.
@@ -143,6 +157,7 @@ export async function findPendingInThread(context: Context, isOfLedger: boolean)
     ...(subject?.review === undefined ? [] : await findOwnDoubts(subject, context, isOfLedger)),
     ...unconfirmed.filter(isOpen),
     ...(await findUnclear(context)),
+    ...(isOfLedger ? await findUnnamed(context) : []),
     await findAskedBack(context),
     talkDoubt,
   ])
