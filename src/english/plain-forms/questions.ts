@@ -158,6 +158,19 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Shows the working behind a figure, or else the timeline',
+    templates: ['where (did you get|did|does|is) [the|that] ({share}|{time}|{length}) [[come] from] [?]'],
+    examples: ['where did you get 14:02 from?'],
+    after: AFTER,
+    read({ time }, _, { thread, context }) {
+      if (!(isReview(thread) || thread.wasHeard) || context.model || thread.document || thread.answered === 'concept')
+        return undefined
+      return thread.verdict && !time
+        ? { call: thread.verdict, wantsWorking: true }
+        : sloCall('review', { part: 'timeline' })
+    },
+  },
+  {
     does: 'Says when it was',
     templates: ['when was (that|it|this) [?]'],
     examples: ['when was that?'],

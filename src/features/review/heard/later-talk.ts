@@ -7,7 +7,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Heard, StatedValue } from '../../../declarations/domain/heard.ts'
 import { needed } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
-import { compact, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Receipt, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
@@ -150,7 +150,11 @@ function listTalk(later: readonly Item[], copy: Copy, context: Context): Promise
 
 /** Whatever was asked or told here, other threads' verdicts learn whether the record now lacks something. */
 export async function updateLaterTalk({ receipts, thread }: Reply, copy: Copy, context: Context): Promise<void> {
-  const { after } = receipts?.at(-1) ?? {}
+  // The talk isn't about an earlier incident just because somebody ticks off its action here.
+  const { subject } = { ...context.thread, ...thread }
+  const isOwn = ({ isDetour, after }: Receipt): boolean =>
+    !isDetour || after.incidents.some(({ number }) => subject?.incidents.includes(number))
+  const { after } = receipts?.findLast(isOwn) ?? {}
   const record = { ...copy.record, ...after }
   const next = { ...context, thread: { ...context.thread, ...thread } }
   if (!record.incidents[0]) return
