@@ -2,7 +2,7 @@
 // nothing of that copy is stored as a fact.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Call, withArguments } from '../../declarations/call.ts'
+import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, hasTrait, isCalculation, type Proposals } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -201,11 +201,14 @@ function isRemark(message: Message, { call, outages }: PendingChange, { subject 
 /** A guest's words never count, nor what a model made of other people's, nor a reading that leaves some out. */
 function mayCount(
   { leavesOut, isOfModel, proposal }: QuestionBack,
-  { message, unread = [] }: CallRequest,
+  { call, message, translation, unread = [] }: CallRequest,
   { asker }: Context,
 ): boolean {
   if (isOfModel || asker.readOnly || asker.isOutsider || unread[0]) return false
-  return message ? reports(message) && !(leavesOut ?? hasDoubts(message)) : proposal !== undefined
+  if (!message) return proposal !== undefined
+  // A model has placed what the built-in reader can't, such as the number in "incident 1 was really 08:00-08:55".
+  const isPlaced = translation !== undefined && partsOf(call).some(({ form }) => form === 'edit')
+  return reports(message) && !(leavesOut ?? (!isPlaced && hasDoubts(message)))
 }
 
 async function findProposal({ awaits, request, event }: TurnResult, copy: Context): Promise<PendingChange | undefined> {

@@ -134,3 +134,28 @@ test('an outage in another language holds the gate while Nines asks how long it 
 
   expect((await team.gate()).verdict).toBe('depends')
 })
+
+test.each([
+  ['it was search', 'slo tell name=search'],
+  ['it was the wiki', 'slo tell service=wiki'],
+])('a length without its service holds the gate until somebody says that %s', async (words, meant) => {
+  const { team, ask } = await openThread(NO_WRITING)
+  await team.send('/slo set search 99.9 30d')
+  await ask('we were down for 50 minutes today', 'slo tell when=50m')
+  expect((await team.gate()).verdict).toBe('depends')
+
+  await ask(words, meant)
+  expect((await team.gate()).verdict).toBe('yes')
+})
+
+test.each([
+  ['incident 1 was really 08:00-08:55', 'slo edit incident=1 when=08:00-08:55'],
+  ['incident 1 was really 08:00-08:55, can we deploy?', 'slo edit incident=1 when=08:00-08:55; slo deploy'],
+  ['#1 dauerte bis 08:55', 'slo edit incident=1 end=08:55'],
+])('a correction holds the gate while it waits for a yes: %s', async (words, meant) => {
+  const { team, ask } = await openThread(NO_WRITING)
+  await team.send('/slo log checkout 08:00-08:05')
+  await ask(words, meant)
+
+  expect((await team.gate()).verdict).not.toBe('yes')
+})

@@ -109,17 +109,10 @@ async function removeSettledTalk(settledAt: Ms | undefined, context: Context): P
   if (!settledAt || seenAt <= settledAt) await removeRow(key, context)
 }
 
-/** Call it once the thread is saved. The context has the thread as it was before the turn. */
-export async function listWaiting(turn: SavedTurn, context: Context): Promise<void> {
+/** A thread has a row while it has an outage that no other thread counts. */
+async function updateReport(turn: SavedTurn, context: Context): Promise<void> {
   const { thread, isPublic, raw, writes } = turn
   const before = context.thread
-  const hasLeft = before.wasHeard && before.subject?.review && thread.subject?.review !== before.subject?.review
-  if (thread.settledAt !== before.settledAt || hasLeft)
-    await removeSettledTalk(hasLeft ? undefined : thread.settledAt, context)
-  await updateCorrections(turn, context)
-  if (writes && thread.subject?.review) await updateDoubts(thread.subject, turn, context)
-  if (before.subject?.review && before.subject.review !== thread.subject?.review)
-    await updateDoubts(before.subject, turn, context)
   const mayReport = ({ waiting, subject }: Thread) => waiting?.[0] ?? subject?.told[0]
   if (!mayReport(before) && !mayReport(thread)) return
   const clock = await clockOf(context)
@@ -131,10 +124,15 @@ export async function listWaiting(turn: SavedTurn, context: Context): Promise<vo
   if (!reported && !isUnclear && (isAnswered || (was && (writes || !thread.waiting?.[0]))))
     await removeRow(threadRow('reported', context), context)
   const isSame = isDeepStrictEqual([was?.slo, old, !was], [report?.slo, reported, !report])
+  const { service, target } = thread.subject ?? {}
+  const isToldWithoutSlo = reported && !report?.slo && !isUnclear && turn.forms?.includes('tell')
+  if (isToldWithoutSlo && (service ?? target)) return removeRow(threadRow('reported', context), context)
+  const mayBeOnAny = isUnclear || isToldWithoutSlo
   // With a target of its own, it's a sum.
-  if (!(report?.slo || isUnclear) || isSame || !isPublic || raw?.target || !(await mayList(context))) return
-  const slo = findName(report?.slo ?? '', await loadSlos(context))
-  if (!slo && !isUnclear) return
+  if (!(report?.slo || mayBeOnAny) || isSame || !isPublic || raw?.target || !(await mayList(context))) return
+  const slos = await loadSlos(context)
+  const slo = findName(report?.slo ?? '', slos)
+  if (slos.length === 0 || (!slo && !mayBeOnAny)) return
   const values = reported ? { reported } : { about: clock.now.epochMilliseconds, besides: report?.besides }
   await putRow(
     { review: threadRow('reported', context) },
@@ -142,4 +140,18 @@ export async function listWaiting(turn: SavedTurn, context: Context): Promise<vo
     slo,
     context,
   )
+}
+
+/** Call it once the thread is saved. The context has the thread as it was before the turn. */
+export async function listWaiting(turn: SavedTurn, context: Context): Promise<void> {
+  const { thread, writes } = turn
+  const before = context.thread
+  const hasLeft = before.wasHeard && before.subject?.review && thread.subject?.review !== before.subject?.review
+  if (thread.settledAt !== before.settledAt || hasLeft)
+    await removeSettledTalk(hasLeft ? undefined : thread.settledAt, context)
+  await updateCorrections(turn, context)
+  if (writes && thread.subject?.review) await updateDoubts(thread.subject, turn, context)
+  if (before.subject?.review && before.subject.review !== thread.subject?.review)
+    await updateDoubts(before.subject, turn, context)
+  await updateReport(turn, context)
 }
