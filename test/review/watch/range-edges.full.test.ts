@@ -342,11 +342,11 @@ describe('an answer', () => {
   })
 })
 
-test('a report gives no time to repair if most lengths are vague', async () => {
+test('a report gives no time to repair if half of the lengths are vague', async () => {
   const team = await openTeam()
-  await tell(team, ['01:00-01:10 100%', '02:00..03:00-04:00..05:00 1%..2%', '06:00..07:00-08:00..09:00 1%..2%'])
+  await tell(team, ['01:00-01:10 100%', '02:00..03:00-04:00..05:00 1%..2%'])
 
-  expect(await documentOf(team, '/slo report')).toMatch(/^(?!.*to repair).*3 incidents/is)
+  expect(await documentOf(team, '/slo report')).toMatch(/^(?!.*to repair).*2 incidents/is)
 })
 
 test('a report ranks a vague night above a short stated outage', async () => {

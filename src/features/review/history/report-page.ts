@@ -27,7 +27,7 @@ import { byOutage, type PastIncident } from './load-period.ts'
 import { causesOrNote, type RecurringCause, recordedCauses } from './recurring.ts'
 import { budgetRow, incidentRow, openQuestions } from './report-rows.ts'
 import {
-  areMostlyVague,
+  areOftenVague,
   fewText,
   headline,
   isRunning,
@@ -355,7 +355,7 @@ export function reportPage(
     ...(questions.length > 0 ? section('Open questions', [list(questions.map((each) => spans(named(each))))]) : []),
     ...(report.months.length > 0 ? section('Month by month', monthBlocks(report)) : []),
     ...section('Incidents', incidentBlocks(report, named)),
-    ...((figures.repair ?? figures.detect) && !areMostlyVague(figures)
+    ...((figures.repair ?? figures.detect) && !areOftenVague(figures)
       ? section('Time to detect and repair', timeBlocks(report))
       : []),
     ...(hasIncidents ? section('Causes that came back', causeBlocks(report, named)) : []),

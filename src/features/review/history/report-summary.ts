@@ -80,9 +80,9 @@ function originText(incidents: readonly PastIncident[]): string {
   return ` ${which} come from chat, and are unconfirmed.`
 }
 
-/** Vague outages tend to be the long ones, so a mean of the few others would mislead. */
-export const areMostlyVague = ({ began }: PeriodStats): boolean =>
-  2 * began.filter(({ size }) => size?.isVague && hasVagueTimes(size.phases)).length > began.length
+/** Vague outages tend to be the long ones, so a mean of only half of all would mislead. */
+export const areOftenVague = ({ began }: PeriodStats): boolean =>
+  began.length > 0 && 2 * began.filter(({ size }) => size?.isVague && hasVagueTimes(size.phases)).length >= began.length
 
 export function summaryLines(report: ReliabilityReport): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
@@ -92,7 +92,7 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
     const current = figures[time]
     const trend = compareSpreads(current, before[time])
     const change = trend === 'faster' || trend === 'slower' ? `, ${trend} than before` : ''
-    if (!current || areMostlyVague(figures)) return []
+    if (!current || areOftenVague(figures)) return []
     return ` ${current.count > 1 ? 'Mean time' : 'Time'} to ${time}: ${tookText(current.mean)} (${plural(current.count, 'incident')})${change}.`
   })
   const count = figures.began.length
