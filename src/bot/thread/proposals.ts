@@ -202,12 +202,14 @@ function isRemark(message: Message, { call, outages }: PendingChange, { subject 
 function mayCount(
   { leavesOut, isOfModel, proposal }: QuestionBack,
   { call, message, translation, unread = [] }: CallRequest,
-  { asker }: Context,
+  { asker, commands }: Context,
 ): boolean {
   if (isOfModel || asker.readOnly || asker.isOutsider || unread[0]) return false
   if (!message) return proposal !== undefined
   // A model has placed what the built-in reader can't, such as the number in "incident 1 was really 08:00-08:55".
-  const isPlaced = translation !== undefined && partsOf(call).some(({ form }) => form === 'edit')
+  const correctsTimes = (part: Call): boolean =>
+    hasTrait(commands, part, 'setsTimes') && hasTrait(commands, part, 'correctsReview')
+  const isPlaced = translation !== undefined && partsOf(call).some(correctsTimes)
   return reports(message) && !(leavesOut ?? (!isPlaced && hasDoubts(message)))
 }
 
@@ -239,7 +241,7 @@ async function findUnclear({ awaits, request }: TurnResult, copy: Context): Prom
   if (!awaits || !request || awaits.isOfModel || copy.asker.readOnly) return undefined
   const { message } = request
   // A model also understands trouble that is told in another language.
-  const isTranslated = request.translation !== undefined && request.call.form === 'tell'
+  const isTranslated = request.translation !== undefined && hasTrait(copy.commands, request.call, 'reportsOutage')
   const isTold = !!message && reports(message) && (isTranslated || tellsOfTrouble(message))
   const isMeant = message ? isTold || message.mood === 'order' : !isBareVerb(request.call, awaits)
   return isMeant ? proposalsOf(copy)?.unclearOf(awaits, isTold, copy) : undefined
