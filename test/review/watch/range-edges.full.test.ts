@@ -228,6 +228,17 @@ describe('a No', () => {
     expect(await verdictOf(team)).toMatch(/^That depends/)
   })
 
+  test.each([
+    ['the disk was at 40%', /^That depends/],
+    ['the alarm is of 03/05/27', /^That depends/],
+    ['40% to 60% failed', /^No\./],
+  ])('only rests on a range if somebody has typed both of its ends: %s', async (words, verdict) => {
+    const team = await openTeam()
+    await tell(team, ['08:00-10:00 40%..60%'], `lots of errors 08:00-10:00, ${words}`)
+
+    expect(await verdictOf(team)).toMatch(verdict)
+  })
+
   test('has its buttons', async () => {
     const team = await openTeam()
     await tell(team, ['00:00..08:00-09:40..10:00 100%'], 'it was down')
@@ -367,4 +378,38 @@ test("a report lists the other open actions beside an overdue one, which names i
   await team.tickAt('05-03 10:16', '05-12 10:00')
 
   expect(await documentOf(team, '/slo report')).toMatch(/add an alert[^\n]*checkout, 3 May.*write a runbook/is)
+})
+
+describe("a later reading's correction", () => {
+  const detectedAt = (time: string) => ({ id: 'o1', phases: '08:00-10:00 100%', detected: `2027-05-03 ${time}` })
+
+  async function reviewAfter(team: Team, found: Parameters<typeof finds>[0]): Promise<string> {
+    await team.say('05-03 11:00', 'we only saw it at 09:10, and deleting the queue fixed it', HOME)
+    team.model.reads(finds(found), '{}')
+    await team.tickAt('05-03 11:16')
+    return documentOf(team, '/slo postmortem', HOME)
+  }
+
+  test.each([
+    [false, '09:10'],
+    [true, '08:30'],
+  ])('moves the detection, unless a person has set it (%s)', async (isSet, time) => {
+    const team = await openTeam()
+    const card = await tell(team, [detectedAt('08:05')], 'down 08:00-10:00, first complaint at 08:05')
+    if (isSet) await team.fill(await team.press(card?.reply, 'Change', HOME), { detected: '08:30' }, HOME)
+
+    expect(await reviewAfter(team, { outages: [detectedAt('09:10')] })).toMatch(new RegExp(`${time}.*detected`, 'i'))
+  })
+
+  test('shortens a line', async () => {
+    const team = await openTeam()
+    await team.say('05-03 10:00', 'down 08:00-10:00. I deleted the queue but we still have errors', HOME)
+    const tried = { kind: 'tried', text: 'Queue deleted; errors continued' }
+    team.model.reads(finds({ outages: ['08:00-10:00 100%'], lines: [tried] }), '{}')
+    await team.tickAt('05-03 10:16')
+    const postmortem = await reviewAfter(team, { lines: [{ kind: 'fix', text: 'Queue deleted', was: tried.text }] })
+
+    expect(postmortem).toContain('Queue deleted')
+    expect(postmortem).not.toContain('errors continued')
+  })
 })

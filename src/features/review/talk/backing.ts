@@ -225,6 +225,9 @@ export function isShareStated(
   const phases = valuesOfShare(phase)
     .filter((each) => !stated.includes(each))
     .map((percent) => ({ day: phase.day, percent }))
+  // A single share may be a quotient or the rest of one. That way, the date "04/05" would back both ends of "20%..80%".
+  const hasAllEnds = (message: Said): boolean => phases.every(({ percent }) => wordsOf(message).includes(`${percent}`))
+  if (phase.shares && !talk.some(hasAllEnds)) return false
   return findUnbacked({ phases, isPlanned: false }, written, talk, [], clock).length === 0
 }
 

@@ -5,7 +5,7 @@ import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { hasMention } from '../../../format/mentions.ts'
-import { listText, oneLine } from '../../../format/text.ts'
+import { cut, listText, oneLine } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { CAUSES, LINE_KINDS } from '../../../values/review/kinds.ts'
@@ -187,10 +187,12 @@ function readLine(written: WrittenLine, material: Material): TalkLine | undefine
   const { isToNines, isForeign, ownWords, ...item } = quoted ?? sources[0] ?? { author: '', text: '', at: 0 }
   if (!sources[0] || !kind) return undefined
   const quote = itemToProposal({ ...item, text: copiedPart(item.text, part, kind) }, kind, zone)
-  const isKept = known && (known.text.startsWith(part) || !quoted)
+  // The model only sees the start of a long line, and may leave out a text that stays.
+  const isUnchanged = known && ['', known.text, oneLine(cut(known.text, FOR_MODEL.line))].includes(part)
+  const isKept = known && (isUnchanged || !quoted)
   // A few words of a message are only a quote with their clauses, which may hold other things too.
   const isQuote = quoted && quote.text.length <= part.length
-  const isWorded = !isQuote && !known?.text.startsWith(part) && acceptWording(written.id, part, known?.text, material)
+  const isWorded = !isQuote && !isUnchanged && acceptWording(written.id, part, known?.text, material)
   // Nothing shows that the first of its messages states the cause.
   if (material.mayWord && part && !isWorded && !quoted && !known && CAUSES.includes(kind)) return undefined
   const words = isWorded ? { text: part, isWorded } : isKept && { text: known.text, isWorded: known.isWorded }

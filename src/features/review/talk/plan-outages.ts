@@ -76,7 +76,7 @@ function planReviewOfRow(known: RecordOutage, findings: Findings, plan: Plan): v
   if (!row.isElsewhere) plan.unlisted.push(row.key)
 }
 
-/** Gives an outage the details that it lacks, and a new title unless a person has set one. */
+/** Gives an outage the details that it lacks, and a new title or time of detection unless a person has set that. */
 function fillGaps({ slo, title, detected, severity, lead, isForeign }: TalkOutage, draft: Draft): void {
   const { review } = draft
   const incident = review.incidents.find((each) => affectedService(review, each).name === slo) ?? review.incidents[0]
@@ -88,8 +88,14 @@ function fillGaps({ slo, title, detected, severity, lead, isForeign }: TalkOutag
   if (!incident) return
   const isInside =
     detected && incident.clocked && detected >= incident.startsAt && detected <= (incident.endsAt ?? detected)
+  const isUndetected = review.incidents.every((each) => each.detected === undefined)
+  // Only a watch writes rows without a person's id.
+  const isDetectedByWatch =
+    incident.read &&
+    incident.detected &&
+    draft.entry.rows.lines.every(({ kind, setBy }) => kind !== 'detected' || !setBy)
   const fields = {
-    ...(isInside && review.incidents.every((each) => each.detected === undefined) && { detected }),
+    ...(isInside && (isUndetected || isDetectedByWatch) && { detected }),
     // These two are a part of the incident's own row, which only people change once it's theirs.
     ...(incident.read && severity && !incident.severity && { severity }),
     ...(incident.read && lead && !incident.lead && { lead }),

@@ -16,8 +16,8 @@ import { minuteText, printPhase } from './phases.ts'
 /** What a reading asks for. Lines are `quoted` from the messages, or `worded` by the model. */
 export type Wanted = 'figures' | 'quoted' | 'worded'
 
-/** The most characters of one piece of a message, and of all that a request has besides its instructions. */
-export const FOR_MODEL = { item: 900, request: 60_000 }
+/** The most characters of one piece of a message, of a line of the record, and of all that a request has besides its instructions. */
+export const FOR_MODEL = { item: 900, line: 200, request: 60_000 }
 export const TIMEOUT_MS = 180_000
 /** The model's reply may use this share of the context, up to this many tokens. */
 const REPLY = { share: 0.3, tokens: 8000 }
@@ -200,7 +200,7 @@ function lineText({ kind, text, happenedAt, action, isDropped }: TalkLine, id: s
   const state = isDropped ? 'dropped' : action && (action.done ? 'done' : 'open')
   const { owner, due, ticket } = action ?? {}
   const time = happenedAt && minuteText(happenedAt, zone)
-  return `  ${printItem({ id, kind, text: cut(text, 200), time, owner, due, ticket, state })}`
+  return `  ${printItem({ id, kind, text: cut(text, FOR_MODEL.line), time, owner, due, ticket, state })}`
 }
 
 /** What one request shows the model. It names an item by its place in these lists, as in "o2", "l7" or 12. */
