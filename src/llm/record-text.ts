@@ -89,7 +89,7 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
     ...(hasSeveralServices(review)
       ? ['several services, so say which with name or nth']
       : [
-          slo && `counts against ${slo.name}`,
+          slo && `${incidents.length > 0 ? 'counts against' : 'about'} ${slo.name}`,
           !slo && !review.service && 'no service yet',
           !slo && !review.target && 'no target yet',
         ]),

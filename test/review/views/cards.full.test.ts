@@ -194,7 +194,7 @@ describe.each(ENGINES)("another review's change reaches a card, on $name", ({ fr
     expect(world.texts()[0]).toContain('13 minutes left')
     await one.command('/slo set checkout 99.9 30d private')
     await expectUpToDate(world, one)
-    expect(world.texts()[0]).toContain('Tell me your SLO')
+    expect(world.texts()[0]).toContain('once I know its SLO')
   })
 
   test('a question in its own thread, which changes nothing yet', async () => {

@@ -38,7 +38,7 @@ const gap = oneOf('gap', Object.keys(GAPS) as Gap[], (given): Gap | undefined =>
 
 export const FILTERS = {
   severity: optional(severities, 'Only these, such as SEV1 or SEV1,SEV2'),
-  about: optional(topic, 'Only those with these words in their title, cause or note'),
+  about: optional(topic, 'Only those whose title, cause or note has this'),
   missing: optional({ ...gap, example: '/slo incidents missing=cause' }, 'Only those whose review lacks this'),
   lead: optional(owner, 'Only those that this person led'),
   running: optional(yesOrNo, 'Whether they still run'),
