@@ -15,7 +15,7 @@ import { DAYS } from '../values/day.ts'
 import { scan } from '../values/scan/scan.ts'
 import { days as daysKind, readTimeOfDay, writeDays } from '../values/schedule.ts'
 import { hoursImplied } from '../values/time.ts'
-import { leadingPlace, readOffset, zonesMeant, zonesUsing } from '../values/time-zones.ts'
+import { isCity, leadingPlace, readOffset, zonesMeant, zonesUsing } from '../values/time-zones.ts'
 import { blankOut } from '../values/values.ts'
 import { countIn } from './templates/slots.ts'
 
@@ -140,10 +140,11 @@ function takeZone(reading: Reading, own: string | undefined): string | undefined
   const isOwn = (text: string): boolean => ['my time', 'my timezone', 'local time'].includes(text.toLowerCase())
   const isZone = ({ text }: Phrase): unknown =>
     leadingPlace(` ${text}`)?.length === text.length + 1 ||
+    (text.endsWith(' time') && isCity(text)) ||
     zonesUsing(text)[0] ||
     (/[/\d]/.test(text) && zonesMeant(text)[0]) ||
     (own && isOwn(text))
-  const name = takeWanted(reading, find(reading, 3, isZone))
+  const name = takeWanted(reading, find(reading, 4, isZone))
   if (!name || isOwn(name)) return name && own
   const [zone, other] = zonesMeant(name, own)
   return other || readOffset(name) ? name : zone

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { zoneLabel } from '../../src/format/zone.ts'
 import { timeOfDayText } from '../../src/values/clock-time.ts'
 import { readPeriod } from '../../src/values/dates.ts'
 import { DAYS } from '../../src/values/day.ts'
@@ -195,4 +196,15 @@ test('a schedule that is printed reads back as the same one', async () => {
       expect(printed(await second.say('/quiz'))).toBe(sentence)
     }),
   )
+})
+
+test('a zone whose printed name has several words reads back', async () => {
+  const { say } = await channel()
+  const misread = []
+  const labels = zoneNames().map(zoneLabel)
+  for (const label of labels.filter((each) => /[ -].* time/.test(each))) {
+    const { text } = await say(`set the quiz to: One question at 08:15 ${label}, daily, from all topics.`)
+    if (!text.startsWith(`One question at 08:15 ${label},`)) misread.push(`${label}: ${text.slice(0, 60)}`)
+  }
+  expect(misread).toEqual([])
 })
