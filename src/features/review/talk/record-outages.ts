@@ -34,7 +34,8 @@ export function formerReading(
     JSON.parse(outages),
   ]
   const last = states.findLast((each) => each?.[0]?.read)
-  const [mark, figures] = [last?.[0]?.read, last && figuresOfOutages(last, clock)]
+  const mark = last?.[0]?.read
+  const figures = last && figuresOfOutages(last, clock)
   const isCurrent = last === states.at(-1)
   if (!mark || !figures || (isCurrent && !removed)) return undefined
   const isWithdrawn = isCurrent && mark.isWithdrawn
