@@ -253,7 +253,7 @@ questions:
     difficulty: 2
     ask: "A typo in the path of the health check makes it fail on all 12 servers behind an AWS Application Load Balancer with default settings. The servers themselves are fine. What do users notice?"
     right:
-      text: "Nothing: with no healthy server left, the balancer uses all of them"
+      text: "Nothing, because the balancer then uses all of them"
       why: "This is called failing open. If every check fails at once, the check is more likely to be broken than every server."
     wrong:
       - text: "503 errors, because there's no healthy server to send them to"
@@ -272,8 +272,8 @@ questions:
       text: "Updating one region first, and the next only if the first stays healthy"
       why: "Datadog was hit like this in March 2023. Regions protect you only from faults that don't reach all of them in the same hour."
     wrong:
-      - text: "Running the same machines in ten regions instead of five"
-        why: "All ten would install the update between 6 and 7. Redundancy doesn't help against a change that reaches every copy."
+      - text: "Giving each machine a random minute within that hour"
+        why: "That spreads the load on the package servers. Nothing checks the first machines and stops, so all of them still have the update by 7."
       - text: "Installing the updates at 3 in the morning, when traffic is low"
         why: "The machines would break just as fast, with fewer people awake to repair them."
       - text: "Spreading the five regions over several cloud providers"
@@ -367,7 +367,7 @@ questions:
     difficulty: 1
     ask: "Each deploy takes the service down for 30 s, and the team deploys six times a day. Nothing else ever fails. Which target can it meet?"
     right:
-      text: "99.5%, but not 99.9%"
+      text: "99.5%, because it's down for 3 minutes a day"
       why: "Six times 30 s are 3 minutes a day, or 0.21%. 99.9% leaves 86 s a day, which is less than three deploys."
     wrong:
       - text: "99.9%, but not 99.99%"

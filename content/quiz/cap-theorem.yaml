@@ -53,7 +53,7 @@ questions:
     difficulty: 1
     ask: "All replicas reach each other, and no node has failed. Which of consistency and availability does the CAP theorem make a replicated store give up on such a day?"
     right:
-      text: "Neither: the choice is forced only while messages are lost"
+      text: "Neither, because it only applies while messages are lost"
       why: "While the network works, a store can be linearizable and answer at every node. CAP only forces a choice during a partition."
     wrong:
       - text: "Either one, because partition tolerance uses up one of your two choices"
@@ -233,7 +233,7 @@ questions:
     difficulty: 1
     ask: "Two of the three etcd members of a Kubernetes cluster are gone. What does that mean for the shop that runs on the cluster?"
     right:
-      text: "It goes on serving, but nothing about it can be changed"
+      text: "It goes on serving, because only changes need etcd"
       why: "Running pods don't need etcd. New pods, deploys and replacements do, and etcd refuses changes without a majority."
     wrong:
       - text: "It stops, because Kubernetes stops all pods without etcd"
@@ -249,7 +249,7 @@ questions:
     difficulty: 2
     ask: "A Cassandra table keeps two copies of each row. Reads and writes use QUORUM. One node goes down for an update. What do clients notice?"
     right:
-      text: "Errors for all rows that have a copy on that node"
+      text: "Errors for that node's rows, because a quorum of two is two"
       why: "More than half of two is two, so both copies have to answer. With three copies, one may be missing."
     wrong:
       - text: "Nothing, because one of two copies is enough"
@@ -298,7 +298,7 @@ questions:
     difficulty: 2
     ask: "A Kafka partition has three replicas and min.insync.replicas=2. Two of their brokers are down, and the third is the leader. The controllers are fine, and producers use acks=all. What can clients still do with this partition?"
     right:
-      text: "Read the messages, but not write new ones"
+      text: "Only read, because writes need two replicas in sync"
       why: "One replica in sync is less than two, so Kafka refuses the writes. The leader still serves the messages that were confirmed before."
     wrong:
       - text: "Write new messages, but not read the old ones"

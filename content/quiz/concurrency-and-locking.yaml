@@ -5,7 +5,7 @@ questions:
     difficulty: 1
     ask: "A shop's code runs at READ COMMITTED on a database with row versions (MVCC): begin, SELECT the stock, stop if it is 0, UPDATE the stock to the value read minus 1, commit. Two buyers come at the same moment while the stock is 1. What can happen?"
     right:
-      text: "Both read 1, both write 0, and the item is sold twice"
+      text: "The item is sold twice, because both read 1 and write 0"
       why: "READ COMMITTED lets two transactions read the same value and both act on it. One statement that checks and subtracts, or a lock, closes the gap."
     wrong:
       - text: "One waits at its SELECT until the other has committed"
@@ -21,7 +21,7 @@ questions:
     difficulty: 2
     ask: "Each update of a popular item holds its row lock for 50 ms. Somebody adds a 450 ms call to the card company inside that transaction, after the lock is taken. What happens to updates of that row?"
     right:
-      text: "They fall from 20 a second to 2 at most, with one holder after another"
+      text: "They fall from 20 a second to 2 at most, because they take turns"
       why: "Each update now holds the lock for 500 ms, so only two fit into a second. Make remote calls outside the transaction."
     wrong:
       - text: "They stay at 20 a second, because the call uses no database time"
@@ -54,7 +54,7 @@ questions:
     difficulty: 1
     ask: "Two clerks load the same customer at version 7. Each save runs plain SQL: UPDATE customer SET ..., version = 8 WHERE id = 42 AND version = 7. The first has committed. What does the second one's statement do?"
     right:
-      text: "It changes no row, and the code has to notice that"
+      text: "It changes no row, without raising an error"
       why: "No row has version 7 any more. SQL doesn't treat that as an error, so the code must check that exactly one row changed, then reload or tell the user."
     wrong:
       - text: "It raises an error in the database, which rolls the save back"
@@ -233,7 +233,7 @@ questions:
     difficulty: 3
     ask: "A migration adds a column to a busy PostgreSQL table, which normally takes milliseconds. Today a report has been reading that table for 20 minutes. Seconds after the migration starts, even the simplest SELECT on the table hangs. Why?"
     right:
-      text: "It waits for the report, and everybody else waits behind it"
+      text: "Queries queue behind the migration, which waits for the report"
       why: "ALTER TABLE needs the table for itself for a moment, and new queries queue up behind it. Set a short lock_timeout, and try again later."
     wrong:
       - text: "The migration rewrites the whole table, and nobody may read it meanwhile"
@@ -249,7 +249,7 @@ questions:
     difficulty: 2
     ask: "At noon somebody runs a plain CREATE INDEX on the orders table in PostgreSQL. It takes ten minutes. What do customers of the shop notice?"
     right:
-      text: "They can look at their orders but can't place new ones"
+      text: "They can't place orders, because only writes are blocked"
       why: "A plain index build lets reads through and holds back writes until it's done. CREATE INDEX CONCURRENTLY takes longer and lets both through."
     wrong:
       - text: "Nothing, because the index is built in the background"
@@ -329,7 +329,7 @@ questions:
     difficulty: 1
     ask: "A Kubernetes CronJob starts every 5 minutes and usually takes 2. Today the data has grown and each run takes 12. With default settings, how many runs work at the same time at most?"
     right:
-      text: "Three"
+      text: "Three, because runs are allowed to overlap"
       why: "A CronJob starts on time even if the last run is still going. Set concurrencyPolicy to Forbid if runs get in each other's way."
     wrong:
       - text: "One, because a run starts only after the last one has ended"
@@ -349,12 +349,12 @@ questions:
       text: "A time after which the key expires"
       why: "Nobody deletes the key of a dead worker. With an expiry the others wait for seconds, not until somebody looks."
     wrong:
-      - text: "A second Redis, in case the first one fails"
-        why: "Redis was fine. It kept the key exactly as it was told."
+      - text: "A finally block that deletes the key"
+        why: "A process that is killed or loses its machine never runs its finally block. Redis has to free the lock by itself."
       - text: "A random value in the key"
         why: "That keeps a worker from deleting somebody else's lock. It doesn't remove the lock of a worker that died."
-      - text: "More patience in the other workers"
-        why: "However long they wait, the key stays."
+      - text: "TCP keepalive, so that Redis sees the worker is gone"
+        why: "Redis would close the dead connection, but a key doesn't belong to a connection. It stays until it's deleted or expires."
     source: { who: "Redis documentation", year: 2026, title: "Distributed locks with Redis", url: "https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/" }
 
   - id: lock-through-the-pooler
@@ -362,7 +362,7 @@ questions:
     difficulty: 3
     ask: "A job takes a PostgreSQL advisory lock for its session with pg_advisory_lock. It worked for years. Since PgBouncer sits in between, in transaction mode, two copies of the job sometimes run at once. Why?"
     right:
-      text: "The lock belongs to a server connection, and both got the same one"
+      text: "Both got the server connection that holds the lock"
       why: "In this mode a job borrows a connection for each transaction, and a connection can take its own lock twice. Connect past PgBouncer for such locks."
     wrong:
       - text: "PgBouncer releases all locks after each statement"
@@ -426,7 +426,7 @@ questions:
     difficulty: 2
     ask: "A worker reads a durable RabbitMQ queue with automatic acknowledgement. It has received 50 messages and finished 10 when it's killed. What happens to the other 40?"
     right:
-      text: "They're lost"
+      text: "They're lost, because they count as done"
       why: "In this mode RabbitMQ forgets a message as soon as it's sent. Acknowledge each message yourself, after the work is done."
     wrong:
       - text: "They go to another worker"

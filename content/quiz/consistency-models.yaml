@@ -240,8 +240,8 @@ questions:
         why: "Elasticsearch writes to all in-sync copies before it confirms a save. They have the document, but can't search it yet."
       - text: "The save failed first and was repeated in the background"
         why: "The customer could be opened by id, so the save had worked."
-      - text: "The name was spelled differently in the search"
-        why: "Then the same search wouldn't find it a second later."
+      - text: "The search result was cached, and the cache had to expire"
+        why: "Even a search that nobody has made before misses the customer. A new document isn't searchable until the index is refreshed."
     source: { who: "Elastic", year: 2026, title: "Near real-time search", url: "https://www.elastic.co/docs/manage-data/data-store/near-real-time-search" }
 
   - id: strong-read-on-an-index
@@ -316,8 +316,8 @@ questions:
       text: "It has applied all that arrived, but much hasn't arrived yet"
       why: "The number compares the replica with what it has received. To measure the real lag, write a timestamp on the primary every second and read it on the replica."
     wrong:
-      - text: "It rounds its delay to whole hours"
-        why: "The number is in seconds, as the name says."
+      - text: "The figure is an average since the replica last started"
+        why: "It isn't an average. It says how old the event is that the replica is applying now, and it's 0 if none is waiting there."
       - text: "It shows the delay of the last query, not of the data"
         why: "Queries have nothing to do with it. It's about applying changes."
       - text: "The orders were rolled back on the primary"
@@ -464,8 +464,8 @@ questions:
         why: "An evicted key is loaded again from the database, which would bring in the new price."
       - text: "A deleted key stays readable until it expires"
         why: "A delete removes the key at once, whatever its expiry time."
-      - text: "The expiry time is too short"
-        why: "A shorter expiry time gets rid of an old value sooner."
+      - text: "The key was deleted without resetting its expiry time"
+        why: "The expiry time goes with the key. The old price can only be there because somebody stored it again."
     source: { who: "Microsoft", year: 2026, title: "Cache-aside pattern", url: "https://learn.microsoft.com/en-us/azure/architecture/patterns/cache-aside" }
 
   - id: counter-merged-twice

@@ -21,7 +21,7 @@ questions:
     difficulty: 2
     ask: "A database confirms commits at once and flushes its log up to 600 ms later. Data pages still wait for their log records. It makes 500 commits a second when the machine crashes. What is the worst outcome?"
     right:
-      text: "300 confirmed commits are lost, and the data is intact"
+      text: "300 confirmed commits are lost, but the data is intact"
       why: "You lose 0.6 s of commits at 500 a second. Pages never reach the disk before their log, so you get a consistent, slightly older state."
     wrong:
       - text: "300 confirmed commits are lost, and tables may be corrupt"
@@ -103,7 +103,7 @@ questions:
     difficulty: 3
     ask: "Each write is confirmed once all replicas have stored its log record. They apply the records a moment later. Reads go to any replica. Can a read that starts after the confirmation return the old value?"
     right:
-      text: "Yes, on a replica that has stored the record but not yet applied it"
+      text: "Yes, because a replica may not have applied the record yet"
       why: "The confirmation says that the change will survive, not that it can be seen. Synchronous replication alone doesn't make reads linearizable."
     wrong:
       - text: "Yes, but only on a replica that has lost its link"
@@ -255,8 +255,8 @@ questions:
     wrong:
       - text: "One that fires when the job reports an error, by phone instead of mail"
         why: "That still relies on a broken job to report. One that doesn't run at all stays silent, and no news looks like good news."
-      - text: "One that fires when the disk with the backups is full"
-        why: "Jobs that fail write nothing, so the disk never fills up."
+      - text: "One that fires when the job runs for twice its usual time"
+        why: "That finds a job that hangs. One that fails at once, or never starts, doesn't run for long."
       - text: "A second mail address for the failure mails"
         why: "The same mail server would have rejected those as well."
     source: { who: "GitLab", year: 2017, title: "Postmortem of database outage of January 31", url: "https://about.gitlab.com/blog/postmortem-of-database-outage-of-january-31/" }
@@ -282,7 +282,7 @@ questions:
     difficulty: 3
     ask: "You have a full copy of a PostgreSQL database from Sunday, and its archived log up to today, Friday. One log segment from Tuesday is missing. You want the state of Thursday noon. How far do you get?"
     right:
-      text: "Up to the missing segment on Tuesday"
+      text: "To Tuesday, because replay stops at the gap"
       why: "Replay needs every segment in order, as each change builds on the ones before. Alert on failed archiving, and take a new full copy after a gap."
     wrong:
       - text: "To Thursday noon, without the changes of that one segment"
@@ -298,15 +298,15 @@ questions:
     difficulty: 1
     ask: "Users upload photos to a service on Kubernetes, and the app saves them in the folder /uploads of its container. After each deploy all the photos are gone. Why?"
     right:
-      text: "The folder belongs to the container, and a deploy starts a new one"
+      text: "A deploy replaces the container that held the folder"
       why: "Files in a container go with it. Keep them on a persistent volume or in an object store."
     wrong:
       - text: "A deploy empties all the volumes of a pod"
         why: "Persistent volumes outlive pods. This folder isn't on one."
       - text: "The new pod runs on another node, and the files are copied later"
         why: "Nothing copies a container's files to another node, neither now nor later."
-      - text: "The photos are there, but the new version can't read them"
-        why: "The new container starts from its image, and the photos aren't in the image."
+      - text: "The folder isn't declared as a VOLUME in the Dockerfile"
+        why: "That line gives a pod no storage that outlives it. The photos need a persistent volume or an object store."
     source: { who: "Kubernetes documentation", year: 2026, title: "Volumes", url: "https://kubernetes.io/docs/concepts/storage/volumes/" }
 
   - id: acks-all-and-still-lost
@@ -314,7 +314,7 @@ questions:
     difficulty: 3
     ask: "A Kafka topic has three replicas, and producers use acks=all. Everything else is default. Both followers had dropped out of sync when the leader's disk died. Confirmed messages are gone. How can that be?"
     right:
-      text: "\"All\" means all that are in sync, and that was the leader alone"
+      text: "\"All\" means all that are in sync, which was the leader alone"
       why: "min.insync.replicas is 1 by default, so the leader may confirm by itself. With 2 it would have refused the writes."
     wrong:
       - text: "\"All\" means the leader and its disk, but no follower"

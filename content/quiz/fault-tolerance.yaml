@@ -21,7 +21,7 @@ questions:
     difficulty: 2
     ask: "A client uses one circuit breaker for a store with 4 equal shards. The breaker opens at 20% failures. One shard dies, and every call to it fails. What do callers see once the breaker has counted enough calls?"
     right:
-      text: "Calls to all four shards are refused, healthy ones included"
+      text: "Calls to all four shards are refused, because 25% have failed"
       why: "A quarter of the calls fail, so the breaker opens and blocks the healthy shards too. Use one breaker per shard."
     wrong:
       - text: "Calls to the dead shard are refused, while the others pass"
@@ -38,7 +38,7 @@ questions:
     difficulty: 2
     ask: "All handlers of a service share a pool of 200 idle threads. One dependency, called 50 times a second, stops answering, and each call to it waits out a 5 s timeout. When is the pool used up?"
     right:
-      text: "After about 4 s, when 200 calls are waiting"
+      text: "After about 4 s, because 200 calls are waiting by then"
       why: "Another 50 threads get stuck every second, so all 200 are taken after 4 s. A separate pool for this dependency would have protected the rest."
     wrong:
       - text: "After about 5 s, when the first calls time out"
@@ -122,7 +122,7 @@ questions:
     difficulty: 3
     ask: "During a long outage, 1,000 new clients arrive every second. Each tries 3 times quickly and then gives up. You add exponential backoff between the tries. What load reaches the service a few minutes later?"
     right:
-      text: "3,000 req/s as before, only with the tries sent later"
+      text: "3,000 req/s as before, because the tries only come later"
       why: "Every second still brings 1,000 clients with 3 tries each. Backoff only delays those tries. To send fewer, you need a retry budget."
     wrong:
       - text: "Little more than 1,000 req/s, because the waits thin out the retries"
@@ -207,7 +207,7 @@ questions:
     difficulty: 2
     ask: "A service runs in three equal zones, each at 70% of its capacity. Load is shared evenly among the zones that are up. What happens if you lose one?"
     right:
-      text: "The others get 105% each, which is too much"
+      text: "The others are overloaded, because each gets 105%"
       why: "Two zones now carry the load of three, and 70% × 3 / 2 is 105%. To survive this, keep each zone at most two thirds full."
     wrong:
       - text: "The others get 93% each and hold, though barely"
@@ -246,8 +246,8 @@ questions:
     wrong:
       - text: "It stops sending requests to the pods until the database is quick again"
         why: "That's what a failed readiness probe does. A failed liveness probe restarts the container."
-      - text: "It adds pods, because 40 can't cope"
-        why: "An autoscaler adds pods when a metric rises. Probes don't change the number of pods."
+      - text: "It restarts only as many pods as the disruption budget allows"
+        why: "A disruption budget limits evictions, such as those of a drain. The kubelet restarts a container that fails its probe without looking at it."
       - text: "Nothing, because the pods still answer their users"
         why: "Kubernetes doesn't see the users' requests. It sees probes that time out."
     source: { who: "Kubernetes documentation", year: 2026, title: "Liveness, readiness and startup probes", url: "https://kubernetes.io/docs/concepts/workloads/pods/probes/" }
@@ -257,7 +257,7 @@ questions:
     difficulty: 3
     ask: "nginx has passed a new order (a POST) to server A, which dies before it answers. Server B is healthy. What does nginx do with default settings?"
     right:
-      text: "It returns an error and leaves B alone"
+      text: "It returns an error without trying B"
       why: "A may have stored the order before it died, and B would store it again. Once a POST has been sent, nginx doesn't try the next server unless you allow it."
     wrong:
       - text: "It sends the order to B, and the user notices nothing"
@@ -273,7 +273,7 @@ questions:
     difficulty: 3
     ask: "Under overload each server turns away a random half of its requests. That includes the load balancer's health checks. What does this lead to?"
     right:
-      text: "Healthy servers drop out, and the rest get even more load"
+      text: "Healthy servers drop out, so the rest get even more load"
       why: "The balancer takes a server that misses its checks out of rotation. The check is the last request to turn away."
     wrong:
       - text: "Only half of the users get an answer, which is the idea"
@@ -292,12 +292,12 @@ questions:
       text: "Waited for a random time, and longer after each failed try"
       why: "That spreads the reads, so that the table can answer some of them. Google Cloud wrote this into its report on the outage of 12 June 2025."
     wrong:
-      - text: "Read the table again at once whenever a read failed"
-        why: "That keeps the table overloaded. Every task that fails adds another read."
+      - text: "Used a shorter timeout, and retried as soon as it ran out"
+        why: "The table still works on the reads that were given up, and the retries come on top. That makes the overload worse."
       - text: "Waited for exactly one minute before the first read"
         why: "Then all of them read a minute later, still in the same second."
-      - text: "Started in the largest region first"
-        why: "The tasks of that region would still all start together. Their number is the problem, not their turn."
+      - text: "Cached the table in memory after their first read"
+        why: "It's the first read that they all make together. A task that has just started has nothing in its memory yet."
     source: { who: "Google Cloud", year: 2025, title: "Incident report: Multiple Google Cloud and Workspace products, 12 June 2025", url: "https://status.cloud.google.com/incidents/ow5i3PPK96RduMcb1SsW" }
 
   - id: too-many-requests-come-back-later
@@ -355,7 +355,7 @@ questions:
     difficulty: 2
     ask: "The lag on one Kafka partition has been growing for an hour, and the others are fine. Its consumer logs the same parse error at the same offset every second. What gets the partition moving?"
     right:
-      text: "Save that message elsewhere, and commit past it"
+      text: "Commit past that message after saving it elsewhere"
       why: "A partition is read in order, so one bad message blocks everything behind it. Put it in a dead-letter topic and look at it later."
     wrong:
       - text: "Add more consumers to the group"
@@ -441,8 +441,8 @@ questions:
     wrong:
       - text: "A missing index has made one of the payment queries slow"
         why: "Then the connections would show as active, and the database would be busy."
-      - text: "The database needs more CPU"
-        why: "It's almost idle, because it's waiting for your app to send the next statement."
+      - text: "The database has reached its limit of connections"
+        why: "That would refuse new connections with an error. It doesn't explain why the open ones sit in transactions and do nothing."
       - text: "The transactions are deadlocked in the database"
         why: "Then they'd be in the middle of a statement, waiting for a lock. These aren't running anything."
     source: { who: "Brett Wooldridge", year: 2024, title: "HikariCP: README", url: "https://github.com/brettwooldridge/HikariCP" }

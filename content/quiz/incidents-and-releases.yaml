@@ -10,8 +10,8 @@ questions:
     wrong:
       - text: "Look for the bug first, so that the fix is the right one"
         why: "Users keep getting errors for half an hour. You can look for the bug just as well once they're fine again."
-      - text: "Wait ten minutes, because errors often settle by themselves"
-        why: "A jump at the moment of a deploy points at the deploy. Ten more minutes mean ten more minutes of errors."
+      - text: "Restart the new version, to rule out a bad start"
+        why: "A restart runs the same code again. You have a version that is known to work, and going back to it takes about as long."
       - text: "Add servers, so that a smaller share of requests fails"
         why: "The new code fails for 5% of requests wherever it runs. More servers with the same code fail just as often."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 12: Effective troubleshooting", url: "https://sre.google/sre-book/effective-troubleshooting/" }
@@ -138,12 +138,12 @@ questions:
       text: "Delete or fix the alerts that nobody had to act on"
       why: "With 37 of 40 pages for nothing, people stop reading them, and that's how the next outage gets missed as well."
     wrong:
-      - text: "Add the ten alerts, because more eyes see more outages"
-        why: "People already ignore their pages, and ten more alerts would make that worse."
-      - text: "Page two people at once, so that one of them reads it"
-        why: "Then two people lose sleep over 37 false alarms, and each relies on the other."
-      - text: "Page again every minute until somebody has acted on it"
-        why: "For most of these pages there's nothing to do. Repeating them makes the noise worse."
+      - text: "Add the ten alerts, and review all of them in a quarter"
+        why: "Until then, the new pages land among dozens that people have learned to dismiss. A real one is even easier to miss."
+      - text: "Escalate to a second person if a page isn't acknowledged"
+        why: "That helps if somebody sleeps through a page. People acknowledge noisy pages out of habit, and then nothing escalates."
+      - text: "Make every alert wait 30 minutes before it pages"
+        why: "That hides some blips, but it also delays the three pages that mattered. An alert that needs no action is still useless later."
     check: "3 / 40 = 7.5%"
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 11: Being on-call", url: "https://sre.google/sre-book/being-on-call/" }
 
@@ -155,12 +155,12 @@ questions:
       text: "Page the next person, even if it's the middle of the night"
       why: "Escalating is part of the job. A second person costs one night's sleep, and the outage costs every customer."
     wrong:
-      - text: "Keep going on your own, because this is your shift"
-        why: "Your shift means that you start, not that you finish alone. Users pay for each minute that you're stuck."
+      - text: "Narrow it down first, so that you wake the right team"
+        why: "You've tried that for fifteen minutes while payments are down. Waking the wrong person costs far less than more of the outage."
       - text: "Post in the team's channel and wait until somebody reads it"
         why: "Nobody reads a channel at 3 am. That's what the pager is for."
-      - text: "Restart all the servers, since that helps most of the time"
-        why: "A blind restart can make it worse, and it destroys what would have told you the cause."
+      - text: "Fail over the database, and escalate if that doesn't help"
+        why: "Nothing points to the database yet. A risky change on a guess, with nobody to check it, can add a second outage to the first."
     source: { who: "PagerDuty", year: 2025, title: "Incident response: Being on-call", url: "https://response.pagerduty.com/oncall/being_oncall/" }
 
   - id: small-outage-found-by-a-customer
@@ -168,15 +168,15 @@ questions:
     difficulty: 3
     ask: "Search was down for four minutes at night. Few people noticed, the fix was a restart, and a customer's mail was the first you heard of it. Why might this deserve a postmortem?"
     right:
-      text: "Your monitoring didn't notice, and that gap is still there"
+      text: "Your monitoring missed it, so it would miss the next one"
       why: "That a customer found it first is one of Google's triggers, however short the outage was. The gap in monitoring is still there."
     wrong:
       - text: "Every outage deserves one, because the archive must be complete"
         why: "People stop reading them if each hiccup gets one. Choose by what there is to learn."
       - text: "The customer complained, and a complaint must get a formal answer"
         why: "The customer deserves a reply, not necessarily a postmortem. You write it for what you can learn."
-      - text: "It was fixed with a restart, and a restart counts as a serious fix"
-        why: "A restart is the most ordinary fix there is. It may hide the cause, but by itself it's no reason to write."
+      - text: "Four minutes use up most of a monthly budget at 99.9%"
+        why: "99.9% allows about 43 minutes in 30 days, so this took less than a tenth. The size of this outage isn't what should worry you."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 15: Postmortem culture", url: "https://sre.google/sre-book/postmortem-culture/" }
 
   - id: nobody-tells-the-users
@@ -361,7 +361,7 @@ questions:
     difficulty: 2
     ask: "The flag for your new checkout has been on for a year, and the old checkout no longer works. The default in the code is still \"off\". A pod starts while the flag service is down, with no cached values. What do its users get?"
     right:
-      text: "The old, broken checkout"
+      text: "The old, broken checkout, since the default applies"
       why: "If a flag can't be evaluated, the client returns the default from your code. Remove a flag once its rollout is finished."
     wrong:
       - text: "The new checkout, since that was the last value"
@@ -393,7 +393,7 @@ questions:
     difficulty: 1
     ask: "Checkout has been down for 40 minutes. You promised customers an update by now, but you still don't know the cause. What do you post?"
     right:
-      text: "What's affected, and when you'll post again"
+      text: "What's affected, with the time of your next update"
       why: "Customers need to know that you're still working on it. You can keep a promise about the next update, even without knowing the cause."
     wrong:
       - text: "Nothing, until you have something new to say"
@@ -412,10 +412,10 @@ questions:
       text: "Automate them, and page only if that fails"
       why: "A fixed list of commands is a script waiting to be written. Then use the time you've saved to fix the cause."
     wrong:
-      - text: "Add screenshots, so that anybody can follow it"
-        why: "That makes the job easier, but somebody still gets woken to do it."
-      - text: "Add more people to the on-call rotation"
-        why: "That spreads the same lost sleep over more people."
+      - text: "Put them in one script, and link it from the page"
+        why: "That saves some typing, but somebody is still woken twice a week to start a script that a machine could start."
+      - text: "Hand the alert to a team in a time zone that's awake"
+        why: "People sleep better, but the same manual work now interrupts another team. It needs no judgement, so it needs no person."
       - text: "Delete the alert, since the fix is known"
         why: "The problem would keep happening, and nobody would run the fix."
     source: { who: "Beyer, Murphy, Rensin, Kawahara, Thorne (eds.)", year: 2018, title: "The Site Reliability Workbook, ch. 8: On-call", url: "https://sre.google/workbook/on-call/" }
@@ -448,8 +448,8 @@ questions:
         why: "It still stores one sample per series at each scrape. There are just far more series."
       - text: "The longer label makes each sample bigger"
         why: "Labels are stored with the series, not with each sample."
-      - text: "Prometheus now scrapes the service more often"
-        why: "The scrape interval is a setting, and labels don't change it."
+      - text: "Labels that no query uses are never compacted"
+        why: "Prometheus stores a series the same way whether or not anybody queries it. What takes the memory is the number of series."
     source: { who: "Prometheus", year: 2026, title: "Metric and label naming", url: "https://prometheus.io/docs/practices/naming/" }
 
   - id: no-data-no-alert
@@ -473,15 +473,15 @@ questions:
     difficulty: 1
     ask: "You've led an incident for six hours and need to sleep. A colleague in another time zone has just come online. When can you leave?"
     right:
-      text: "Once they're briefed, have said yes, and everybody knows"
+      text: "Once they've accepted the role in front of the team"
       why: "A handover needs a clear yes and an announcement. Otherwise the incident has no leader, or two."
     wrong:
       - text: "Once you've posted a summary in the channel and tagged them"
         why: "You don't know that they've read it, so nobody may be in charge."
       - text: "Once their on-call shift has officially started"
         why: "The schedule decides who gets new pages. It doesn't hand over a running incident."
-      - text: "Once the incident is over, since you know it best"
-        why: "Tired people make bad decisions. Long incidents need shifts."
+      - text: "Once you've reassigned the incident to them in the pager"
+        why: "The tool then shows their name, but they may not have seen it. Until they say yes, nobody knows whether anybody is leading."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 14: Managing incidents", url: "https://sre.google/sre-book/managing-incidents/" }
 
   - id: typo-that-took-the-fleet
@@ -524,8 +524,8 @@ questions:
       text: "Page on errors and latency instead of CPU"
       why: "A page should mean that somebody has to act. The CPU graph can stay on a dashboard."
     wrong:
-      - text: "Send the CPU page to a second person as well"
-        why: "Then two people learn to ignore the pager."
+      - text: "Page on the load average instead of CPU"
+        why: "The batch job raises the load average too. It's one more measure of a busy machine, and doesn't say whether users are hurt."
       - text: "Note in the runbook that it can be ignored"
         why: "The page still wakes somebody, and still teaches them to dismiss pages."
       - text: "Mute all pages during the job"
@@ -553,7 +553,7 @@ questions:
     difficulty: 2
     ask: "In July 2019, Cloudflare released a firewall rule in a mode that only logs and blocks nothing. Within minutes, sites all over the world returned 502. How could a rule that blocks nothing do that?"
     right:
-      text: "It still ran, and its regex used up the CPU"
+      text: "It still ran, so its regex used up the CPU"
       why: "A rule has to run before it can log. Its regular expression backtracked so much that the cores serving HTTP were saturated, for 27 minutes."
     wrong:
       - text: "A typo switched it from logging to blocking"

@@ -39,7 +39,7 @@ questions:
     difficulty: 1
     ask: "Two database nodes exchange heartbeats over one cable and have no other contact. The standby has heard nothing from the primary for 30 s. What does it know?"
     right:
-      text: "That the primary is dead, or paused, or that the link is down"
+      text: "Very little, since a crash, a pause and a cut link look alike"
       why: "The standby can't tell these cases apart. If it promotes itself while the primary is alive, both take writes."
     wrong:
       - text: "That the primary is dead, since many heartbeats were missed"
@@ -55,7 +55,7 @@ questions:
     difficulty: 2
     ask: "Twice in a year both nodes of a two-node cluster were primary at the same time, once after a cable fault and once after a long pause. Which proposal in the review rules it out?"
     right:
-      text: "A third vote, and fencing of the former primary"
+      text: "A third vote, with fencing of the former primary"
       why: "Only one side can get two of three votes. Fencing then blocks the old primary, even if it doesn't know that it was replaced."
     wrong:
       - text: "A heartbeat every 100 ms instead of every second"
@@ -119,7 +119,7 @@ questions:
     difficulty: 3
     ask: "In a Raft group of five every node votes once in each term, and a leader needs three votes. Can two nodes both believe at the same moment that they lead?"
     right:
-      text: "Yes, in different terms, until the old leader hears of the new"
+      text: "Yes, because the leader of an old term may not know of the new one"
       why: "A leader that's paused or cut off doesn't hear about the new election. It still thinks it leads, but can't get a majority for new writes."
     wrong:
       - text: "Yes, in the same term: if the votes of the group are split"
@@ -235,7 +235,7 @@ questions:
     difficulty: 2
     ask: "The network cuts a Redis primary off from its replicas and from Sentinel, together with some of the clients. Sentinel promotes a replica. An hour later the network is back. What happens to the writes of those clients?"
     right:
-      text: "They are lost when the old primary becomes a replica"
+      text: "They are lost, because the old primary becomes a replica"
       why: "It throws its own data away and copies the new primary's. Set min-replicas-to-write, and a primary without replicas stops taking writes."
     wrong:
       - text: "They are merged with the writes of the new primary"
@@ -283,7 +283,7 @@ questions:
     difficulty: 3
     ask: "A node stops answering. Kubernetes starts its web pods elsewhere after some minutes. The pod db-0 of a StatefulSet stays in Terminating for hours. Why does nobody replace it?"
     right:
-      text: "Nobody knows if it still runs, and two pods db-0 aren't safe"
+      text: "It may still be running, so a second db-0 isn't safe"
       why: "Kubernetes can't tell a dead node from one it can't reach. Make sure that the machine is off, then delete the node or the pod by force."
     wrong:
       - text: "It has a disk, and a pod with a disk can't move to another node"
@@ -315,15 +315,15 @@ questions:
     difficulty: 3
     ask: "Since the office got a new VPN, pings work and logins work, but large pages and file downloads hang forever. Nothing gets an error. What is the most likely cause?"
     right:
-      text: "Full-size packets don't fit, and nobody tells the sender"
+      text: "Full-size packets are dropped without notice"
       why: "The tunnel adds bytes to each packet. The message \"too big\" is blocked, so the sender repeats the large ones. Let ICMP through, or lower the packet size."
     wrong:
       - text: "The VPN is too slow for large files"
         why: "Then they would arrive late. These don't arrive at all, however long you wait."
       - text: "The firewall blocks the port for downloads"
         why: "Small pages come from the same port and get through."
-      - text: "The DNS server can't find the hosts with the large files"
-        why: "The login reached the same hosts by name."
+      - text: "The VPN drops connections that have been idle too long"
+        why: "A download isn't idle when it starts. An idle timeout would hit quiet connections, whatever the size of the answer."
     source: { who: "Lahey", year: 2000, title: "RFC 2923: TCP problems with path MTU discovery", url: "https://www.rfc-editor.org/rfc/rfc2923" }
 
   - id: first-query-after-lunch
@@ -371,8 +371,8 @@ questions:
         why: "Crashed nodes wouldn't have kept logging and answering clients."
       - text: "A long garbage collection froze one group"
         why: "A frozen group looks dead to its peers, but it doesn't answer its own clients either."
-      - text: "Both zones lost power"
-        why: "Without power, neither group would have answered or logged anything."
+      - text: "The nodes in both zones were too busy to send heartbeats"
+        why: "Overloaded nodes would be slow for their local clients too, and would also miss heartbeats within their own zone."
     source: { who: "Alquraan et al.", year: 2018, title: "An analysis of network-partitioning failures in cloud systems", url: "https://www.usenix.org/conference/osdi18/presentation/alquraan" }
 
   - id: when-an-entry-is-committed

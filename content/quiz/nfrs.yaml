@@ -110,8 +110,8 @@ questions:
     wrong:
       - text: "Keep the ratings, and give all four the same weight"
         why: "They already have equal weight, and that doesn't tell you which way to decide."
-      - text: "Keep the ratings, and let whoever writes the code decide"
-        why: "Then whoever commits last makes the trade-off, and nobody else has agreed to it."
+      - text: "Put the four in one fixed order, with security first"
+        why: "A fixed order lets the smallest gain in security outweigh any cost. You can only weigh them once each has a situation and a figure."
       - text: "Add a rating above high, and have a vote on what gets it"
         why: "Another label still doesn't say how fast or how secure the system has to be."
     source: { who: "Kazman, Klein and Clements", year: 2000, title: "ATAM: Method for architecture evaluation (CMU/SEI-2000-TR-004)", url: "https://www.sei.cmu.edu/library/atam-method-for-architecture-evaluation/" }
@@ -175,8 +175,8 @@ questions:
     wrong:
       - text: "It is edited, so that it describes the design that is now in force"
         why: "Then you lose the original reasons, and nobody can tell why the system was built for one region."
-      - text: "It is deleted, so that nobody acts on reasons that no longer hold"
-        why: "Marking it as superseded does that too, and you keep the reasons that later decisions were based on."
+      - text: "It moves to an archive, and a new record takes its number"
+        why: "Old links then lead to a different decision, and readers can't see what changed or why. A record keeps its number and its place."
       - text: "It is left as accepted, since it was right when it was written"
         why: "Readers would think that it still applies. Keep the record, but change its status."
     source: { who: "Nygard", year: 2011, title: "Documenting architecture decisions", url: "https://cognitect.com/blog/2011/11/15/documenting-architecture-decisions.html" }
@@ -257,8 +257,8 @@ questions:
     wrong:
       - text: "300 orders a second, which is what the load test has shown"
         why: "If the test ran against a fake provider, it has shown your half only."
-      - text: "Two of three customers have to try again"
-        why: "They'll try again at once, and then it's more than 300 a second."
+      - text: "Refused charges are retried at once, up to three times"
+        why: "The provider still takes only 100 a second. Quick retries add to the excess, and most orders fail anyway."
       - text: "More servers, so that each sends fewer charges"
         why: "The provider counts your account, not your servers."
     check: "(300 - 100) * 10 / 100 = 20 min"

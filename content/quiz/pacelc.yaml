@@ -87,7 +87,7 @@ questions:
     difficulty: 2
     ask: "All your replicas are in one zone. A local read takes 0.2 ms, and a majority read takes 0.7 ms. A page makes 60 reads in a row. How much slower do majority reads make the page on a normal day?"
     right:
-      text: "30 ms: each read waits for other nodes"
+      text: "30 ms, because each read waits for other nodes"
       why: "That's 60 × 0.5 ms. Every coordinated read pays for a round trip, even within one zone."
     wrong:
       - text: "0 ms, because it only costs time between regions"
@@ -219,7 +219,7 @@ questions:
     difficulty: 3
     ask: "A store confirms writes by majority and reads from the leader. To save 60 ms, the product page now reads from the nearest follower, which can be 5 s behind. What is still PC/EC?"
     right:
-      text: "Everything except the product page's reads"
+      text: "All but the product page's reads, because only they changed"
       why: "Those reads now trade freshness for speed, which is EL. The class belongs to an operation and its settings."
     wrong:
       - text: "Nothing, because the class belongs to the whole store"
@@ -238,10 +238,10 @@ questions:
       text: "After 10 s without an answer, MySQL stops waiting"
       why: "That's the default timeout. Alert when Rpl_semi_sync_source_status turns OFF, or set the timeout so high that commits really wait."
     wrong:
-      - text: "They did wait, and the replica confirmed them by mistake"
-        why: "The link was down, so the replica couldn't confirm anything."
-      - text: "Semi-synchronous means that only every second commit waits"
-        why: "It means that one replica has to have received the commit, not applied it."
+      - text: "A commit only waits until it's sent, not until it has arrived"
+        why: "A commit does wait for a replica to acknowledge it, but only until the timeout. After that, replication is asynchronous."
+      - text: "MySQL only waits if there are at least two replicas"
+        why: "One replica is enough. By default, a commit waits for one acknowledgement."
       - text: "The replica had confirmed them but kept them in memory"
         why: "The replica never received them: the link was down for the whole hour."
     source: { who: "MySQL documentation", year: 2026, title: "Semisynchronous replication", url: "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html" }
@@ -251,7 +251,7 @@ questions:
     difficulty: 1
     ask: "A DynamoDB table gets 1,000 reads a second of small items, with eventual consistency. That uses 500 read units a second. All reads are switched to strong consistency. What does the table need now?"
     right:
-      text: "1,000 read units"
+      text: "1,000 read units, because each read costs double"
       why: "A strongly consistent read costs twice as much. Use it only where an old value does harm."
     wrong:
       - text: "500 read units, but the reads are slower"
@@ -268,13 +268,13 @@ questions:
     difficulty: 2
     ask: "A Cassandra table has three copies in Paris and three in New York, 75 ms apart. At level QUORUM each read from Paris takes 80 ms. At LOCAL_QUORUM it takes 5 ms. Why?"
     right:
-      text: "QUORUM needs four copies, and Paris has only three"
+      text: "QUORUM needs four copies, but Paris has only three"
       why: "So each read waits for New York. LOCAL_QUORUM needs two of the three in Paris, and may miss what New York has just written."
     wrong:
       - text: "QUORUM always asks the copy that is farthest away"
         why: "Any four copies will do, but at least one of them has to be in New York."
-      - text: "QUORUM reads from disk and LOCAL_QUORUM from memory"
-        why: "Both read the same way. They differ in how many answers they wait for, and from where."
+      - text: "QUORUM needs a majority in each of the two cities"
+        why: "That's EACH_QUORUM. QUORUM takes any four of the six, such as three in Paris and one in New York."
       - text: "QUORUM needs all six copies"
         why: "It needs more than half: four. All six would be level ALL."
     check: "floor(6 / 2) + 1 = 4"
@@ -285,7 +285,7 @@ questions:
     difficulty: 3
     ask: "A PostgreSQL primary has one standby, and commits wait for it (synchronous). The standby crashes. The primary is healthy. What do the apps notice?"
     right:
-      text: "Writes hang until the standby is back"
+      text: "Writes hang, because no standby confirms them"
       why: "PostgreSQL waits until the standby is back or you change the setting. To survive this, run two standbys and let either one confirm."
     wrong:
       - text: "Nothing, because the primary goes on alone"

@@ -155,7 +155,7 @@ questions:
     difficulty: 3
     ask: "A request goes through three steps in a row, with p99 latencies of 100, 200 and 300 ms. That's all you know about them. What's the p99 of the whole request?"
     right:
-      text: "You can't tell from the three p99 values alone"
+      text: "You can't tell, because percentiles don't add up"
       why: "Percentiles don't add up. The three numbers don't say how slow the slow cases are, or whether they hit the same requests."
     wrong:
       - text: "At most 600 ms, because the sum is the worst case"
@@ -450,7 +450,7 @@ questions:
       nr_periods     36000
       nr_throttled    7900
     right:
-      text: "Bursts use up its quota, and it's paused until the next period"
+      text: "Bursts use up its quota, so it's paused until the next period"
       why: "The limit is enforced every 100 ms, and 16 busy threads can spend it in about 6 ms. An average over a minute hides that."
     wrong:
       - text: "Other containers on the node are taking its CPU time away"

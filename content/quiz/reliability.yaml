@@ -56,7 +56,7 @@ questions:
     difficulty: 3
     ask: "A service failed four times in the first half of the year and six times in the second. The report says that MTBF fell by a third and asks for a programme to raise it. What do the figures support?"
     right:
-      text: "Little: with so few failures, a change of a third may be luck"
+      text: "Little, because with so few failures that may be luck"
       why: "With so few failures, the count is mostly luck. The same service can easily fail four times in one half and six in the next."
     wrong:
       - text: "A real decline, because 6 is 50% more than 4"
@@ -73,7 +73,7 @@ questions:
     difficulty: 3
     ask: "A design keeps all data on a RAID 5 of eight disks from one delivery. From the datasheet MTBF the author works out one data loss in many centuries. What should the reviewer object to first?"
     right:
-      text: "Disks from one batch can fail together, and the formula assumes they don't"
+      text: "Disks from one batch can fail together, which the formula ignores"
       why: "Disks from one batch can fail at around the same time. If a second one dies during the rebuild, you lose the data."
     wrong:
       - text: "The MTBF counts from the first failure on, and so it leaves out the early years"
@@ -222,7 +222,7 @@ questions:
     difficulty: 1
     ask: "A site is lost at 12:00. At 15:00 users are served again, with all data up to 11:45. The plan had set an RTO of 3 h 10 min and an RPO of 5 min. Which limit was broken?"
     right:
-      text: "The RPO, by 10 min: the data ends 15 min before the loss"
+      text: "The RPO, by 10 min, because 15 min of data are gone"
       why: "The RPO limits how much data you lose, and you lost 15 min with 5 allowed. The 3 h of downtime are within the RTO."
     wrong:
       - text: "The RPO, by 2 h 55 min, because the data was offline for 3 h"

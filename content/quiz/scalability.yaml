@@ -38,7 +38,7 @@ questions:
     difficulty: 1
     ask: "Round robin shares requests over four equal servers, and the log confirms the same number for each. Yet at times one server is at 95% CPU and the others at 20%. What explains it?"
     right:
-      text: "Requests differ in cost, and round robin evens out their number only"
+      text: "Round robin evens out the number of requests, but not their cost"
       why: "A few expensive requests can keep one server busy. A balancer that counts requests in flight would send it less work."
     wrong:
       - text: "Round robin starts over with the first server in the list after each idle spell"
@@ -276,8 +276,8 @@ questions:
         why: "The scheduler doesn't look at usage at all, neither average nor current."
       - text: "The pod is waiting for the autoscaler of its deployment"
         why: "That one decides how many pods there should be. It doesn't place them on nodes."
-      - text: "The nodes keep 80% free for themselves"
-        why: "A node keeps a small part for the system, usually a few percent."
+      - text: "The CPU limits of other pods add up to the nodes' size"
+        why: "The scheduler adds up requests. Limits may add up to far more than a node has."
     source: { who: "Kubernetes documentation", year: 2026, title: "Resource management for Pods and containers", url: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/" }
 
   - id: ninety-seconds-to-start
@@ -325,8 +325,8 @@ questions:
         why: "With 20 GB free that's unlikely. The container's own limit is much closer."
       - text: "Another pod took the memory away"
         why: "A pod can't use up another pod's limit."
-      - text: "The container used less than 512 MB, and Kubernetes took the rest back"
-        why: "Memory that isn't used isn't a reason to kill anybody."
+      - text: "It went over its memory request, and was evicted"
+        why: "A pod over its request can be evicted if the node is short of memory. This node has plenty, and the reason would be Evicted."
     source: { who: "Kubernetes documentation", year: 2026, title: "Resource management for Pods and containers", url: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/" }
 
   - id: slow-every-afternoon
@@ -337,8 +337,8 @@ questions:
       text: "It has used up its CPU credits"
       why: "It earns 12 credits an hour, each worth a minute of full CPU. Once its saved credits are gone, that limits it to 20%. Use another instance type for steady work."
     wrong:
-      - text: "It's idle for 80% of the time"
-        why: "Then it would be quick. A flat line at 20% is a ceiling, not a lack of work."
+      - text: "It has used up its disk's burst balance"
+        why: "A slow disk shows as time spent waiting for I/O. It wouldn't hold the CPU at exactly 20%, which is this machine's baseline."
       - text: "Its neighbours on the same hardware are busy in the afternoon"
         why: "That would give an uneven line. This one stops at the same value each day."
       - text: "Its memory is full"
@@ -356,10 +356,10 @@ questions:
     wrong:
       - text: "The new servers have to warm up first"
         why: "That takes minutes at most, and they'd get requests meanwhile."
-      - text: "The balancer sends requests only to the servers it knows longest"
-        why: "It knows the new ones as soon as their health checks pass. It isn't free to choose for most users."
-      - text: "Doubling the servers halves the load only on average"
-        why: "With requests spread evenly, every server would feel the difference."
+      - text: "Browsers have cached the old servers' addresses"
+        why: "Browsers only know the load balancer's address. It's the balancer that picks the server."
+      - text: "Round robin only takes in new servers after a restart"
+        why: "A balancer uses a new server once it's registered and healthy. With sticky sessions, it only sends new visitors there."
     source: { who: "AWS", year: 2026, title: "Sticky sessions for your Application Load Balancer", url: "https://docs.aws.amazon.com/elasticloadbalancing/latest/application/sticky-sessions.html" }
 
   - id: eight-questions-for-one-name
@@ -420,8 +420,8 @@ questions:
       text: "Both use the same disk"
       why: "CPU and memory limits don't divide up disk throughput, so the export can fill the disk's queue."
     wrong:
-      - text: "Your pod has a memory leak"
-        why: "A leak would affect the identical pods too, and wouldn't follow the export's schedule."
+      - text: "The export has a higher pod priority"
+        why: "Priority decides which pods are scheduled or evicted first. It doesn't share out a disk between running pods."
       - text: "Your pod's CPU limit is too low"
         why: "The other nine pods have the same limit and are fine."
       - text: "The load is uneven"
@@ -712,7 +712,7 @@ questions:
       evicted_keys:0
       db0:keys=8140233,expires=0
     right:
-      text: "The policy only evicts keys with a TTL, and none has one"
+      text: "The policy only evicts keys that have a TTL"
       why: "With nothing to choose from, the volatile policies act like noeviction. Set TTLs, or use allkeys-lru for a pure cache."
     wrong:
       - text: "Every key has been read too recently to be evicted"

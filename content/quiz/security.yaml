@@ -151,7 +151,7 @@ questions:
     difficulty: 1
     ask: "A request goes from client to CDN, balancer, gateway, order service, stock service and database. HTTPS ends at the gateway, and nothing behind it is encrypted. How many of the hops carry plaintext?"
     right:
-      text: "3 of 6, which are all that lie behind the gateway"
+      text: "3 of 6, because three hops lie behind the gateway"
       why: "There are six hops between the seven machines. The three up to the gateway are encrypted, and the three behind it aren't."
     wrong:
       - text: "0 of 6, because HTTPS protects a request from end to end"
@@ -236,10 +236,10 @@ questions:
       text: "To tell the web server to load the new file"
       why: "Servers such as nginx keep the certificate they loaded at startup. Reload after each renewal, and monitor the certificate that users really get."
     wrong:
-      - text: "To send the new certificate to the users"
-        why: "They get it with each new connection, if the server has loaded it."
-      - text: "To wait until the old certificate had expired"
-        why: "A new certificate is valid at once. There's no need to wait."
+      - text: "To revoke the old one, so that browsers drop their copy"
+        why: "Browsers check the certificate that the server sends. Revoking the old one doesn't make the server send another."
+      - text: "To update the domain's CAA record in DNS"
+        why: "A CAA record says which authorities may issue certificates. Browsers don't read it, and the new certificate was issued."
       - text: "To renew the key as well"
         why: "A new certificate for the same key works."
     source: { who: "Certbot documentation", year: 2026, title: "Renewing certificates: hooks", url: "https://eff-certbot.readthedocs.io/en/stable/using.html#renewing-certificates" }
@@ -286,8 +286,8 @@ questions:
     wrong:
       - text: "A new certificate makes the old ones invalid"
         why: "They all stay valid until they expire. But the container had thrown them away."
-      - text: "Let's Encrypt issues no certificates for containers"
-        why: "It can't tell what asks for them. It only checks who controls the name."
+      - text: "A name can't be renewed until 30 days before it expires"
+        why: "That's when many clients choose to renew. Let's Encrypt issues a new certificate at any time, within its rate limits."
       - text: "The crashes look like an attack, so they have blocked the name"
         why: "Nobody judges your restarts. A simple count has reached its limit."
     source: { who: "Let's Encrypt", year: 2026, title: "Rate limits: New certificates per exact set of identifiers", url: "https://letsencrypt.org/docs/rate-limits/" }
@@ -398,10 +398,10 @@ questions:
     wrong:
       - text: "Sign with the new key first, and publish it once the tokens work"
         why: "They can't work before the others have the public key."
-      - text: "Change the key at night"
-        why: "It would hurt fewer people, and still hurt."
-      - text: "Use the same key forever"
-        why: "If it leaks one day, you have to change it, and nobody has practised."
+      - text: "Keep the old public key published for ten more minutes"
+        why: "That keeps old tokens working, and you should do it too. But it's the new tokens that fail, as the services lack the new key."
+      - text: "Give the new key the same key id as the old one"
+        why: "The services then check new tokens against the old key that they have under that id, and the signatures still fail."
     source: { who: "Sakimura et al.", year: 2014, title: "OpenID Connect Core 1.0, section 10.1.1: Rotation of asymmetric signing keys", url: "https://openid.net/specs/openid-connect-core-1_0.html#RotateSigKeys" }
 
   - id: backups-without-a-key
@@ -416,8 +416,8 @@ questions:
         why: "After the waiting period nobody can, not even AWS."
       - text: "Create a new key with the same name"
         why: "The name is only a label. The new key can't open what the old one closed."
-      - text: "Decrypt the backup with the account's main password"
-        why: "Passwords let you use a key. They don't replace it."
+      - text: "Decrypt it with the data key that's stored in the backup"
+        why: "That data key is itself encrypted under the deleted key, so nobody can unwrap it any more."
     source: { who: "AWS", year: 2026, title: "Deleting AWS KMS keys", url: "https://docs.aws.amazon.com/kms/latest/developerguide/deleting-keys.html" }
 
   - id: anybody-can-say-paid
@@ -432,8 +432,8 @@ questions:
         why: "An attacker has just placed that order and knows its number."
       - text: "That the message came over HTTPS"
         why: "HTTPS protects the message in transit, but doesn't tell you who sent it."
-      - text: "That the address isn't linked anywhere"
-        why: "Addresses leak through logs and screenshots. They aren't a password."
+      - text: "That the Origin header names the provider"
+        why: "Only browsers are made to send a true Origin. A script can put anything into that header."
     source: { who: "Stripe", year: 2026, title: "Receive Stripe events in your webhook endpoint", url: "https://docs.stripe.com/webhooks" }
 
   - id: certificate-refused-by-an-old-address
@@ -462,8 +462,8 @@ questions:
     wrong:
       - text: "Hashed with a salt, the same way as passwords"
         why: "A hash lets you check a token, but you couldn't get it back to send it."
-      - text: "Encoded as base64, in a column with a harmless name"
-        why: "Base64 has no key, so anybody with the dump can decode it."
+      - text: "As they are, in a database on an encrypted disk"
+        why: "The database reads its disk in plain text, so a dump has the tokens as they are. Disk encryption protects a stolen disk."
       - text: "Signed with a private key that only you hold"
         why: "A signature shows that a token wasn't changed. It doesn't hide the token."
     source: { who: "Shirey", year: 2007, title: "RFC 4949: Internet security glossary, version 2", url: "https://www.rfc-editor.org/rfc/rfc4949" }
@@ -473,7 +473,7 @@ questions:
     difficulty: 1
     ask: "AWS KMS has just rotated your symmetric key automatically. What happens to the files that were encrypted under that key last year?"
     right:
-      text: "They stay as they are, and still decrypt"
+      text: "They still decrypt, without being changed"
       why: "KMS keeps the old key material for decrypting, and uses the new material for encrypting from now on."
     wrong:
       - text: "They're encrypted again in the background"
@@ -645,7 +645,7 @@ questions:
       RUN git clone git@git.example.com:shop/app.git
       RUN rm /root/.ssh/id_ed25519
     right:
-      text: "Yes, from the layer that COPY made"
+      text: "Yes, because the layer that COPY made has it"
       why: "Each step adds a layer, and rm only hides the file in a later one. Replace the key, and use a secret mount for the build."
     wrong:
       - text: "Yes, from /root/.ssh in a running container"

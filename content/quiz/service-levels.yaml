@@ -168,7 +168,7 @@ questions:
     difficulty: 3
     ask: "Your SLO uses a rolling 28-day window, and traffic is steady. An outage on 3 May spent more than the whole budget, and nothing else fails. When do you have budget again?"
     right:
-      text: "On 31 May, when the outage has left the window"
+      text: "On 31 May, because the outage leaves the window then"
       why: "The outage counts in full until it's 28 days old. Then it drops out of the window, and you get the budget back."
     wrong:
       - text: "On 1 June, when a new month and budget begin"
@@ -235,7 +235,7 @@ questions:
     difficulty: 2
     ask: "A deploy breaks all links to product pages. The home page still loads, but every product gives a 404. Your SLI counts 5xx as bad and leaves out all 4xx, \"because those are the users' mistakes\". What does it show?"
     right:
-      text: "Nearly 100%, while nobody can buy anything"
+      text: "Nearly 100%, because the 404s aren't counted"
       why: "Some 4xx are your own mistakes. Watch their share as well, or test important pages from outside."
     wrong:
       - text: "A sharp drop, because the pages are missing"
@@ -306,8 +306,8 @@ questions:
     wrong:
       - text: "It raised the promise to 99.999%"
         why: "Then every team would be right to rely on it, and each next outage would break a promise."
-      - text: "It asked the other teams to read the promise again"
-        why: "It's a good idea that doesn't change any code."
+      - text: "It rate-limited the teams that relied on it most"
+        why: "A rate limit protects a service from load. It doesn't show teams what breaks when the service is gone."
       - text: "It spent the budget on faster releases"
         why: "That's another good use of it. With Chubby, the trouble was in the other teams' code."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 4: Service level objectives", url: "https://sre.google/sre-book/service-level-objectives/" }
@@ -324,8 +324,8 @@ questions:
         why: "It's a good early warning. But 98% isn't what users see."
       - text: "At the servers, with every try counted"
         why: "A request that worked the second time then counts as one good and one bad, although the user got an answer."
-      - text: "Nowhere, as long as nobody complains"
-        why: "Users often leave without a complaint."
+      - text: "With a probe that calls the servers once a minute"
+        why: "A probe measures its own requests. It sees neither the users' networks nor what the app's second try achieves."
     source: { who: "Beyer, Murphy, Rensin, Kawahara, Thorne (eds.)", year: 2018, title: "The Site Reliability Workbook, ch. 2: Implementing SLOs", url: "https://sre.google/workbook/implementing-slos/" }
 
   - id: security-fix-in-a-freeze
@@ -354,8 +354,8 @@ questions:
     wrong:
       - text: "The team drops its projects to catch up"
         why: "The projects are what reduces the tickets, so the load would keep growing."
-      - text: "The service gets a stricter SLO"
-        why: "A stricter target tends to bring more pages, and frees no time."
+      - text: "The team hires until tickets take half of its time"
+        why: "Then the team has to grow with the service, and the developers have no reason to fix what causes the tickets."
       - text: "Nothing, as long as the service meets its SLO"
         why: "The cap applies anyway. A target that's met by manual work gets more costly as the service grows."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 1: Introduction", url: "https://sre.google/sre-book/introduction/" }

@@ -70,7 +70,7 @@ questions:
     difficulty: 2
     ask: "Two handlers each read an order, saw that it was paid, and saved their change: one cancelled the order, the other shipped it. Which change lets only one of them through?"
     right:
-      text: "One UPDATE that tests the old state, and a look at its row count"
+      text: "One UPDATE that tests the old state, with a look at its row count"
       why: "That checks and writes in one atomic step. The second handler's UPDATE changes 0 rows, so it knows that it lost."
     wrong:
       - text: "A second read of the state, right before the change is saved"
@@ -252,8 +252,8 @@ questions:
       text: "In two steps: first all pods learn to read it, then they write it"
       why: "In between, old and new code run side by side, and after a rollback as well. Each has to understand what the other has written."
     wrong:
-      - text: "At night, when there are few orders"
-        why: "One order on hold is enough to crash the old pods that read it."
+      - text: "As a canary, so that only one new pod writes it at first"
+        why: "The canary writes to the same database, and every old pod that reads one of its orders still crashes."
       - text: "Faster, so that old and new pods run side by side for a shorter time only"
         why: "It's never zero, and a rollback brings the old code back for longer."
       - text: "With a new column for the new state"
@@ -313,7 +313,7 @@ questions:
     difficulty: 3
     ask: "A coordinator crashes halfway through a two-phase commit. It leaves a prepared transaction in PostgreSQL, whose row locks now block orders. Somebody restarts PostgreSQL. What happens to the locks?"
     right:
-      text: "They stay until somebody commits or rolls it back"
+      text: "They stay, because the transaction survives a restart"
       why: "A prepared transaction is built to survive restarts. Find out what the coordinator decided, and finish it the same way."
     wrong:
       - text: "They're released, because a restart rolls it back"

@@ -44,7 +44,25 @@ function leadsInLength({ options }: QuizQuestion): number[] {
 }
 
 /** What a player could go by without knowing the answer, how often that works, and how often it may. */
-function giveaways(questions: readonly QuizQuestion[]): (readonly [what: string, share: number, most: number])[] {
+type Giveaway = readonly [what: string, share: number, most: number]
+
+/** Writers tend to justify their wrong options, and to make the right one complete. Chance is right one time in four. */
+function giveawaysInWording(questions: readonly QuizQuestion[]): Giveaway[] {
+  return ['because', ', and '].flatMap((wording): Giveaway[] => {
+    const marked = questions.flatMap(({ options }) => {
+      const withIt = options.filter(({ text }) => text.includes(wording))
+      return withIt.length < options.length ? withIt : []
+    })
+    const share = shareOf(marked, ({ right }) => right)
+    const option = `an option with "${wording.trim()}"`
+    return [
+      [option, share, 0.33],
+      [`ruling out ${option}`, 1 - share, 0.82],
+    ]
+  })
+}
+
+function giveaways(questions: readonly QuizQuestion[]): Giveaway[] {
   const hedged = questions.flatMap(({ options }) => options.filter(({ text }) => /\b(?:may|might)\b/.test(text)))
   const byRank = (among: string, ranks: readonly number[]) =>
     ['smallest', 'second smallest', 'second largest', 'largest'].map(
@@ -57,6 +75,7 @@ function giveaways(questions: readonly QuizQuestion[]): (readonly [what: string,
     ['the shortest option', shareOf(questions, (each) => Math.max(...leadsInLength(each)) < 0), 0.4],
     ['the only option with a number', shareOf(questions, isOnlyNumber), 0.05],
     ['an option with "may" or "might"', shareOf(hedged, ({ right }) => right), 0.4],
+    ...giveawaysInWording(questions),
     ['a middle one of four numbers', shareOf(ranksBySize(questions), (rank) => rank === 1 || rank === 2), 0.55],
     ...byRank('four numbers', ranksBySize(questions)),
     ...byRank('four numbers with a "check"', ranksBySize(questions.filter(({ working }) => working !== undefined))),

@@ -68,6 +68,8 @@ test.each<[RegExp, (question: QuizQuestion) => QuizQuestion | []]>([
   [/the shortest option is right in 100/, withTexts('a', 'one', 'two', 'three')],
   [/the only option with a number/, withTexts('9', 'a', 'b', 'c')],
   [/"may" or "might"/, withTexts('it may', 'it does', 'it can', 'no')],
+  [/ruling out an option with "because" is right in 100/, withTexts('yes', 'no, because', 'never', 'no')],
+  [/: an option with ", and" is right in 100/, withTexts('this, and that', 'this', 'that', 'no')],
   [/a middle one.*\n.*the second smallest of four numbers/, withTexts('53 min', '8 h', '2 days', '900 ms')],
   [/ends in the number of a wrong/, (each) => ({ ...withTexts('1', '2', '3', '4')(each), working: '1 + 1 = 2' })],
   [

@@ -26,7 +26,12 @@ test('in a whole round, no sum follows a sum and no question comes twice', () =>
   const isSum = (question?: QuizQuestion) => question?.working && question.options.every(({ text }) => /\d/.test(text))
   expect(round.filter((each, at) => isSum(each) && isSum(round[at - 1]))).toEqual([])
   expect(new Set(round).size).toBe(bank.questions.length)
-  expect(round.slice(0, 20).filter(({ code }) => code).length).toBeGreaterThanOrEqual(4)
+})
+
+test('of any three early questions in a row, one has a log or a config', () => {
+  const kinds = asked(25, 'mixed').map(({ code }) => (code ? 'code' : 'words'))
+
+  expect(kinds.join()).not.toContain('words,words,words')
 })
 
 test.each([

@@ -120,7 +120,8 @@ export function chooseQuestion(bank: Bank, place: PlaceHistory): string | undefi
     ({ difficulty }) => !level || difficulty === level.most || recent.at(-1)?.difficulty === level.most,
     ({ difficulty }) => !isNew || level !== undefined || difficulty < 3,
     ({ topic }) => !isNew || (PRACTICAL.includes(topic) && !seen.has(topic)),
-    ({ code }) => code !== undefined || recent.length < REST || recent.some((each) => each.code !== undefined),
+    // A log or a config takes more than common sense. Only a fifth of the questions have one, so more would use them up too soon.
+    (each) => hasCode(each) || recent.slice(-2).some(hasCode),
   ])
   return createRandom(seed).pick(ofWeakestTopic(offered, all, weakness, resting, seed)).id
 }
@@ -145,6 +146,8 @@ function hasWaited(most: number, waits: ReadonlyMap<string, number>): Wish {
   const least = longestFirst.find((wait, before) => wait + before + 1 >= most) ?? 0
   return ({ topic }) => (waits.get(topic) ?? 0) >= least
 }
+
+const hasCode = ({ code }: QuizQuestion): boolean => code !== undefined
 
 const isSum = ({ working, options }: QuizQuestion): boolean =>
   working !== undefined && options.filter(({ text }) => /\d/.test(text)).length > 2
