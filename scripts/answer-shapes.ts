@@ -62,7 +62,12 @@ function shape(schema: Schema, named: Named): string {
 export const namedShapes = (): string[] =>
   NAMED.map(({ name, fields }, index) => `\`${name}\` is \`${objectShape(fields, NAMED.slice(index + 1))}\``)
 
+/** Each kind of answer, as its `type` and then its other fields. */
 export function variants(type: z.ZodType): string[] {
   const schema = z.toJSONSchema(type) as Schema
-  return (schema.oneOf ?? schema.anyOf ?? [schema]).map((each) => `\`${shape(each, NAMED)}\``)
+  return (schema.oneOf ?? schema.anyOf ?? [schema]).map((each) => {
+    const written = shape(each, NAMED)
+    const [, name, fields] = /^\{ type: "([\w-]+)"(?:, (.*))? \}$/.exec(written) ?? []
+    return fields ? `\`${name}\`: \`${fields}\`` : `\`${name ?? written}\``
+  })
 }
