@@ -111,9 +111,8 @@ export function createOverheard(): Overheard {
     }),
     activity: async (workspace, place, from) =>
       ['', ...(channels.get(keyOf({ workspace, place }))?.threads ?? [])].flatMap((thread) => {
-        const times = messagesIn({ workspace, place }, thread).map(({ at }) => at)
-        const [firstAt = -1, lastAt = -1] = [times[0], times.at(-1)]
-        return (thread ? firstAt : lastAt) >= from ? { thread, lastAt } : []
+        const lastAt = messagesIn({ workspace, place }, thread).at(-1)?.at ?? -1
+        return lastAt >= from ? { thread, lastAt } : []
       }),
     isGuest: async () => false,
     conversationOf: (_, thread) => thread,

@@ -77,7 +77,7 @@ async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
     .map((channel) => asFound(channel, me))
 }
 
-/** Archived threads come in the order in which they were archived, the latest first. */
+/** The public threads that may have talk since then, however old they are. Discord lists the last to be archived first. */
 async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
   const all = [...(await threads.fetchActive()).threads.values()]
   for (let before: number | undefined, hasMore = true; hasMore; ) {
@@ -86,10 +86,7 @@ async function threadsSince({ threads }: Watchable, from: number): Promise<AnyTh
     before = page.threads.last()?.archiveTimestamp ?? undefined
     hasMore = page.hasMore && before !== undefined && before >= from
   }
-  return all.filter(
-    ({ type, id, createdTimestamp }) =>
-      type !== ChannelType.PrivateThread && Math.max(createdTimestamp ?? 0, SnowflakeUtil.timestampFrom(id)) >= from,
-  )
+  return all.filter(({ type }) => type !== ChannelType.PrivateThread)
 }
 
 const unreadable = (): never => {

@@ -38,6 +38,7 @@ import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
 import { placeOf } from '../../src/values/slo-names.ts'
 import { failureOf } from './errors.ts'
+import { isPicture } from './files.ts'
 import { withoutWaiting } from './gateway.ts'
 import { isPreview, readTarget, readWhole } from './receive.ts'
 
@@ -52,8 +53,7 @@ export const authorOf = ({ author }: Message): string => (author.bot ? author.di
 export const hasPicture = (message: Message): boolean =>
   [message, ...message.messageSnapshots.values()].some(
     ({ attachments, embeds }) =>
-      attachments.some(({ contentType }) => contentType?.startsWith('image/')) ||
-      embeds.some((embed) => embed.image !== null && !isPreview(embed)),
+      attachments.some(isPicture) || embeds.some((embed) => embed.image !== null && !isPreview(embed)),
   )
 
 export function readThreadMessage(message: Message): ThreadMessage {

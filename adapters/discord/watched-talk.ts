@@ -13,7 +13,7 @@ import { type Attached, isProseFile, withAttached } from '../../src/bot/platform
 import { withinLimit } from '../../src/bot/platform/channel-source.ts'
 import { type History, isBlank, nameParts, readPages, type ThreadMessage } from '../../src/declarations/history.ts'
 import { mention, withoutMentions } from '../../src/format/mentions.ts'
-import { downloadFile } from './files.ts'
+import { downloadFile, isPicture } from './files.ts'
 import {
   firstMessageIn,
   idBefore,
@@ -33,8 +33,9 @@ export const isWatchedTalk = (message: Message): boolean => isTalk(message) || i
 /** Discord turns a paste of over 2,000 characters into message.txt. */
 function toAttached(file: Attachment, client: Client): Attached | [] {
   const { name: title, size, contentType } = file
-  if (contentType?.startsWith('image/')) return []
-  if (!contentType?.startsWith('text/') || !isProseFile(title)) return { kind: 'file', title, text: '' }
+  if (isPicture(file)) return []
+  const mayBeText = contentType?.startsWith('text/') ?? true
+  if (!mayBeText || !isProseFile(title)) return { kind: 'file', title, text: '' }
   return { kind: 'Snippet', title, text: '', whole: { size, download: () => downloadFile(file, client) } }
 }
 

@@ -86,7 +86,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(await team.read('team', '', part.cutAt)).toMatchObject({ messages: { length: 141 } })
   })
 
-  test('lost events are found in the threads that began since a time', async () => {
+  test('lost events are found in threads, and on Discord in older ones too', async () => {
     await using team = await open(platform)
     const now = Math.floor(Date.now() / 1000) * 1000
     const old = await team.write('team', now - 9 * HOUR, 'old')
@@ -95,6 +95,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
     expect(await team.source.activity(team.id, team.ids.team, now - 5 * HOUR)).toEqual([
       { thread: '', lastAt: now - 3 * HOUR },
+      ...(platform === 'Discord' ? [{ thread: old, lastAt: now - HOUR }] : []),
       { thread, lastAt: now - HOUR },
     ])
     expect(textsOf(await team.read('team', thread, now - 2 * HOUR))).toEqual(['a reply'])

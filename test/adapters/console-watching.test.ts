@@ -57,6 +57,7 @@ test('talk is read by thread, from a time on', async () => {
   expect(await source?.read('console', 'ops', 'old', at(4))).toMatchObject({ messages: [{ text: 'minute 4' }] })
   expect(await source?.activity('console', 'ops', at(2))).toEqual([
     { thread: '', lastAt: at(2) },
+    { thread: 'old', lastAt: at(4) },
     { thread: 'fresh', lastAt: at(3) },
   ])
 })

@@ -132,6 +132,46 @@ describe('only on Slack', () => {
 })
 
 describe('only on Discord', () => {
+  test('a file without a media type goes by its name', async () => {
+    await using team = await open('Discord')
+    const file = { size: REPORT.length, url: team.serveFile(REPORT) }
+    const attachments = ['message.txt', 'graph.png'].map((filename, nth) => ({ ...file, id: `${nth + 1}`, filename }))
+    await team.say('team', '', undefined, { attachments })
+
+    expect(await team.readAt('14:20')).toContain(REPORT)
+    expect(team.read()).toContain('picture')
+  })
+
+  test.each([false, true])('after downtime, new talk in an old thread is read (archived: %s)', async (archived) => {
+    await using team = await open('Discord')
+    const thread = await team.write('team', Date.parse('2027-04-01T10:00Z'), 'all about checkout')
+    const thread_metadata = { archived, auto_archive_duration: 60, archive_timestamp: '2027-05-01T15:00:00Z' }
+    await team.beginThread?.('team', thread, { thread_metadata })
+    await team.write('team', Date.now(), REPORT, thread)
+    team.setClock('05-01 16:00')
+    team.restart()
+    team.model.reads(finds({ outages: [{ phases: '12:02-13:00 100%', from: 'was down' }] }))
+
+    expect(await team.gate()).toBe(409)
+    expect(team.read()).toContain(REPORT)
+  })
+
+  test.each([
+    [['SEV1', 'Resolved', 'Other', 'SEV2'], 'Other'],
+    [['SEV1', 'Checkout', 'Resolved', 'Unresolved'], 'Resolved'],
+    [['P0', 'Checkout', 'Critical'], 'Checkout'],
+    [['SEV1', 'SEV3', 'SEV2'], 'SEV3'],
+  ])("of the tags %j, a forum's notice takes %s", async (names, expected) => {
+    await using team = await open('Discord')
+    const available_tags = names.map((name, nth) => ({ id: `${nth + 1}`, name, moderated: false }))
+    await team.create('inc-forum', { type: 15, flags: 16, available_tags })
+    await team.ask('team', '/slo watch #inc-forum')
+
+    expect(team.payloads()).toContainEqual(
+      expect.objectContaining({ applied_tags: [`${names.indexOf(expected) + 1}`] }),
+    )
+  })
+
   test("the model gets a thread's title unless it repeats the first message, and each renaming", async () => {
     await using team = await open('Discord')
     const [named, plain] = [await team.say('team', 'uh oh'), await team.say('team', 'Lunch at noon, anybody?')]
