@@ -5,7 +5,8 @@ import { LRUCache } from 'lru-cache'
 import { lookUpChannel } from '../../src/bot/platform/channel-source.ts'
 import type { Claims } from '../../src/bot/platform/deduplicate.ts'
 import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
-import { isOutsider, isShared } from './channels.ts'
+import { isShared } from './channels.ts'
+import { isOfOtherCompany, type SlackUser } from './company.ts'
 import { reasonOf } from './errors.ts'
 import type { Reader } from './history.ts'
 import { isGuestUser } from './profiles.ts'
@@ -57,9 +58,9 @@ export function createChannelSource(
 ): ChannelSource {
   const contexts = new LRUCache<string, Context>(CACHE)
   const bookmarks = new LRUCache<string, Set<number>>({ ...CACHE, updateAgeOnGet: true, memoMethod: () => new Set() })
-  const guests = new LRUCache<string, boolean>(CACHE)
+  const users = new LRUCache<string, { readonly user?: SlackUser }>(CACHE)
 
-  async function readerOf(workspace: string, place: string, canWait = false): Promise<Reader> {
+  async function readerOf(workspace: string, canWait = false): Promise<Reader> {
     const client = await clientOf(workspace)
     async function identify(): Promise<Context> {
       const { user_id = '', bot_id = '', enterprise_id = '' } = await client.auth.test()
@@ -68,25 +69,32 @@ export function createChannelSource(
       return found
     }
     const context = contexts.get(workspace) ?? (await identify())
-    const isOutside: Reader['isOutside'] = (person, user_team) =>
-      isOutsider({ client, context, body: { event: { user_team } } }, { workspace, place, person })
+    const company = { workspace, enterpriseId: context.enterpriseId }
+    const isOutside: Reader['isOutside'] = (author) =>
+      isOfOtherCompany(author, company, (person) => fetchUser(workspace, person))
     const limit = limitOf(workspace)
     const takeUnasked: ReadLimit['takeUnasked'] = (method) => limit.takeUnasked(method, canWait)
     return { client, context, isOutside, limit: { ...limit, takeUnasked } }
   }
 
-  /** A failure rejects, because taking a member for a guest would lose what they said. */
-  async function isGuest(workspace: string, person: string): Promise<boolean> {
+  /** Undefined if Slack doesn't know them. A failure rejects, because taking a member for a stranger would lose what they said. */
+  async function fetchUser(workspace: string, person: string): Promise<SlackUser | undefined> {
     const key = `${workspace}/${person}`
-    const cached = guests.get(key)
-    if (cached !== undefined) return cached
-    const found = await (await clientOf(workspace)).users.info({ user: person }).then(
-      ({ user }) => isGuestUser(user),
-      (error: unknown) => /^user_not_(?:found|visible)$/.test(reasonOf(error)) || Promise.reject(error),
-    )
-    guests.set(key, found)
-    return found
+    const cached = users.get(key)
+    if (cached) return cached.user
+    try {
+      const { user } = await (await clientOf(workspace)).users.info({ user: person })
+      // The profile is most of its size, and isn't needed.
+      users.set(key, user ? { user: { ...user, profile: {} } } : {})
+      return user
+    } catch (error) {
+      if (!/^user_not_(?:found|visible)$/.test(reasonOf(error))) throw error
+      users.set(key, {})
+      return undefined
+    }
   }
+
+  const isGuest: ChannelSource['isGuest'] = async (workspace, person) => isGuestUser(await fetchUser(workspace, person))
 
   async function hasGuests(workspace: string, channel: string): Promise<boolean> {
     const client = await clientOf(workspace)
@@ -115,17 +123,17 @@ export function createChannelSource(
     isGuest,
     conversationOf: (_, thread) => thread,
     threadBelow: (reference) => reference.split('/')[1] ?? '',
-    activity: async (workspace, place, from) => readActivity(await readerOf(workspace, place), place, from),
+    activity: async (workspace, place, from) => readActivity(await readerOf(workspace), place, from),
 
     async read(workspace, place, thread, from, canWait) {
-      const reader = await readerOf(workspace, place, canWait)
+      const reader = await readerOf(workspace, canWait)
       if (thread) return readReplies(reader, place, thread, from)
       return readTopLevel(reader, place, from, bookmarks.memo(`${workspace}/${place}`))
     },
 
     async describe(workspace, place, withGuests) {
       const channel = await fetchInfo(await clientOf(workspace), place)
-      if (!channel?.is_member) return undefined
+      if (!channel || !(channel.is_member || isShared(channel))) return undefined
       const facts = { name: channel.name ?? '', isPrivate: channel.is_private !== false, isShared: isShared(channel) }
       if (channel.is_archived) return { ...facts, isArchived: true }
       return withGuests ? { ...facts, hasGuests: await hasGuests(workspace, place) } : facts
@@ -138,8 +146,11 @@ export function createChannelSource(
     },
 
     async join(workspace, place) {
+      const client = await clientOf(workspace)
+      const channel = await fetchInfo(client, place)
+      if (channel && isShared(channel)) return
       await claims.claim(joinKey(place), Temporal.Now.instant())
-      await (await clientOf(workspace)).conversations.join({ channel: place })
+      await client.conversations.join({ channel: place })
     },
   }
 }

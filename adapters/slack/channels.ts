@@ -8,6 +8,7 @@ import type { ChannelFacts, ChannelReader } from '../../src/declarations/history
 import { Refusal, storeIsDown } from '../../src/declarations/refusal.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
 import type { Store } from '../../src/store/store.ts'
+import { isOfOtherCompany, type SlackUser } from './company.ts'
 import { reasonOf } from './errors.ts'
 import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
 import { createReadLimits, type ReadLimit } from './read-limit.ts'
@@ -157,12 +158,12 @@ function threadReaders(
   limit: ReadLimit,
   describe: ChannelReader['describe'],
 ): Partial<Sender> {
-  const { event, is_ext_shared_channel } = delivery.body as Body
+  const { event } = delivery.body as Body
+  const company = { workspace: sender.workspace, enterpriseId: delivery.context.enterpriseId }
   const reader: Reader = {
     ...delivery,
     limit,
-    isOutside: (person, user_team) =>
-      isOutsider({ ...delivery, body: { is_ext_shared_channel, event: { user_team } } }, { ...sender, person }),
+    isOutside: (author) => isOfOtherCompany(author, company, (person) => lookUpUser(delivery, person)),
   }
   const thread = threadOf(sender)
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
@@ -198,18 +199,26 @@ async function mayBeShared(delivery: Delivery, place: string): Promise<boolean> 
   return said || ((await lookUpShared(delivery, place)) ?? true)
 }
 
+const lookUpUser = async ({ client }: Delivery, user: string): Promise<SlackUser | undefined> =>
+  (await ifAnswered(client.users.info({ user })))?.user
+
 /** If Slack doesn't answer, somebody from another workspace counts as an outsider. Outsiders can't use slash commands. */
-export async function isOutsider(
+async function isOutsider(
   delivery: Delivery,
   { workspace, place, person }: Pick<Sender, 'workspace' | 'place' | 'person'>,
 ): Promise<boolean> {
-  const { client, body, context } = delivery
-  const { event, user, team } = body as Body
+  const { body, context } = delivery
+  const { event, user, team, is_ext_shared_channel } = body as Body
   const theirs = event?.user_team ?? event?.team ?? user?.team_id
+  // A message with a file may name no workspace.
+  if (theirs === undefined && is_ext_shared_channel) {
+    const profile = await lookUpUser(delivery, person)
+    const company = { workspace, enterpriseId: context.enterpriseId }
+    return !profile || isOfOtherCompany({ person, team: undefined }, company, async () => profile)
+  }
   // If an organisation installed the app, an interaction names no workspace but the sender's own.
   if (theirs === undefined || place === person || (workspaceOf(theirs) === workspace && team !== null)) return false
-  if (((body as Body).is_ext_shared_channel ?? (await lookUpShared(delivery, place))) === false) return false
+  if ((is_ext_shared_channel ?? (await lookUpShared(delivery, place))) === false) return false
   if (!context.enterpriseId) return true
-  const profile = await ifAnswered(client.users.info({ user: person }))
-  return profile?.user?.enterprise_user?.enterprise_id !== context.enterpriseId
+  return (await lookUpUser(delivery, person))?.enterprise_user?.enterprise_id !== context.enterpriseId
 }

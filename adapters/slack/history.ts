@@ -18,6 +18,7 @@ import {
 } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
+import type { Author } from './company.ts'
 import { isRefused, reasonOf } from './errors.ts'
 import { HISTORY_SCOPES } from './manifest.ts'
 import { decodeByAuthor, hasPicture, messageUrl, WRITTEN } from './markup.ts'
@@ -41,7 +42,7 @@ export interface SlackMessage {
   readonly user_team?: string
   readonly bot_id?: string
   readonly username?: string
-  readonly bot_profile?: { readonly name?: string }
+  readonly bot_profile?: { readonly name?: string; readonly team_id?: string }
   readonly edited?: { readonly ts: string }
   /** The channels in which it's pinned. */
   readonly pinned_to?: readonly string[]
@@ -60,8 +61,8 @@ const isPinned = ({ pinned_to = [], reactions = [] }: SlackMessage): boolean =>
   pinned_to.length > 0 || reactions.some(({ name }) => name === 'pushpin')
 
 export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
-  /** Whether somebody of this workspace is from another company. */
-  isOutside(person: string, team: string): Promise<boolean>
+  /** Whether a person or an app is from another company. */
+  isOutside(author: Author): Promise<boolean>
   readonly limit: ReadLimit
 }
 
@@ -83,9 +84,9 @@ export const isTalk = (message: SlackMessage, { context }: Pick<Reader, 'context
 export function createMessageDecoder({ client, isOutside }: Reader, link: (ts: string) => string) {
   const authors = new Map<string, Promise<{ isApp: boolean; isOutsider: boolean }>>()
   async function lookUp(message: SlackMessage) {
-    const { user = '', team, user_team = team } = message
+    const team = message.user_team ?? message.team ?? message.bot_profile?.team_id
     const isApp = !(await isPerson(client, message))
-    return { isApp, isOutsider: !isApp && user_team !== undefined && (await isOutside(user, user_team)) }
+    return { isApp, isOutsider: await isOutside({ person: message.user, team }) }
   }
 
   return async (message: SlackMessage): Promise<ThreadMessage> => {

@@ -59,7 +59,8 @@ function createDecoder(reader: Reader, channel: string, thread: string) {
     const messages: ThreadMessage[] = []
     for (const message of all.filter((each) => isWatchedTalk(each, reader))) {
       const files = ((message.files ?? []) as SharedFile[]).flatMap((file) => toAttached(file, reader))
-      messages.push(await withAttached(await decode(message), files, Temporal.Now.instant()))
+      const decoded = await decode(message)
+      messages.push(decoded.isOutsider ? decoded : await withAttached(decoded, files, Temporal.Now.instant()))
     }
     return messages.filter((message) => !isBlank(message))
   }

@@ -35,7 +35,7 @@ export interface ChannelHistory extends History {
 export interface ChannelSource {
   /**
    * Describes a channel as it is now, never from a cache. Undefined if it's gone, if it's a direct chat or a thread, or if
-   * the bot can't read its history. It's private if some members of the workspace can't read it.
+   * the bot can't read its history and it isn't shared. It's private if some members of the workspace can't read it.
    * @param withGuests also works out `hasGuests`, which costs more requests
    */
   describe(workspace: string, place: string, withGuests?: boolean): Promise<WatchedChannel | undefined>
@@ -43,7 +43,7 @@ export interface ChannelSource {
   lookUp(workspace: string, given: string): Promise<FoundChannel | undefined>
   /** The public channels whose name begins with this, by default without the archived ones. */
   find(workspace: string, prefix: string, withArchived?: boolean): Promise<readonly FoundChannel[]>
-  /** Joins a public channel. It's missing if the platform needs no joining. */
+  /** Joins a public channel, unless another company can read it. It's missing if the platform needs no joining. */
   join?(workspace: string, place: string): Promise<void>
   /**
    * The messages written at or after `from` in a public thread, counting its first one, or at the top level if `thread` is empty.
@@ -51,7 +51,10 @@ export interface ChannelSource {
    * @param canWait leaves a part of the platform's rate limit to other reads
    */
   read(workspace: string, place: string, thread: string, from: number, canWait?: boolean): Promise<ChannelHistory>
-  /** The top level and the public threads that began at or after `from`, to find talk whose events were lost. */
+  /**
+   * The top level and the public threads that have talk at or after `from`, to find talk whose events were lost. Slack only lists the
+   * threads that also began since then.
+   */
   activity(workspace: string, place: string, from: number): Promise<readonly ThreadActivity[]>
   /** Like `Asker.isRestricted`. True if the platform doesn't know the person. */
   isGuest(workspace: string, person: string): Promise<boolean>

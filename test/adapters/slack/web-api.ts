@@ -149,7 +149,8 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
       const { status = 200, body } = await forward(method, token, form)
       return {
         status,
-        body: method === 'users.info' ? { ...body, user: { ...(body.user as object), tz: ZONE } } : body,
+        body:
+          method === 'users.info' ? { ...body, user: { ...(body.user as object), tz: ZONE, team_id: 'T0001' } } : body,
       }
     },
 

@@ -49,7 +49,8 @@ async function probe(found: WatchRow, pattern: WatchRow | undefined, team: Team)
   const { workspace, channels, store, now } = team
   const since = now - QUIET_DAYS * DAY_MS
   const threads = await channels.activity(workspace, found.source, since).catch(async (error) => {
-    if (await channels.describe(workspace, found.source)) throw error
+    const channel = await channels.describe(workspace, found.source)
+    if (channel && !channel.isShared) throw error
     return []
   })
   const isInUse = threads.some(({ lastAt }) => lastAt > since)
