@@ -43,8 +43,9 @@ const senderOfInteraction = (
   const teamId = (view?.app_installed_team_id || team?.id) ?? user.team_id ?? ''
   return senderOf(teamId, user.id, place, now, {
     name: user.username ?? user.name ?? '',
-    // A view (a modal or the home tab) has no channel to share the answer in, so it counts as direct.
-    direct: view !== undefined || isDirectChannel(place),
+    // A view that names no channel has the person's id as its place.
+    direct: isDirectChannel(place) || place === user.id,
+    ...(view && { canShare: false }),
     ...(conversationId && { conversation: { id: conversationId } }),
   })
 }

@@ -41,7 +41,10 @@ export interface Asker extends InChannel {
   readonly isPrivateThread: boolean
   /** The platform's id of the thread, if the platform doesn't treat threads as channels. */
   readonly thread?: string
+  /** The place is a direct chat with the bot. A private reply or a form in a channel isn't. */
   readonly direct: boolean
+  /** False if the reply is shown in a window of its own, which has no message to share. */
+  readonly canShare?: false
   /** How many fields a form can have there, if that's few. */
   readonly mostFields?: number
   /** How commands are typed there. */

@@ -31,7 +31,7 @@ export function deliver(
   const getsNewMessage = 'say' in input || 'isPublic' in input || act === 'answer' || reply.public
   if (getsNewMessage) return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
   const isSeenAnyway = asker.direct || asker.canWhisper === false
-  const isShareable = !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
+  const isShareable = asker.canShare !== false && !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
   const share = isShareable && !isSeenAnyway ? toButton('Share', { act: 'share', call: again }) : undefined
   return privateOutcome(input, withParts(visible, ranked('extra', share)))
 }
