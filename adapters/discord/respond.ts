@@ -2,7 +2,6 @@
 
 import {
   type BaseMessageOptions,
-  type ButtonInteraction,
   type Interaction,
   type Message,
   type MessageComponentInteraction,
@@ -120,7 +119,7 @@ async function respondWith(
     )
     return
   }
-  if (interaction.isButton() && (act === 'share' || act === 'retract')) {
+  if (interaction.isMessageComponent() && (act === 'share' || act === 'retract')) {
     await defer(interaction, asker)
     if (act === 'share') return shareAnswer(interaction, reply)
     await retried(() => interaction.deleteReply())
@@ -162,7 +161,10 @@ const seenBy = ({ direct }: Pick<Asker, 'direct'>) =>
 export const mayWrite = ({ memberPermissions, channel }: Interaction): boolean =>
   memberPermissions?.has(permissionToPost(channel?.isThread() ?? false)[0]) ?? true
 
-async function shareAnswer(interaction: ButtonInteraction, answer: Reply): Promise<Message | undefined> {
+async function shareAnswer(
+  interaction: Extract<Interaction, MessageComponentInteraction>,
+  answer: Reply,
+): Promise<Message | undefined> {
   const toAsker = (reply: Reply) =>
     send(render(reply), (message) => interaction.followUp({ ...message, flags: seenBy({ direct: false }) }))
   if (!mayWrite(interaction)) {
