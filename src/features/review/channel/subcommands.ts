@@ -15,6 +15,7 @@ import { findListed, referenceTo, referredKey } from '../record/channel.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { hasOutage, loggedIncidents } from '../record/review.ts'
+import { addsMessage, findWatchedHere } from './added-message.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
 import { dropCounted, loadCounted } from './counted.ts'
@@ -28,7 +29,7 @@ import { updateDoubtsOf } from './waiting-rows.ts'
 import { withWatchedTalk } from './watched-verdict.ts'
 
 /** These add to a review or correct it. */
-const EDITS = ['note', 'line', 'edit', 'end', 'facts', 'tell', 'remove']
+const EDITS = ['note', 'added', 'line', 'edit', 'end', 'facts', 'tell', 'remove']
 
 /** Why a call on another thread's review would be refused, if it would. */
 export async function whyNotFromHere(call: Call, context: Context): Promise<string | undefined> {
@@ -75,7 +76,7 @@ async function findCountedOutage({ form, raw }: Call, context: Context): Promise
 async function withMeantReview(call: Call, context: Context): Promise<Call> {
   const { form, raw } = call
   if (asksAboutReview(call)) return withMeantIncident(call, context)
-  const mayMeanOther = ['edit', 'end', 'line'].includes(form) || (raw.incident && form === 'note')
+  const mayMeanOther = ['edit', 'end', 'line'].includes(form) || (raw.incident && form === 'note') || addsMessage(call)
   const meant = mayMeanOther ? await withMeantIncident(call, context) : call
   return referredKey(meant.raw.incident) ? meant : call
 }
@@ -96,8 +97,8 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
     return isVerdict(call) ? withWatchedTalk(shown, each) : shown
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
-  const counted = await findCountedOutage(given, asked)
-  const context = counted ? { ...asked, thread: { ...asked.thread, subject: await openListed(counted, asked) } } : asked
+  const own = (await findCountedOutage(given, asked)) ?? (await findWatchedHere(given, asked))
+  const context = own ? { ...asked, thread: { ...asked.thread, subject: await openListed(own, asked) } } : asked
   const target = await findTarget(given, context)
   if (target) {
     const reply = await run(target.call, target.context)

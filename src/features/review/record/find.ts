@@ -98,7 +98,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const now = clock.now.epochMilliseconds
   const slos = (await loadSlos(context)).length > 0 ? await slosMeant(name ?? subject.slo, context) : []
   const recent = (await loadUnplannedIncidents(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
-  const mayBeNew = call.form === 'note' && asker.conversation !== undefined
+  const mayBeNew = ['note', 'added'].includes(call.form) && asker.conversation !== undefined
   // If the bot has just asked about this thread's own outage, the note isn't about an earlier incident.
   if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return loadReview(subject, context)
   if (recent.length > 1) throw whichIncident(recent, call, clock, mayBeNew)
