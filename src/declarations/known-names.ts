@@ -99,7 +99,7 @@ export interface KnownCalls {
     'log-form': Words<'review name until sharing'>
     'log-sized': Words<'review name until sharing start end share phases'>
     'go-ahead': Words<'review name was'>
-    'is-back': Words<'review name'>
+    'is-back': Words<'review name until'>
     'log-listed': Words<'review share name target'>
     'log-outage': Words<'phases failed name target window another sharing until review lacks was more'>
     'log-review': Words<'review told incident name share'>
@@ -114,7 +114,7 @@ export interface KnownCalls {
     'open-and-watch': Words<'channel since'>
     'past-close': never
     'past-read': Words<'since terms'>
-    'past-remove': never
+    'past-remove': 'count'
     'past-stop': never
     'open-slo': Words<'name place'>
     outage: Words<'phases failed name target window another what-if'>
@@ -161,7 +161,7 @@ export interface KnownCalls {
     unimport: Words<'incidents slos sure'>
     'update-listed': 'review'
     watch: Words<'turn channel since'>
-    'watch-delete': 'sources'
+    'watch-delete': Words<'sources count'>
     weekly: 'when'
     'what-if': Words<
       | 'start detected end length share phases phase failed step at times another on target period deploy incident'

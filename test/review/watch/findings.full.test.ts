@@ -273,7 +273,10 @@ test("deleting somebody's data removes the lines that only came from them, and n
 
 test('turning the watch off offers to delete what nobody has logged', async () => {
   const team = await withOutage(THERE)
-  await team.press(await team.send('/slo watch off #incidents'), 'Delete its unconfirmed outages')
+  await team.press(
+    await team.press(await team.send('/slo watch off #incidents'), 'Delete its unconfirmed outages'),
+    'Yes',
+  )
 
   expect(await team.ask('/slo checkout')).toMatch(/^43 minutes left/)
   expect(await team.kept()).not.toMatch(/too small|pool alert/)

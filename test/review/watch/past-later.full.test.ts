@@ -54,7 +54,7 @@ test('Remove leaves a finding that somebody has logged, with its cause and its a
   await team.order()
   await team.finish()
   await team.press(await team.send('/slo deploy checkout'), 'Log it')
-  await team.press(team.posts[0]?.reply, /^Remove/)
+  await team.press(await team.press(team.posts[0]?.reply, /^Remove/), 'Yes')
   const record = await team.record()
   expect(record).toMatch(/certificate expired.*add an alert/is)
   expect(record).not.toContain('renewal')

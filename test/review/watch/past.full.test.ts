@@ -102,7 +102,10 @@ test('a logged outage keeps its figures, and only loses the added lines again', 
   await team.finish()
   expect(await team.ask('/slo checkout')).toBe(before)
   expect(await team.record()).toContain('add an alert')
-  await team.press(team.posts.findLast((post) => textOf(post).startsWith('I found'))?.reply, /^Remove/)
+  await team.press(
+    await team.press(team.posts.findLast((post) => textOf(post).startsWith('I found'))?.reply, /^Remove/),
+    'Yes',
+  )
   expect(await team.record()).not.toContain('add an alert')
 })
 
@@ -144,7 +147,7 @@ test('one press closes the old actions, one removes all, and it can be read agai
   const whole = await team.ask('/slo incidents 2027')
   await team.press(team.posts[0]?.reply, 'Close 1 action older than 30 days')
   expect(await team.ask('/slo actions')).toMatch(/^(?!.*renewal).*add an alert/s)
-  expect(plainReply(await team.press(team.posts[0]?.reply, /^Remove/))).toContain('removed 2')
+  expect(plainReply(await team.press(await team.press(team.posts[0]?.reply, /^Remove/), 'Yes'))).toContain('removed 2')
   await team.finish()
   expect((await team.kept()) + textOf(team.posts[0])).not.toMatch(/certificate/i)
   await team.order('90d', '05-01 12:00')

@@ -14,9 +14,11 @@ import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { finalMostMs, goAheadKey, mostMsOf } from '../../slo/pending/go-ahead.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import type { Verdict } from '../../slo/pending/verdict.ts'
+import { rangesOf } from '../../slo/size.ts'
 import { outageName } from '../../slo/verdict-text.ts'
 import { dismissCall, settlingButtons } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
+import { backCall } from '../views/back-call.ts'
 import { logFormCall, mayLogByForm } from './log-form.ts'
 import { checkMember, putRow, removeRow } from './rows.ts'
 
@@ -39,7 +41,8 @@ const shownSize = (outage: UnloggedOutage): string => `${finalMostMs(outage) ?? 
 /** A reading's outage can end at a range. For one that people have told, they give the time. */
 function backButton(outage: UnloggedOutage, context: Context): Button | undefined {
   const isRead = !outage.isElsewhere && (outage.ranges ?? outage.incident?.read)
-  if (isRead) return context.answerButton("It's back", sloCall('is-back', { review: outage.review, name: outage.name }))
+  const phases = rangesOf(outage.incident) ?? outage.ranges
+  if (isRead) return context.answerButton("It's back", backCall(outage.review, outage.name, phases))
   return mayLogByForm(outage, context) ? context.button("It's back", logFormCall(outage)) : undefined
 }
 

@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
+import { confirmation, Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
@@ -11,17 +11,35 @@ import { lacksEnd } from '../../slo/size.ts'
 import { timeRangesText } from '../../slo/size-text.ts'
 import { checkMember } from '../channel/rows.ts'
 import { freeText } from '../record/options.ts'
+import { backCall } from '../views/back-call.ts'
 import type { TalkOutage } from './findings.ts'
 import { planOutages } from './plan-outages.ts'
 import type { TalkRecord } from './record.ts'
 import { saveFindings } from './save-findings.ts'
 
+interface Press {
+  readonly review: string
+  readonly name: string
+  readonly until: string | undefined
+}
+
+/** Throws a Refusal that asks first if the button is older than the last phase. One from 1.11 doesn't say how old it is. */
+function askIfRelapsed({ phases }: Pick<TalkOutage, 'phases'>, { review, name, until }: Press, zone: string): void {
+  const { earliest = 0, from = earliest } = phases.at(-1) ?? {}
+  const isOlder = until === undefined ? phases.length > 1 : from > Number(until)
+  if (!isOlder) return
+  const question = `There's been more trouble (${timeRangesText(phases.slice(-1), zone)}). Is that over too?`
+  throw confirmation(question, backCall(review, name, phases))
+}
+
 /** The outage as a reading would find it if the presser had written that it's back. Throws a Refusal if it has an end by now. */
-function endedNow(record: TalkRecord, review: string, name: string, { asker }: Context): TalkOutage {
+function endedNow(record: TalkRecord, press: Press, { asker }: Context): TalkOutage {
+  const { review, name } = press
   const outage = record.outages.find((each) => each.told?.review.key.review === review && each.slo === name)
   const last = outage?.phases.at(-1)
   if (outage?.holder !== 'reading' || !last || !lacksEnd(last))
     throw new Refusal('changed-since', 'That outage has ended or changed since.', '/slo deploy')
+  askIfRelapsed(outage, press, record.clock.zone)
   const at = asker.now.epochMilliseconds
   return {
     ...outage,
@@ -39,12 +57,16 @@ export const isBack = subcommand({
   about: 'Note that an outage from chat is over',
   hidden: 'plumbing',
   changes: true,
-  options: { review: needed(freeText, 'The review'), name: optional(freeText, 'Its service') },
-  async run({ review, name = '' }, asked): Promise<Reply> {
+  options: {
+    review: needed(freeText, 'The review'),
+    name: optional(freeText, 'Its service'),
+    until: optional(freeText, 'The last sign of trouble that the button knew of'),
+  },
+  async run({ review, name = '', until }, asked): Promise<Reply> {
     await checkMember(asked)
     const context = { ...asked, thread: {} }
     const { plan, result: outage } = await saveFindings({ outages: [], lines: [] }, context, (record) => {
-      const ended = endedNow(record, review, name, context)
+      const ended = endedNow(record, { review, name, until }, context)
       return { plan: planOutages(record, { outages: [ended], lines: [] }, { thread: '' }), result: ended }
     })
     const times = timeRangesText(outage.phases.slice(-1), plan.record.clock.zone)

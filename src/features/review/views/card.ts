@@ -76,6 +76,7 @@ import { threadAfter } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { isUndated, reviewTitle } from '../wording/what-happened.ts'
+import { backChoices } from './back-call.ts'
 import { type CardChoice, marksOf, readingBlocks, readingChoices, sizesOf } from './card-reading.ts'
 import { buildReviewAnswer } from './summary.ts'
 import { causeText } from './summary-text.ts'
@@ -205,7 +206,8 @@ async function isFoundByWatch({ key }: Review, context: Context): Promise<boolea
 
 /** Lists the card's buttons. */
 async function cardChoices(review: Review, context: Context): Promise<readonly CardChoice[]> {
-  if (marksOf(review)[0]) return readingChoices(review, await isDismissedReading(review, context))
+  if (await isDismissedReading(review, context)) return readingChoices(review, true)
+  if (marksOf(review)[0]) return [...backChoices(review), ...readingChoices(review, false)]
   const { thread, channel } = context.asker
   const pointer = pointerTo(review)
   const isUnlogged = loggedIncidents(review).length < review.incidents.length

@@ -1,9 +1,11 @@
 // Removes what watching has stored: a line whose words are deleted or edited away, and the findings of a watch that has ended.
 
 import { isDeepStrictEqual } from 'node:util'
+import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { ThreadMessage } from '../../../declarations/history.ts'
-import { needed } from '../../../declarations/option.ts'
+import { needed, optional } from '../../../declarations/option.ts'
+import { confirmation } from '../../../declarations/refusal.ts'
 import { type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { TalkEvent } from '../../../declarations/watching.ts'
@@ -119,8 +121,17 @@ export async function findWatched(sources: string, context: Context): Promise<Un
   )
 }
 
-/** Deletes those of the list's rows that only readings have written, and resolves to how many reviews that were. */
-export function deleteUntouched(findKeys: () => Promise<string[]>, context: Context): Promise<number> {
+export const AGREED = { count: optional(freeText, 'How many outages the person has agreed to delete') }
+
+/** There's no Undo, so this throws a Refusal that asks for a yes, unless the call has one for that many. */
+function confirmDeletion(count: number, call: Call): void {
+  if (call.raw.count === `${count}`) return
+  const question = `Should I delete ${plural(count, 'unconfirmed outage')}, and the lines that I found? That can't be undone. Whatever people have logged or changed stays.`
+  throw confirmation(question, withArguments(call, { count: `${count}` }))
+}
+
+/** After a yes, deletes those of the list's rows that only readings have written, and resolves to how many reviews that were. */
+export function deleteUntouched(findKeys: () => Promise<string[]>, call: Call, context: Context): Promise<number> {
   const here = placeKey(context.asker)
   return withStore(context, ({ reviews }) =>
     untilWritten(async () => {
@@ -137,6 +148,8 @@ export function deleteUntouched(findKeys: () => Promise<string[]>, context: Cont
           rows.every(({ removed, outages }) => removed || outages.includes('"read":{')) &&
           lines.every((line) => line.removed || isReadLine(line) || (FIELDS.includes(line.kind) && !line.setBy)),
       )
+      const count = own.filter(({ rows, lines }) => rows[0] ?? lines[0]).length
+      confirmDeletion(count, call)
       const unlogged = own.flatMap(({ rows }) =>
         rows.map((row) => ({
           ...row,
@@ -152,7 +165,7 @@ export function deleteUntouched(findKeys: () => Promise<string[]>, context: Cont
         lines: own.flatMap(({ lines }) => lines.map(erased)),
         unlisted: own.map(({ key }) => key),
       }
-      return (await reviews.commit(writes)) ? own.filter(({ rows, lines }) => rows[0] ?? lines[0]).length : undefined
+      return (await reviews.commit(writes)) ? count : undefined
     }),
   )
 }
@@ -161,11 +174,11 @@ export const watchDelete = subcommand({
   about: 'Delete what a watch has found, as far as nobody has logged or changed it',
   hidden: 'plumbing',
   changes: true,
-  options: { sources: needed(freeText, 'Its channels') },
-  async run({ sources }, context): Promise<Reply> {
+  options: { sources: needed(freeText, 'Its channels'), ...AGREED },
+  async run({ sources }, context, raw): Promise<Reply> {
     await checkMember(context)
     const findKeys = async () => (await findWatched(sources, context)).map(({ key }) => key)
-    const count = await deleteUntouched(findKeys, context)
+    const count = await deleteUntouched(findKeys, sloCall('watch-delete', raw), context)
     const words = `I've deleted ${plural(count, 'unconfirmed outage')}. Whatever people have logged or changed stays.`
     return { public: true, blocks: [text(words)], answer: { type: 'watch', watching: [] } as Reply['answer'] }
   },

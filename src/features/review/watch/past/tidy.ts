@@ -1,5 +1,6 @@
 // The buttons of a reading's message: stop it, close the old actions that it has found, and remove what nobody has touched.
 
+import { sloCall } from '../../../../declarations/call.ts'
 import type { Context } from '../../../../declarations/context.ts'
 import { Refusal } from '../../../../declarations/refusal.ts'
 import { type Reply, text } from '../../../../declarations/reply.ts'
@@ -15,7 +16,7 @@ import { loadChannelList } from '../../../slo/pending/channel-list.ts'
 import { openHere } from '../../actions/find-action.ts'
 import { checkMember } from '../../channel/rows.ts'
 import { isReadLine, lineDigest, readingOf } from '../../talk/record.ts'
-import { deleteUntouched } from '../forget.ts'
+import { AGREED, deleteUntouched } from '../forget.ts'
 import { isPastLine } from './save-past.ts'
 
 export const OLD_DAYS = 30
@@ -99,12 +100,12 @@ export const pastRemove = subcommand({
   about: 'Remove what was found in past talk, as far as nobody has touched it',
   hidden: 'plumbing',
   changes: true,
-  options: {},
-  async run(_, context): Promise<Reply> {
+  options: AGREED,
+  async run(_, context, raw): Promise<Reply> {
     await checkMember(context)
     if ((await loadReading(context))?.state === 'running')
       throw new Refusal('not-now', "I'm reading past talk right now. Press Stop on that message first.")
-    const outages = await deleteUntouched(() => untouchedKeys(context), context)
+    const outages = await deleteUntouched(() => untouchedKeys(context), sloCall('past-remove', raw), context)
     await reviseLines(context, async () => {
       const lines = await withStore(context, ({ watches }) => watches.linesFrom(placeKey(context.asker)))
       return lines.filter((line) => isUntouched(line) && readingOf(line).past === 'added').map(erased)
