@@ -100,6 +100,8 @@ export interface KnownCalls {
     'log-sized': Words<'review name until sharing start end share phases'>
     'go-ahead': Words<'review name was'>
     'is-back': Words<'review name until'>
+    'not-planned': Words<'review'>
+    'same-outage': Words<'review same'>
     'log-listed': Words<'review share name target'>
     'log-outage': Words<'phases failed name target window another sharing until review lacks was more'>
     'log-review': Words<'review told incident name share'>

@@ -142,16 +142,30 @@ const WITHOUT_DIALECT: LanguageModelMiddleware = {
 }
 
 /**
+ * A server that ignores the schema often puts the JSON in a code fence, or after a sentence. Any other text is left to fail, such as a
+ * list, two objects, a draft inside `<think>`, or prose with a stray "{}".
+ */
+function extractJson(text: string): string {
+  const start = text.indexOf('{')
+  const before = text
+    .slice(0, start)
+    .replace(/```(?:json)?/, '')
+    .trim()
+  const json = text.slice(start, text.lastIndexOf('}') + 1)
+  const isReply = before === '' || (!/^[[<"]/.test(before) && json.includes(':'))
+  return start >= 0 && isReply ? json : text
+}
+
+/**
  * Creates the client for the configured model.
  * @param shared the system prompt of every request that has none of its own
  */
 export async function createClient(config: ModelConfig, shared: string): Promise<Client> {
   // The SDK would print a warning for each request to a model that takes no temperature.
   globalThis.AI_SDK_LOG_WARNINGS = false
-  // A server that ignores the schema often puts the JSON in a code fence.
   const plain = wrapLanguageModel({
     model: await connect(config),
-    middleware: [extractJsonMiddleware(), WITHOUT_DIALECT],
+    middleware: [extractJsonMiddleware({ transform: extractJson }), WITHOUT_DIALECT],
   })
   const hasBreakpoint = needsCacheBreakpoint(config)
   let reasoning = config.reasoning ?? 'none'

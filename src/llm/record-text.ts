@@ -9,6 +9,7 @@ import {
   hasSeveralServices,
   knownFactsText,
   missingSlots,
+  placeMoment,
   REVIEW_FIELDS,
   type Review,
   slotQuestion,
@@ -70,7 +71,11 @@ export function incidentText(incident: Incident, clock: Clock): string {
 /** The slots that make no incident yet. */
 function slotsText(facts: Facts, clock: Clock): string {
   const { ranges } = facts.read ?? {}
-  if (ranges) return vagueText(sizeOutage(ranges, undefined, clock.now.epochMilliseconds).size, clock)
+  if (ranges) {
+    const { size, startsAt } = sizeOutage(ranges, undefined, clock.now.epochMilliseconds)
+    const detected = facts.detected && placeMoment(facts.detected, facts)
+    return joinWithCommas([vagueText(size, clock), detected && `detected ${timeText(detected, clock, startsAt)}`])
+  }
   const day = facts.day && [`day ${facts.day}`, facts.part].join(' ').trim()
   return joinWithCommas([
     knownFactsText(facts, clock),

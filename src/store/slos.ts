@@ -52,6 +52,8 @@ export interface ToldPhase {
   /** Its length in seconds, if it has no times. */
   readonly shortest?: number | undefined
   readonly seconds?: number | undefined
+  /** The range of its start, if that was told with a length. Any `from` and `to` then only place that length as early as it can be. */
+  readonly began?: readonly [earliest: Ms, latest: Ms] | undefined
   /** With neither, anything from 0 to 100% may have failed. */
   readonly percent?: number | undefined
   readonly shares?: readonly [low: number, high: number] | undefined
@@ -84,6 +86,8 @@ export interface ReadMark {
   readonly rough: readonly string[]
   /** The ranges of an outage that makes no incident, for lack of a start or an end. */
   readonly ranges?: readonly ToldPhase[] | undefined
+  /** The outage whose id the model gave it although their times don't touch, until somebody says whether they're the same. Its start may be a day. */
+  readonly mayRepeat?: { readonly slo: string; readonly start: Ms | string } | undefined
   /** A later reading has found that it was no outage. */
   readonly isWithdrawn?: true | undefined
 }

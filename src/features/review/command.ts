@@ -88,6 +88,8 @@ import { linesAnswer } from './record/json.ts'
 import { reviewRunbook } from './search/review-runbook.ts'
 import { searchAnswer, searchSubcommand } from './search/search.ts'
 import { isBack } from './talk/is-back.ts'
+import { notPlanned } from './talk/not-planned.ts'
+import { sameOutage } from './talk/same-outage.ts'
 import { timesAnswer } from './timeline/times.ts'
 import { openingOf, readSloLine } from './typed.ts'
 import { card, withCard } from './views/card.ts'
@@ -199,6 +201,8 @@ export const sloWithReviews = command({
     'log-sized': logSized,
     'go-ahead': goAhead,
     'is-back': isBack,
+    'not-planned': notPlanned,
+    'same-outage': sameOutage,
     'count-listed': countListed,
     'update-listed': updateListed,
     continue: continueIncident,

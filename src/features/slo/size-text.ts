@@ -70,8 +70,9 @@ export function timeRangesText(phases: readonly ToldPhase[], zone: string): stri
   const edgeText = (first: Ms | undefined, last: Ms): string =>
     first === undefined || first === last ? timeText(last) : `between ${timeText(first)} and ${timeText(last)}`
 
-  const timed = phases.filter(({ seconds }) => seconds === undefined)
-  const texts = timed.map(({ earliest, from, to, lastSign = to ?? 0 }) => {
+  const timed = phases.filter(({ seconds, began }) => seconds === undefined || began)
+  const texts = timed.map(({ began, earliest, from, to, lastSign = to ?? 0 }) => {
+    if (began) return `began ${edgeText(...began)}`
     const start = edgeText(earliest, from ?? lastSign)
     if (to) return `began ${start}, ended ${edgeText(lastSign, to)}`
     return `began ${start}, last sign of trouble ${timeText(lastSign)}, no sign of an end`

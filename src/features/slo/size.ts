@@ -21,15 +21,23 @@ export function timeSpread(phase: ToldPhase): Ms {
   if (lacksEnd(phase)) return Infinity
   const atStart = earliest === undefined ? 0 : (from ?? Infinity) - earliest
   const atEnd = to && lastSign ? to - lastSign : 0
-  return Math.max(atStart, atEnd, 1000 * (seconds - shortest))
+  const ofPlacing = from && phase.began ? phase.began[1] - from : 0
+  return Math.max(atStart, atEnd, ofPlacing, 1000 * (seconds - shortest))
 }
 
 /** Whether a phase has more to it than an incident can hold. */
-export const hasRange = (phase: ToldPhase): boolean => timeSpread(phase) > 0 || phase.shares !== undefined
+export const hasRange = (phase: ToldPhase): boolean =>
+  timeSpread(phase) > 0 || phase.shares !== undefined || phase.began !== undefined
 
 /** The ranges that a reading has given an incident. A what-if or a part of it has other figures, and so none. */
 export function rangesOf(incident: Incident | undefined): readonly ToldPhase[] | undefined {
   return incident?.ranges && incident.ranges.of === figuresKey(incident) ? incident.ranges.phases : undefined
+}
+
+/** Whether its start is only known as a range, so that nothing can be measured from it. */
+export function hasVagueStart(incident: Incident): boolean {
+  const [first] = incident.size?.phases ?? rangesOf(incident) ?? []
+  return (first?.earliest ?? first?.began) !== undefined
 }
 
 /** Whether an incident's own fields would make these phases look better known than they are. */
@@ -153,6 +161,7 @@ export function withUntouchedRanges<T extends Incident>(changed: T, before: read
       ...phase,
       earliest: from && before.find((each) => each.from === from)?.earliest,
       lastSign: before.find((each) => each.to === to && !seconds)?.lastSign ?? phase.lastSign,
+      began: from ? before.find((each) => each.from === from)?.began : undefined,
       shortest: seconds === same?.seconds ? same?.shortest : undefined,
       ...(same && percent === same.percent && { shares: same.shares, isEstimate: same.isEstimate }),
     }

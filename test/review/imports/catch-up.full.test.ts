@@ -139,15 +139,19 @@ test('with a model, one preview has the times, phases, owners and days, and noth
 })
 
 test.each([
-  ['overlap', '14:02-14:49 100%; 14:13-14:50 100%'],
-  ['lie in the future', '2026-11-21 14:02-14:49 100%'],
-  ['have no real day', '2026-02-30 14:02-running 100%'],
-  ['have no real share', '14:02-running 250%'],
-])("a model's phases aren't offered if they %s", async (_, phases) => {
+  ['overlap', '14:02-14:49 100%; 14:13-14:50 100%', []],
+  ['lie in the future', '2026-11-21 14:02-14:49 100%', []],
+  ['have no real day', '2026-02-30 14:02-running 100%', []],
+  ['have no real share', '14:02-running 250%', [expect.stringContaining('share unknown')]],
+])("a model's values aren't offered if its phases %s", async (_, phases, changes) => {
   const lines = [{ kind: 'cause', from: 'two primaries' }]
   model.reads(reading(lines, phases), reading(lines))
   const { answer } = await openChat({}, reader).say(`catch up\n${TRANSCRIPT}`)
-  expect(answer).toMatchObject({ by: 'model', changes: [], proposals: [{ kind: 'cause' }] })
+  expect(answer).toMatchObject({
+    by: 'model',
+    changes,
+    proposals: [{ kind: 'cause' }],
+  })
   expect(model.readings).toHaveLength(2)
 })
 

@@ -402,9 +402,9 @@ describe('each kind of outage', () => {
     expect((await team.aside('/slo incidents')).text).toContain('about')
   })
 
-  test('one without a message is dropped', async () => {
+  test('one without a message still counts', async () => {
     const { team } = await openRead(HOUR, { phases: ITS_PHASES, from: 'no such words' })
-    expect(await minutes(team)).toEqual([0, 0, 0])
+    expect(await minutes(team)).toEqual([0, 60, 60])
   })
 })
 
@@ -416,6 +416,17 @@ describe('no verdict passes it over', () => {
     const { team } = await openRead(TWICE, BOTH)
     await team.aside('/slo log checkout 09:00-09:10')
     expect(await minutes(team)).toEqual([10, 50, 50])
+  })
+
+  test("a second outage under the first one's id gets a question below the answer", async () => {
+    const { team, thread } = await openRead()
+    thread.add('16:30 Ana down from 16:20 to 16:25')
+    const answer = await thread.count('16:20-16:25 100%')
+    expect(answer.text).toContain('Is this the same as')
+    expect(await minutes(team)).toEqual([0, 65, 65])
+    await thread.press(answer, 'Same outage')
+    await thread.log(await thread.count('16:20-16:25 100%'))
+    expect(await minutes(team)).toEqual([5, 5, 5])
   })
 
   test('a reading that leaves a phase out keeps it in the worst case', async () => {

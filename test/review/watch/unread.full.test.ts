@@ -87,7 +87,10 @@ describe.each([
   async function withBadMessage() {
     const team = await openTeam()
     await team.tickAt('05-03 12:00')
-    team.model.reads((turns) => (turns.join().includes('zebrafish') ? failure : FOUND(turns)))
+    team.model.reads((turns) => {
+      if (turns.join().includes('zebrafish')) return failure
+      return turns.join().includes(DOWN) ? FOUND(turns) : '{}'
+    })
     for (const time of timesFrom('05-03 12:01', 5, 1)) await team.say(time, 'hm')
     const bad = await team.say('05-03 12:10', 'zebrafish')
     await team.say('05-03 12:11', 'hm')

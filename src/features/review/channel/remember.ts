@@ -181,6 +181,7 @@ export async function listReview(
     link: asker.direct ? undefined : await linkOf(old, asker),
     ...whileRead(old, review),
     watched: old.watched,
+    hasLostSlo: old.hasLostSlo,
     isAsked: old.isAsked,
     askedIn: old.askedIn,
     namesake,

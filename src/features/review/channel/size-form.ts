@@ -18,9 +18,10 @@ import { readInstant } from '../record/instants.ts'
 type Values = Partial<Record<'start' | 'end' | 'share' | 'phases', string | undefined>>
 
 /** Each value of a phase that is known well enough to be logged. */
-function knownValues({ earliest, from, lastSign, to, percent, isEstimate }: ToldPhase, zone: string): Values {
+function knownValues({ began, earliest, from, lastSign, to, percent, isEstimate }: ToldPhase, zone: string): Values {
+  const startSpread = began ? began[1] - began[0] : 0
   const timeIfClose = (first: Ms | undefined, last: Ms | null | undefined): string | undefined =>
-    last && last - (first ?? last) <= CLOSE_ENOUGH_MS ? dateTimeText(last, zone) : undefined
+    last && last - (first ?? last) + startSpread <= CLOSE_ENOUGH_MS ? dateTimeText(last, zone) : undefined
   return {
     start: timeIfClose(earliest, from),
     end: timeIfClose(lastSign, to),
@@ -29,13 +30,14 @@ function knownValues({ earliest, from, lastSign, to, percent, isEstimate }: Told
 }
 
 function hintsFor(phase: ToldPhase, clock: Clock): Values {
-  const { earliest, from, lastSign, to } = phase
+  const [earliest, from] = phase.began ?? [phase.earliest, phase.from]
+  const { lastSign, to } = phase
   function timeHint(first: Ms | undefined, last: Ms | null | undefined): string {
     if (!first) return 'Such as 14:02'
     return last ? `Between ${timeText(first, clock)} and ${timeText(last, clock)}` : `After ${timeText(first, clock)}`
   }
   const share = phase.shares || phase.percent ? capitalized(shareRangeText([phase])) : 'Such as 30%'
-  return { start: timeHint(earliest, from), end: timeHint(lastSign, to), share }
+  return { start: timeHint(earliest, from), end: timeHint(lastSign, phase.began ? undefined : to), share }
 }
 
 const LABELS = {

@@ -13,7 +13,7 @@ import { incidentText } from '../../slo/incident.ts'
 import { incidentLength, isLogged, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { amountRangeText, costRange, leftRangeText, percentRangeText, rangeOf, spentRange } from '../../slo/range.ts'
-import { vagueSizeOf } from '../../slo/size.ts'
+import { hasVagueStart, vagueSizeOf } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
 
@@ -44,7 +44,7 @@ export function lengthLines(review: Review): string[] {
       (phases[1] || phases[0]?.includes('×')) && phases.join(', '),
       `${print(total)} ${incident.endsAt ? 'in all' : 'so far'}`,
       span > total && `${print(span)} with the ${print(span - total)} in between`,
-      detected > 0 && `detected after ${print(detected)}`,
+      detected > 0 && !hasVagueStart(incident) && `detected after ${print(detected)}`,
     ])
     return `Length${all[1] ? ` of nth ${nth + 1}` : ''}: ${figures.join(', ')}`
   })

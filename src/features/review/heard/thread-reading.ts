@@ -29,6 +29,7 @@ import { planOutages } from '../talk/plan-outages.ts'
 import { readTalk, toSaid } from '../talk/read.ts'
 import type { Wanted } from '../talk/request.ts'
 import { saveFindings, startsOf } from '../talk/save-findings.ts'
+import { askWhetherSame } from '../views/card-reading.ts'
 import { findWatchedOutage, isWatchedForOthers } from '../watch/asked.ts'
 
 export interface ThreadReading {
@@ -153,6 +154,14 @@ function linkParts(review: Review, own: Review, context: Context): Maybe<Part>[]
   ]
 }
 
+/** Without a watch, no card would ask this. */
+function samenessParts(review: Review, context: Context): Maybe<Part>[] {
+  const same = askWhetherSame(review)
+  if (!same) return []
+  const choices = same.choices.map(({ label, call }) => context.answerButton(label, call))
+  return [caveat(`${same.question} I count both until somebody tells me.`), ranked('answer', ...choices)]
+}
+
 /**
  * Undefined if the model fails. It's only asked if the talk has changed since it last read that, or if lines are wanted.
  * @param isPressed somebody has pressed for the thread's lines, so they're stored. Otherwise only figures are.
@@ -196,7 +205,7 @@ export async function readThread(
   const elsewhere = [...reviews.values()].filter((each) => each !== saved)
   return {
     ...(await takeUp(isPressed ? { ...found, lines: [] } : found, link, context)),
-    parts,
+    parts: [...parts, ...samenessParts(home.review, context)],
     saved,
     waiting,
     elsewhere,

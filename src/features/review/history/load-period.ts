@@ -17,6 +17,7 @@ import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { countedAmong } from '../../slo/pending/history.ts'
 import { isOnSlo, isUpdate, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { figuresKey } from '../../slo/phases.ts'
+import { hasVagueStart } from '../../slo/size.ts'
 import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { detectedAt } from '../record/detection.ts'
 import { assembleRecord, isShown } from '../record/load.ts'
@@ -88,8 +89,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
 /** The time from the start to the detection. It's 0 if the alert fired before the impact began. */
 function timeToDetect(record: Parameters<typeof detectedAt>[0], incident: ReviewedIncident): Ms | undefined {
   const at = detectedAt(record, incident)
-  const isKnown =
-    at !== undefined && at !== incident.startsAt && incident.clocked === 1 && !incident.size?.phases[0]?.earliest
+  const isKnown = at !== undefined && at !== incident.startsAt && incident.clocked === 1 && !hasVagueStart(incident)
   return isKnown ? Math.max(0, at - incident.startsAt) : undefined
 }
 

@@ -10,6 +10,7 @@ import { capitalized, listText } from '../../../format/text.ts'
 import { compare, div, type Ratio, ratio, sign } from '../../../math/rational.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { isShareOpen } from '../../slo/phases.ts'
+import { vagueSizeOf } from '../../slo/size.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
 import { costText } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
@@ -33,7 +34,7 @@ async function loadSide(review: Review, context: Context): Promise<Side> {
   const costs = await costsOfReview(review, context)
   const known = knownCosts(costs)
   const [cost] = known
-  const isFinal = !isRunning(review) && !incidents.some(({ size }) => size?.isVague)
+  const isFinal = !isRunning(review) && !incidents.some((each) => vagueSizeOf(each, clock.now.epochMilliseconds))
   const hasCost = isFinal && cost && costs.length === 1 && sign(cost.end.budget) > 0 && !incidents.some(isShareOpen)
   const isLogged = incidents.every(({ number }) => number > 0)
   const name = isLogged ? listText(incidents.map(({ number }) => `#${number}`)) : 'this outage'

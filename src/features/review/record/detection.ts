@@ -2,6 +2,7 @@
 
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { placeMoment } from './facts.ts'
 import { incidentDetectedAt, type Review, type ReviewedIncident } from './review.ts'
 
 /** An alert may fire up to this long before users are affected. An earlier one is probably written in another time zone. */
@@ -31,4 +32,9 @@ export function detectedAt(
     .sort((a, b) => a - b)
   const since = (earliest: Ms): Ms | undefined => detections.find((at) => at >= earliest)
   return incident.clocked ? (since(incident.startsAt) ?? since(incident.startsAt - EARLIEST_WARNING_MS)) : undefined
+}
+
+/** When an outage was detected that makes no incident yet, for lack of a start or an end. */
+export function detectedWithoutIncident({ incidents, facts: [facts] = [] }: Review): Ms | undefined {
+  return incidents.length === 0 && facts?.detected ? placeMoment(facts.detected, facts) : undefined
 }

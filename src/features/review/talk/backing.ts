@@ -95,6 +95,32 @@ function isOnKnownDay(at: Ms, sources: readonly Source[], recorded: readonly Ms[
   )
 }
 
+/** Any language has loose words for the last few days, and a date without its year means one of the last months. */
+const NEEDS = { dateAfterMs: 7 * DAY_MS, yearAfterMs: 330 * DAY_MS }
+
+/**
+ * False for a time long before its messages that nothing in the talk points to. A wrong month or year would take an outage out of its window.
+ * @param own the messages that the outage rests on
+ */
+export function mayBeThatOld(
+  at: Ms,
+  own: readonly Said[],
+  talk: readonly Said[],
+  known: Figures | undefined,
+  { zone }: Clock,
+): boolean {
+  const recorded = (known?.phases ?? []).map(({ day }) => Date.parse(day))
+  const age = Math.min(...own.map((message) => message.at), ...recorded) - at
+  if (age < NEEDS.dateAfterMs) return true
+  const { year, day } = dateOf(at, zone)
+  const says = (said: readonly Said[], pattern: string): boolean =>
+    said.some((each) => new RegExp(pattern, 'i').test(wordsOf(each)))
+  if (age > NEEDS.yearAfterMs) return says(talk, `${year}|last year|years? ago`)
+  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
+  // The day's number alone is enough, as in "am 3. März", unless it's a part of a time or a share.
+  return says(own, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, sources, [], [zone, 'UTC'])
+}
+
 const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
 
 /** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
@@ -183,7 +209,7 @@ export function findUnbacked(
 }
 
 /** In any spelling, such as "21k". */
-const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
+export const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
   talk.some((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ value }) => value === Number(count)))
 
 /** Whether members have typed each value that `old` lacks in their own words. A message's own time isn't enough here. */

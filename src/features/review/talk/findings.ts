@@ -5,7 +5,7 @@ import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Incident, ToldPhase } from '../../../store/slos.ts'
+import type { Incident, ReadMark, ToldPhase } from '../../../store/slos.ts'
 import { checkTime, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { isShareOpen, withPhases } from '../../slo/phases.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
@@ -64,6 +64,10 @@ export interface TalkOutage extends Figures {
   readonly rough: readonly string[]
   /** It only holds by the words of a guest, another company or a forward. */
   readonly isForeign?: boolean
+  /** The model gave a start, or an SLO, that couldn't be used. That's no sign that the talk lacks it. */
+  readonly hasLostStart?: true | undefined
+  readonly hasLostSlo?: true | undefined
+  readonly mayRepeat?: ReadMark['mayRepeat']
 }
 
 export interface TalkLine extends SuggestedLine {
@@ -173,7 +177,7 @@ export function haveSameFigures(a: Figures, b: Figures): boolean {
   const print = ({ phases, isPlanned, failed }: Figures): string =>
     JSON.stringify([
       phases.map(({ day, from, to, seconds, percent }) => [from ?? day, `${to}`, seconds, percent]),
-      phases.map(({ earliest, lastSign, shortest, shares }) => [earliest, lastSign, shortest, shares]),
+      phases.map(({ began, earliest, lastSign, shortest, shares }) => [began, earliest, lastSign, shortest, shares]),
       [isPlanned, failed],
     ])
   return print(a) === print(b)
@@ -184,6 +188,27 @@ function endOf({ from = 0, to, lastSign }: TalkPhase): Ms {
   return Math.min(to ?? Infinity, Math.max(lastSign ?? to ?? 0, from + WITHOUT_END_MS))
 }
 
+/** From the earliest that a phase may have begun to the latest that anything shows of it. Undefined if it's only a length on a day. */
+export function reachOf({
+  began,
+  earliest,
+  from,
+  lastSign,
+  to,
+  seconds = 0,
+}: TalkPhase): readonly [Ms, Ms] | undefined {
+  if (began) return [began[0], began[1] + (to ? to - began[0] : 1000 * seconds)]
+  const start = earliest ?? from
+  return start === undefined ? undefined : [start, to ?? (lastSign ?? start) + WITHOUT_END_MS]
+}
+
+/** Whether two phases meet anywhere in their ranges. */
+export function mayTouch(one: TalkPhase, other: TalkPhase): boolean {
+  const first = reachOf(one)
+  const second = reachOf(other)
+  return first && second ? first[0] <= second[1] && second[0] <= first[1] : one.day === other.day
+}
+
 /** Whether two accounts have any time in common. Without a time of day, that's the same day and much the same length. */
 export const areAtOnce = (a: readonly TalkPhase[], b: readonly TalkPhase[]): boolean =>
   a.some((one) =>
@@ -191,7 +216,8 @@ export const areAtOnce = (a: readonly TalkPhase[], b: readonly TalkPhase[]): boo
       if (one.from === undefined || other.from === undefined) {
         const lengths = [one, other].map(lengthOf)
         const differInLength = Math.min(...lengths) < SAME_OUTAGE * Math.max(...lengths)
-        return one.day === other.day && !differInLength
+        const isOutOfRange = (one.began ?? other.began) !== undefined && !mayTouch(one, other)
+        return one.day === other.day && !differInLength && !isOutOfRange
       }
       return one.from < endOf(other) && other.from < endOf(one)
     }),

@@ -54,7 +54,7 @@ export function holdOldCost(
   const held = list.find((row) => row.key === key && !row.isDismissed)
   const old = held?.incident ?? endedPart(known, clock)
   if (held) plan.unlisted.push(key)
-  if (!old?.endsAt || old.planned) return
+  if (!old?.endsAt || old.planned || plan.scope.isConfirmed) return
   const slo = held ? held.slo : findName(known.slo, sloRows)
   const isElsewhere = slo && slo.name !== (isMoved ? finding.slo : known.slo)
   const isGone = finding.isWithdrawn || isElsewhere

@@ -8,7 +8,9 @@ import {
   type Figures,
   lastSourceAt,
   lengthOf,
+  mayTouch,
   placeFigures,
+  reachOf,
   type TalkOutage,
   type TalkPhase,
 } from './findings.ts'
@@ -19,13 +21,40 @@ export interface Match {
   readonly named: RecordOutage | undefined
   /** The outage that the finding changes: the named one, or else one at the same time. */
   readonly known: RecordOutage | undefined
+  /** The outage whose id the model gave, if the finding may as well be another one. */
+  readonly doubted?: RecordOutage | undefined
 }
 
 /** An unknown SLO may be any. */
 const mayShareSlo = (one: TalkOutage, other: TalkOutage): boolean => one.slo === other.slo || !one.slo || !other.slo
 
+export const hasTimes = ({ phases }: Figures): boolean => phases.some(({ from, seconds }) => from ?? seconds)
+
+/** An outage whose start or SLO was lost would otherwise pass for any other of its day or its time. */
+function areComparable(one: TalkOutage, other: TalkOutage): boolean {
+  if ((one.hasLostSlo || other.hasLostSlo) && one.slo !== other.slo) return false
+  return !(one.hasLostStart || other.hasLostStart) || hasTimes(one) === hasTimes(other)
+}
+
+/** Whether a finding with an outage's id may be a second outage just as well as a correction. */
+export function mayBeAnother(finding: TalkOutage, known: TalkOutage): boolean {
+  if (finding.isWithdrawn || known.isWithdrawn) return false
+  if (finding.hasLostStart && hasTimes(known)) return true
+  const timesOf = ({ phases }: Figures): string => `${phases.map(reachOf)}`
+  if (!mayShareSlo(finding, known) && timesOf(finding) !== timesOf(known)) return true
+  return !finding.phases.some((one) => known.phases.some((other) => mayTouch(one, other)))
+}
+
+/** An outage's id changes when it gets an end or is logged, so it's remembered by its SLO and its start. */
+export function pointTo({ slo, phases: [first] }: TalkOutage): NonNullable<TalkOutage['mayRepeat']> {
+  return { slo, start: first?.from ?? first?.day ?? '' }
+}
+
 export const areSameOutage = (one: TalkOutage, other: TalkOutage): boolean =>
-  mayShareSlo(one, other) && one.isPlanned === other.isPlanned && areAtOnce(one.phases, other.phases)
+  mayShareSlo(one, other) &&
+  one.isPlanned === other.isPlanned &&
+  areComparable(one, other) &&
+  areAtOnce(one.phases, other.phases)
 
 /** Whether a finding is near enough to an outage to correct it: in the range of its start, within half a day, or at its time of day on another. */
 function mayCorrect({ phases }: Figures, known: Figures): boolean {
@@ -57,18 +86,22 @@ function mayChange(finding: TalkOutage, { holder, phases }: RecordOutage): boole
 
 export function matchOutage(finding: TalkOutage, { outages, about }: TalkRecord): Match {
   const named = outages.find((each) => each.id === finding.id && (each.id === about || mayCorrect(finding, each)))
-  if (named && mayChange(finding, named)) return { named, known: named }
+  const meant = named && mayChange(finding, named) ? named : undefined
+  const doubted = meant && lastSourceAt(finding) > meant.since && mayBeAnother(finding, meant) ? meant : undefined
+  if (meant && !doubted) return { named, known: named }
   // The record may have changed while the model read, and a model may give a known outage a new id.
   const known = outages.findLast(
-    (each) => mayChange(finding, each) && areSameOutage(each, finding) && !wouldLoseTimes(each, finding),
+    (each) =>
+      each !== doubted && mayChange(finding, each) && areSameOutage(each, finding) && !wouldLoseTimes(each, finding),
   )
-  return { named, known }
+  return doubted ? { named: undefined, known, doubted } : { named, known }
 }
 
 /** The phases that people have dismissed or removed, unless they've put the known outage in their place. */
 function dismissedPhases(finding: TalkOutage, { named, known }: Match, record: TalkRecord): TalkPhase[] {
+  const isNewer = (gone: RecordOutage): boolean => !areComparable(gone, finding) && lastSourceAt(finding) > gone.since
   return [...record.outages, ...record.gone]
-    .filter((each) => each.holder === 'gone' && (each === named || mayShareSlo(each, finding)))
+    .filter((each) => each.holder === 'gone' && (each === named || (mayShareSlo(each, finding) && !isNewer(each))))
     .filter(({ phases }) => !known || !areAtOnce(phases, known.phases))
     .flatMap(({ phases }) => phases)
 }

@@ -41,6 +41,29 @@ export function parseTime(written: string, clock: Clock): Ms | undefined {
   }
 }
 
+/** Rewrites the spellings that the model wasn't asked for, but that have only one meaning. */
+export function inUsualSpelling(phase: WrittenPhase): WrittenPhase {
+  const respelled = (value: string): string =>
+    value
+      .trim()
+      .replace(/^(?:about |around |~ ?)/i, '')
+      .replace(/\b(?:unknown|n\/a)$/i, '?')
+      .replace(/\b(?:ongoing|running)$/i, 'running')
+      // "9:05"
+      .replace(/(?<=^|[ T.])\d:\d\d/g, '0$&')
+      // "14:00 to 14:10", "30%...50%"
+      .replace(/(?<=[\d%])(?: to | - | ?(?:–|…|\.{3}) ?)(?=\d)/, '..')
+      // "30-50%", "10..20m"
+      .replace(
+        /^(\d+(?:\.\d+)?)( ?[%a-z]*)(?:-|\.\.)(\d+(?:\.\d+)?)( ?[%a-z]+)$/,
+        (_, low, ownUnit, high, unit) => `${low}${ownUnit.trim() || unit}..${high}${unit}`,
+      )
+  const start = respelled(phase.start)
+  const end = respelled(phase.end)
+  const day = start.match(/\d{4}-\d\d-\d\d/g)?.at(-1)
+  return { start, end: day && /^\d\d:/.test(end) ? `${day} ${end}` : end, share: respelled(phase.share) }
+}
+
 /** A single value is both ends. A second time may leave out its day, and a zone at the end holds for both. */
 function splitRange(written: string): readonly [string, string] {
   const [low = '', high = low, ...more] = written.split('..').map((each) => each.trim())
@@ -54,8 +77,11 @@ function shareBetween(low: number, high: number): Pick<ToldPhase, 'percent' | 's
   return low === 0 && high === 100 ? {} : { shares: [low, high] }
 }
 
-function parseShare(written: string, clock: Clock): Pick<ToldPhase, 'percent' | 'shares'> {
+export function parseShare(written: string, clock: Clock): Pick<ToldPhase, 'percent' | 'shares'> {
   if (isUntold(written)) return {}
+  // "0.3..0.5" may be fractions or percentages.
+  const numbers = splitRange(written).map(Number)
+  if (Math.max(...numbers) > 0 && Math.max(...numbers) <= 1) throw unreadable(written)
   const isRange = written.includes('..')
   const [low = 100, high = 100] = splitRange(written).map((each) => {
     if (Number.parseFloat(each) === 0) return 0
@@ -66,7 +92,7 @@ function parseShare(written: string, clock: Clock): Pick<ToldPhase, 'percent' | 
 }
 
 /** With only a day, it has that day's beginning as `earliest`, and no `from`. */
-function parseStart(written: string, clock: Clock): { earliest: Ms; from: Ms | undefined } {
+export function parseStart(written: string, clock: Clock): { earliest: Ms; from: Ms | undefined } {
   const [low, high] = splitRange(written)
   const firstDay = isUntold(low) ? high.slice(0, 10) : low
   const earliest = parseTime(low, clock) ?? parseTime(`${firstDay} 00:00`, clock)
@@ -79,7 +105,7 @@ function parseStart(written: string, clock: Clock): { earliest: Ms; from: Ms | u
 
 const parseSeconds = (written: string): number | undefined => scan(written).find(({ kind }) => kind === 'length')?.value
 
-function parseEnd(written: string, clock: Clock): Pick<ToldPhase, 'lastSign' | 'to' | 'shortest' | 'seconds'> {
+export function parseEnd(written: string, clock: Clock): Pick<ToldPhase, 'lastSign' | 'to' | 'shortest' | 'seconds'> {
   const [low, high] = splitRange(written)
   const lastSign = parseTime(low, clock)
   const to = high === 'running' ? null : parseTime(high, clock)
@@ -119,9 +145,11 @@ function parsePhase(
     const last = Math.max(to ? earliest : (firstSign ?? earliest), lastSign ?? assumedLastSign(phase, toldAt))
     return { ...phase, from: firstSign, lastSign: Math.min(last, to ?? last) }
   }
+  const began = from !== undefined && from > earliest && { began: [earliest, from] as const }
   // A stated length holds whenever it began. It only needs a time of day beside a phase without an end.
-  if (from === undefined || (mayBeUntimed && from - earliest > CLOSE_ENOUGH_MS)) return { ...common, seconds, shortest }
-  return { ...common, from: earliest, lastSign: earliest + 1000 * shortest, to: earliest + 1000 * seconds }
+  if (from === undefined || (mayBeUntimed && from - earliest > CLOSE_ENOUGH_MS))
+    return { ...common, ...began, seconds, shortest }
+  return { ...common, ...began, from: earliest, lastSign: earliest + 1000 * shortest, to: earliest + 1000 * seconds }
 }
 
 /** A phase whose end is vague was over by the time that the next one began. */
@@ -146,6 +174,7 @@ function asOneLength(phases: readonly TalkPhase[]): TalkPhase {
   const percents = phases.flatMap(({ shares, percent }) => shares ?? [percent ?? 0, percent ?? 100])
   return {
     day: phases[0]?.day ?? '',
+    ...(phases[0]?.began && { began: phases[0].began }),
     shortest: total(({ shortest, lastSign = 0, from = lastSign }) => shortest ?? Math.max(0, lastSign - from) / 1000),
     seconds: total(({ seconds, from = 0, earliest = from, to }) => seconds ?? (Number(to) - earliest) / 1000),
     ...shareBetween(Math.min(...percents), Math.max(...percents)),
@@ -166,8 +195,17 @@ export function parsePhases(written: readonly WrittenPhase[], toldAt: readonly M
     .filter(({ percent }) => percent !== 0)
 }
 
+/** A phase whose times only stand in for a range and a length goes back to the model as that length. */
+function toldLength(phase: TalkPhase): Pick<ToldPhase, 'shortest' | 'seconds'> {
+  const { began, from, lastSign, to } = phase
+  if (!began || !from || !to) return phase
+  return { shortest: lastSign && (lastSign - from) / 1000, seconds: (to - from) / 1000 }
+}
+
 export function printPhase(phase: TalkPhase, zone: string): WrittenPhase {
-  const { day, earliest, from, lastSign, to, shortest, seconds, percent, shares } = phase
+  const { day, began, lastSign, to, percent, shares } = phase
+  const [earliest, from] = began ?? [phase.earliest, phase.from]
+  const { shortest, seconds } = toldLength(phase)
   const range = (...ends: readonly Maybe<string>[]): string => compact(ends).join('..')
   const time = (at: Ms | null | undefined): string => (at ? minuteText(at, zone) : '')
   const over = to === null ? 'running' : time(to) || '?'

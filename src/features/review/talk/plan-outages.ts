@@ -1,11 +1,14 @@
 // Decides what a reading's findings may change of a record's outages. People win, and budget isn't given back lightly. It's all pure.
 
+import type { Ms } from '../../../store/schema.ts'
 import { figuresKey } from '../../slo/phases.ts'
+import { rangesOf } from '../../slo/size.ts'
+import { detectedWithoutIncident } from '../record/detection.ts'
 import { planEdits } from '../record/planner.ts'
-import { affectedService } from '../record/review.ts'
+import { affectedService, type ReviewedIncident } from '../record/review.ts'
 import { type Findings, figuresOfIncident, lastSourceAt, type TalkOutage } from './findings.ts'
-import { areSameOutage, matchOutage, withoutDismissed } from './match-outage.ts'
-import { type Draft, draftOf, edit, type Plan, type Scope } from './plan.ts'
+import { areSameOutage, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
+import { type Draft, draftOf, edit, emptyPlan, type Plan, type Scope } from './plan.ts'
 import { addOutage, changeOwn } from './plan-own-outage.ts'
 import { offerUpdate } from './plan-update.ts'
 import type { RecordOutage, TalkRecord } from './record.ts'
@@ -57,7 +60,8 @@ function planOutage(finding: TalkOutage, findings: Findings, plan: Plan): void {
   // A guest's words may be answered from, but aren't stored.
   if (scope.isReadOnly || (finding.isForeign && !scope.isCopy)) return
   const rest = withoutDismissed(finding, match, record)
-  const changed = rest && planChange(rest, match.known, findings, plan)
+  const mayRepeat = match.doubted ? pointTo(match.doubted) : finding.mayRepeat
+  const changed = rest && planChange({ ...rest, mayRepeat }, match.known, findings, plan)
   if (changed) homes.set(finding.id, changed)
 }
 
@@ -76,26 +80,53 @@ function planReviewOfRow(known: RecordOutage, findings: Findings, plan: Plan): v
   if (!row.isElsewhere) plan.unlisted.push(row.key)
 }
 
-/** Gives an outage the details that it lacks, and a new title or time of detection unless a person has set that. */
-function fillGaps({ slo, title, detected, severity, lead, isForeign }: TalkOutage, draft: Draft): void {
-  const { review } = draft
-  const incident = review.incidents.find((each) => affectedService(review, each).name === slo) ?? review.incidents[0]
-  if (isForeign) return
-  const titles = draft.entry.rows.lines.filter(({ kind }) => kind === 'title')
-  const isTitled = draft.edits.some(({ op }) => op === 'set')
-  if (title && title !== review.title && !isTitled && titles.every(isReadLine))
-    edit(draft, [{ op: 'set', set: { title } }])
-  if (!incident) return
-  const isInside =
-    detected && incident.clocked && detected >= incident.startsAt && detected <= (incident.endsAt ?? detected)
+/** An outage that lacks a start or an end makes no incident, so its facts hold the detection until it does. */
+function keepDetection(at: Ms, draft: Draft): void {
+  const [facts] = draft.review.facts ?? []
+  if (!facts?.read || detectedWithoutIncident(draft.review) === at) return
+  edit(draft, [{ op: 'set-facts', facts: { ...facts, detected: { at } } }])
+}
+
+function maySetDetection(at: Ms, incident: ReviewedIncident, { review, entry }: Draft): boolean {
+  const isInside = incident.clocked === 1 && at >= incident.startsAt && at <= (incident.endsAt ?? at)
   const isUndetected = review.incidents.every((each) => each.detected === undefined)
   // Only a watch writes rows without a person's id.
-  const isDetectedByWatch =
-    incident.read &&
-    incident.detected &&
-    draft.entry.rows.lines.every(({ kind, setBy }) => kind !== 'detected' || !setBy)
+  const isByWatch = entry.rows.lines.every(({ kind, setBy }) => kind !== 'detected' || !setBy)
+  const isReadings = Boolean(incident.read && incident.detected) && isByWatch
+  return (isInside || isWithinRange(at, incident)) && (isUndetected || isReadings)
+}
+
+/** An incident whose start is a range may have run later than its own times say. */
+function isWithinRange(at: Ms, incident: ReviewedIncident): boolean {
+  const [earliest, latest] = rangesOf(incident)?.[0]?.began ?? [Infinity, 0]
+  return incident.clocked === 1 && at >= earliest && at <= (incident.endsAt ?? at) + latest - earliest
+}
+
+/** The time of detection from before this reading stays if the model gives none, or if a person has told it. */
+function detectionFor({ detected }: TalkOutage, { entry: { review } }: Draft): Ms | undefined {
+  const old = detectedWithoutIncident(review)
+  return old && review.facts?.[0]?.last === 'detected' ? old : (detected ?? old)
+}
+
+function fillTitle(title: string | undefined, draft: Draft): void {
+  const titles = draft.entry.rows.lines.filter(({ kind }) => kind === 'title')
+  const isTitled = draft.edits.some(({ op }) => op === 'set')
+  if (title && title !== draft.review.title && !isTitled && titles.every(isReadLine))
+    edit(draft, [{ op: 'set', set: { title } }])
+}
+
+/** Gives an outage the details that it lacks, and a new title or time of detection unless a person has set that. */
+function fillGaps(finding: TalkOutage, draft: Draft): void {
+  const { slo, title, severity, lead, isForeign } = finding
+  const { review } = draft
+  if (isForeign) return
+  fillTitle(title, draft)
+  const incident = review.incidents.find((each) => affectedService(review, each).name === slo) ?? review.incidents[0]
+  const detected = detectionFor(finding, draft)
+  if (!incident && detected) keepDetection(detected, draft)
+  if (!incident) return
   const fields = {
-    ...(isInside && (isUndetected || isDetectedByWatch) && { detected }),
+    ...(detected && maySetDetection(detected, incident, draft) && { detected }),
     // These two are a part of the incident's own row, which only people change once it's theirs.
     ...(incident.read && severity && !incident.severity && { severity }),
     ...(incident.read && lead && !incident.lead && { lead }),
@@ -105,7 +136,7 @@ function fillGaps({ slo, title, detected, severity, lead, isForeign }: TalkOutag
 
 /** Plans what the findings do to the record's outages. */
 export function planOutages(record: TalkRecord, findings: Findings, scope: Scope): Plan {
-  const plan: Plan = { record, scope, drafts: new Map(), homes: new Map(), corrections: [], unlisted: [] }
+  const plan = emptyPlan(record, scope)
   const about = findings.about ?? record.about
   const inOrder = findings.outages.toSorted((a, b) => Number(a.with !== undefined) - Number(b.with !== undefined))
   // If the thread is about the second service of an incident, its review begins with the first.

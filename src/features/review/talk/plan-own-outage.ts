@@ -38,8 +38,8 @@ function siblingDraft(finding: TalkOutage, plan: Plan): Draft | undefined {
   const draft =
     plan.homes.get(finding.with ?? '') ?? (told && holder !== 'gone' ? draftOf(plan, told.review) : undefined)
   if (!draft?.review.slo || !draft.review.incidents[0] || !finding.slo) return undefined
-  // Only a review's first service may lack its end.
-  if (finding.phases.at(-1)?.to === undefined) return undefined
+  // Only a review's first service may lack its start or its end.
+  if (finding.phases[0]?.from === undefined || finding.phases.at(-1)?.to === undefined) return undefined
   const hasThatSlo =
     affectedService(draft.review).name === finding.slo ||
     outages.some((each) => each.told?.review === draft.entry.review && each.slo === finding.slo)
@@ -129,7 +129,7 @@ function isNews(finding: TalkOutage, known: RecordOutage, clock: Clock): boolean
 
 export function changeOwn(finding: TalkOutage, known: InReview, plan: Plan): Draft {
   const { review: stored, service, incident } = known.told
-  const mark = markOf(finding, plan.scope)
+  const mark = markOf({ ...finding, mayRepeat: known.mark?.mayRepeat }, plan.scope)
   const isMoved = !finding.isWithdrawn && finding.slo !== '' && finding.slo !== known.slo && mayMove(known)
   const entry = plan.record.entries.find(({ review }) => review === stored) as Entry
   const draft = draftOf(plan, stored, isMoved ? onSlo(entry, finding, plan) : undefined)

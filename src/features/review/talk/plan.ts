@@ -22,6 +22,8 @@ export interface Scope {
   readonly isCopy?: boolean
   /** The asker may not change the channel's figures. */
   readonly isReadOnly?: boolean
+  /** A member has pressed for these figures, so the worst case needn't keep the old ones. */
+  readonly isConfirmed?: boolean
   /** Of a reading of the past. It may find an outage again whose review was deleted, and needs a new key for that. */
   readonly orderedAt?: number
 }
@@ -59,6 +61,15 @@ export interface Plan {
   readonly unlisted: string[]
 }
 
+export const emptyPlan = (record: TalkRecord, scope: Scope): Plan => ({
+  record,
+  scope,
+  drafts: new Map(),
+  homes: new Map(),
+  corrections: [],
+  unlisted: [],
+})
+
 /**
  * The plan's draft of a review, which is begun if there's none yet.
  * @param given begins it anew from this entry, such as the same review on another SLO
@@ -84,10 +95,15 @@ export function figureEdits({ review, service, incident: old }: ToldOutage, figu
   const { incident, facts } = placeFigures(figures, review.clock)
   const key = service ? nameKey(service.name) : ''
   const hasReadFacts = review.facts?.some((each) => each.service === key && each.read)
+  const { detected, last } = review.facts?.find((each) => each.service === key) ?? {}
+  const detection = detected && { detected, ...(last === 'detected' && { last }) }
   const { planned = 0, failed = null, openShare, ranges } = incident ?? {}
   return compact<Edit>([
     facts
-      ? { op: 'set-facts', facts: { ...facts, service: key, read: read && { ...read, ranges: figures.phases } } }
+      ? {
+          op: 'set-facts',
+          facts: { ...facts, ...detection, service: key, read: read && { ...read, ranges: figures.phases } },
+        }
       : hasReadFacts && { op: 'drop-facts', service: key },
     ...planEdits(review, {
       existing: compact([old]),
@@ -143,5 +159,6 @@ export const markOf = (finding: TalkOutage, { thread }: Scope): ReadMark => ({
   thread,
   slo: finding.slo,
   rough: finding.rough,
+  mayRepeat: finding.mayRepeat,
   links: [...new Set(compact(finding.sources.map(({ link }) => link)))].slice(-MOST_LINKS),
 })

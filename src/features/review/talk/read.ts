@@ -1,5 +1,6 @@
 // The one reading that turns a team's talk into changes of its record. It stores nothing.
 
+import { randomUUID } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import type { Model } from '../../../declarations/model.ts'
@@ -9,8 +10,9 @@ import { maskSecrets } from '../../../format/secrets.ts'
 import { peopleLines } from '../../../replies/people-lines.ts'
 import { groupBySize } from '../../../replies/plain-text.ts'
 import { mapInSlices } from '../../../runtime/time-slices.ts'
-import { decodeReply } from './decode.ts'
+import { type Decoded, decodeReply } from './decode.ts'
 import { type Findings, type Said, withFindings } from './findings.ts'
+import { mayBeAnother, pointTo } from './match-outage.ts'
 import { toPieces } from './pieces.ts'
 import {
   fitRequest,
@@ -23,7 +25,9 @@ import {
   systemPrompt,
   TIMEOUT_MS,
   type Wanted,
+  type Written,
 } from './request.ts'
+import { mergeReplies, problemText, secondTurns, withDistinctIds } from './second-try.ts'
 
 export interface Reader {
   readonly model: Model
@@ -63,24 +67,31 @@ export async function toSaid(messages: readonly ThreadMessage[], { asker }: Cont
 async function readPart(shown: Shown, { model, wanted, clock, context }: Reader): Promise<Findings | undefined> {
   const text = printRequest(shown, clock)
   const people = await peopleLines(text, context)
-  const turns = [[...people, text].join('\n')]
+  const request = [...people, text].join('\n')
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
-  let usable: Findings | undefined
-  for (let tries = 0; tries < 2; tries++) {
+  const decode = (written: Written): Decoded => decodeReply(written, shown, clock, wanted === 'worded', people)
+  async function ask(turns: string[]): Promise<Written | undefined> {
     const written = await model.ask({ system: systemPrompt(wanted), turns, schema: schemaFor(wanted), limits })
-    if (!written) return usable
-    const { findings, faults, objections } = decodeReply(written, shown, clock, wanted === 'worded', people)
-    // A second reply that only has the reworded line mustn't lose the first one's outages.
-    if (faults.length === 0 && findings.outages.length >= (usable?.outages.length ?? 0)) usable = findings
-    const problems = [...faults, ...objections]
-    if (problems.length === 0) break
-    for (const problem of problems) model.explain(`one more try: ${problem}`)
-    turns.push(JSON.stringify(written), [...problems, 'Give the whole reply again.'].join('\n'))
+    return written && withDistinctIds(written)
   }
-  if (usable) return usable
-  // Leaving that outage out would pass for a reading that found none.
-  model.overrule('guards')
-  return undefined
+
+  const first = await ask([request])
+  if (!first) return undefined
+  const { findings, problems } = decode(first)
+  if (problems.length === 0) return findings
+  for (const problem of problems) model.explain(`one more try: ${problemText(problem)}`)
+  const second = await ask(secondTurns(request, first, problems, shown, clock))
+  return second ? decode(mergeReplies(first, second, problems, decode)).findings : findings
+}
+
+/** A later part's outage mustn't replace another one that an earlier part has found under that id. */
+function keptApart(later: Findings, earlier: Findings): Findings {
+  const outages = later.outages.map((outage) => {
+    const other = earlier.outages.find(({ id }) => id === outage.id)
+    if (other && mayBeAnother(outage, other)) return { ...outage, id: randomUUID(), mayRepeat: pointTo(other) }
+    return { ...outage, mayRepeat: other?.mayRepeat }
+  })
+  return { ...later, outages }
 }
 
 /**
@@ -101,7 +112,7 @@ export async function readTalk(
     const before = [...earlier, ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
     const findings = await readPart(fitRequest(withFindings(record, changed), before, part, reader), reader)
     if (!findings) return undefined
-    changed = withFindings(changed, findings)
+    changed = withFindings(changed, keptApart(findings, changed))
   }
   return changed
 }

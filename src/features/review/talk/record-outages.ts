@@ -9,7 +9,7 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
-import { detectedAt } from '../record/detection.ts'
+import { detectedAt, detectedWithoutIncident } from '../record/detection.ts'
 import { dateOf, type Facts } from '../record/facts.ts'
 import { incidentId, type Rows } from '../record/load.ts'
 import { affectedService, type Review } from '../record/review.ts'
@@ -114,7 +114,7 @@ export function outagesOf(
       slo: slo?.name ?? '',
       service: name,
       title: review.title ?? undefined,
-      detected: incident && detectedAt(review, incident),
+      detected: incident ? detectedAt(review, incident) : detectedWithoutIncident(review),
       severity: incident?.severity ?? undefined,
       lead: incident?.lead ?? undefined,
       with: told.service && first && idOf(first),

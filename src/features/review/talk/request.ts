@@ -51,7 +51,7 @@ const OUTAGES = `An outage is a time in which one of the team's own production s
 - phases: all of them, in order. A relapse or a change of share is another phase, but flapping is one. A stated time wins over that of the first report or the all-clear, and a later correction over an estimate.
 People rarely tell exact figures. Give a value that somebody states as it is, also one with "about". Give any other as a range "A..B", from the least to the most that fits the talk. The truth must lie inside it.
 - start: "YYYY-MM-DD HH:MM", followed by a zone only if a message names one for it. A range goes from when it could have begun (the change that caused it, "overnight", the last sign that all was well) to the first sign of trouble. An alert comes minutes late, and a user's complaint can come hours late. Only the day if nothing shows more.
-- end: a time like that. A range goes from the last sign of trouble to the first sign that it's over, such as a fix that is done, an all-clear, or talk of it in the past tense. Until there's such a sign, give "A..running" if it's still failing, and otherwise "A..?". If the talk shows its length better than its times, give that: "20m", or "1m..15m" for a blip in the night.
+- end: a time like that. A range goes from the last sign of trouble to the first sign that it's over, such as a fix that is done, however late, an all-clear, or talk of it in the past tense. A mere mention a day or more later is no such sign. Until there's such a sign, give "A..running" if it's still failing, and otherwise "A..?". If the talk shows its length better than its times, give that: "20m", or "1m..15m" for a blip in the night.
 - share: of the SLO's requests that failed, on average over the phase, as "30%" or "120 of 400". A service that was simply down is "100%". For a range such as "2%..15%", go by what people say and by what broke, such as one node of three. "?" only if there's no hint at all. failed: the count of failed requests, only if people give that and no share.
 - from: the numbers of all messages that its values come from.
 about: the id of the outage, known or new, that the message marked as the question is about, or else that its thread is about. "" if there's none.`
@@ -93,8 +93,21 @@ export const systemPrompt = (wanted: Wanted): string =>
 // Strict schemas need every field, but a server that doesn't enforce the schema may leave some out or give null.
 const word = z.preprocess((given) => (typeof given === 'number' ? `${given}` : (given ?? '')), z.string())
 const listOf = <T extends z.ZodType>(item: T) => z.preprocess((given) => given ?? [], z.array(item))
+/** Also takes 3, "3, 5" and ["[3]"]. */
+const numbers = z.preprocess(
+  (given) =>
+    JSON.stringify(given ?? [])
+      .match(/-?\d+/g)
+      ?.map(Number) ?? [],
+  z.array(z.number()),
+)
 
 const phase = z.object({ start: word, end: word, share: word })
+/** One phase may come without its list. Anything else becomes a phase without values, which the model is asked for. */
+const phases = z.preprocess(
+  (given) => [given || []].flat(2).map((each) => (each instanceof Object ? each : {})),
+  z.array(phase),
+)
 const figures = z.object({
   id: word,
   slo: word,
@@ -102,9 +115,9 @@ const figures = z.object({
   window: word,
   with: word,
   state: word,
-  phases: listOf(phase),
+  phases,
   failed: word,
-  from: listOf(z.number()),
+  from: numbers,
 })
 const outage = figures.extend({ title: word, detected: word, severity: word, lead: word })
 const line = z.object({
@@ -117,7 +130,7 @@ const line = z.object({
   due: word,
   ticket: word,
   state: word,
-  from: listOf(z.number()),
+  from: numbers,
 })
 
 export type WrittenOutage = z.infer<typeof figures> & Partial<z.infer<typeof outage>>
@@ -276,4 +289,12 @@ export function printRequest({ about, slos, remark, outages, lines, items, earli
     '\nNEW',
     ...messages.slice(earlier),
   ]).join('\n')
+}
+
+/** Only these messages, under the numbers that they have in the whole request. */
+export function printMessages({ items }: Shown, wanted: readonly number[], clock: Clock): string {
+  const messages = items.flatMap((item, at) =>
+    wanted.includes(at + 1) ? messageText(item, at + 1, clock, undefined) : [],
+  )
+  return ['NEW', ...messages].join('\n')
 }

@@ -49,6 +49,7 @@ async function reviewRow(
     seenAt: Math.max(lastSourceAt(finding), old.seenAt ?? 0),
     namesake,
     watched: old.watched,
+    hasLostSlo: finding.hasLostSlo ?? old.hasLostSlo,
     isAsked: old.isAsked,
     askedIn: old.askedIn,
   }

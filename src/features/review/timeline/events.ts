@@ -2,7 +2,7 @@
 
 import { compact } from '../../../declarations/reply.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
+import type { Incident, ToldPhase } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { REMEDIES } from '../../../values/review/kinds.ts'
@@ -44,21 +44,36 @@ function startText(review: Review, incident: ReviewedIncident): string {
 
 export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) === Math.floor(b / 60_000)
 
+function vagueStartText(phase: ToldPhase | undefined, name: string): string | undefined {
+  if (phase?.began) return `the earliest that trouble on ${name} may have begun`
+  return phase?.earliest ? `the first sign of trouble on ${name}` : undefined
+}
+
+function vagueEndText(phase: ToldPhase | undefined, name: string): string | undefined {
+  if (phase?.began) return `a time by which ${name} may have been back`
+  return phase?.lastSign ? `the first sign that ${name} was back` : undefined
+}
+
 function milestonesOf(review: Review, incident: ReviewedIncident): TimelineEvent[] {
   const { phases = [] } = vagueSizeOf(incident, review.clock.now.epochMilliseconds) ?? {}
   const name = serviceName(review, incident)
   const detected = detectedAt(review, incident)
-  const last = phases.at(-1)
-  const start = phases[0]?.earliest
-    ? { text: `the first sign of trouble on ${name}`, isSign: true }
-    : { text: startText(review, incident) }
-  const end = last?.lastSign
-    ? { text: `the first sign that ${name} was back`, isSign: true }
-    : { text: `${name} was back` }
+  const start = vagueStartText(phases[0], name)
+  const end = vagueEndText(phases.at(-1), name)
   return compact<TimelineEvent>([
-    { role: 'start', at: incident.startsAt, ...start },
+    {
+      role: 'start',
+      at: incident.startsAt,
+      text: start ?? startText(review, incident),
+      ...(start && { isSign: true }),
+    },
     detected !== undefined && { role: 'detected', at: detected, text: 'it was detected' },
-    incident.endsAt !== null && { role: 'end', at: incident.endsAt, ...end },
+    incident.endsAt !== null && {
+      role: 'end',
+      at: incident.endsAt,
+      text: end ?? `${name} was back`,
+      ...(end && { isSign: true }),
+    },
   ])
 }
 

@@ -4,7 +4,9 @@ import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Block, bold, compact, link, smallText, text } from '../../../declarations/reply.ts'
 import type { ReadMark, Size } from '../../../store/slos.ts'
+import { dateText } from '../../../values/day.ts'
 import type { Cost } from '../../slo/cost.ts'
+import { clockText } from '../../slo/incident-time.ts'
 import { costRange, isNarrow } from '../../slo/range.ts'
 import { overlap } from '../../slo/same-outage.ts'
 import { sizeOutage, withSize } from '../../slo/size.ts'
@@ -46,10 +48,42 @@ function openQuestion(review: Review, costs: Costs): string {
   return compact([!review.slo && !review.service && !review.target && 'Which service was it?', size]).join(' ')
 }
 
+const isPlanned = ({ incidents }: Review): boolean => incidents.some(({ planned }) => planned)
+
+/** Undefined unless the model gave this outage the id of another one, and nobody has said whether that's right. */
+export function askWhetherSame(review: Review): { question: string; choices: CardChoice[] } | undefined {
+  const [other] = compact(marksOf(review).map(({ mayRepeat }) => mayRepeat))
+  if (!other) return undefined
+  const { slo, start } = other
+  const { zone } = review.clock
+  const when =
+    typeof start === 'string'
+      ? dateText(Date.parse(start), 'UTC')
+      : `${dateText(start, zone)} ${clockText(start, zone)}`
+  const choice = (label: string, same: 'yes' | 'no'): CardChoice => ({
+    label,
+    call: sloCall('same-outage', { review: review.key.review, same }),
+    isPublic: true,
+  })
+  return {
+    question: `Is this the same as the ${slo && `${slo} `}outage of ${when}?`,
+    choices: [choice('Same outage', 'yes'), choice('Two outages', 'no')],
+  }
+}
+
+/** A card asks one thing at a time. */
+function questionBlock(review: Review, costs: Costs, context: Context): Block | undefined {
+  const same = askWhetherSame(review)
+  if (same) return text(bold(same.question), ' I count both until somebody tells me.')
+  if (isPlanned(review))
+    return text(bold('Was this planned work?'), ' I read it that way, so it takes none of the budget.')
+  const question = openQuestion(review, costs)
+  return question ? text(bold(question), howToAnswer(hearsReplies(context))) : undefined
+}
+
 export function readingBlocks(review: Review, costs: Costs, isDismissed: boolean, context: Context): Block[] {
   const marks = marksOf(review)
   if (marks.length === 0) return []
-  const question = !isDismissed && openQuestion(review, costs)
   const links = [...new Set(marks.flatMap((mark) => mark.links))].flatMap((url, at) => [
     at > 0 ? ', ' : ' (',
     link(`${at + 1}`, url),
@@ -57,8 +91,7 @@ export function readingBlocks(review: Review, costs: Costs, isDismissed: boolean
   const isEstimate =
     !review.slo?.indicator && sizesOf(review).some(({ phases }) => phases.some((each) => each.isEstimate))
   return compact([
-    isDismissed && text("I don't count this."),
-    question && text(bold(question), howToAnswer(hearsReplies(context))),
+    isDismissed ? text("I don't count this.") : questionBlock(review, costs, context),
     ...smallText(
       'A language model read this in your messages',
       ...links,
@@ -82,11 +115,15 @@ export function readingChoices(review: Review, isDismissed: boolean): CardChoice
   const { review: key } = review.key
   const count = sloCall('count-listed', { review: key, counts: isDismissed ? 'yes' : 'no' })
   if (isDismissed) return [{ label: 'Count it again', call: count, isPublic: true }]
+  const dismiss: CardChoice = { label: "Don't count it", call: count, isPublic: true }
+  const same = askWhetherSame(review)
+  if (same) return [...same.choices, dismiss]
+  const unplanned = sloCall('not-planned', { review: key })
   return [
     isWhole(review)
       ? { label: 'Log', call: sloCall('log-listed', { review: key }), isPublic: true }
       : { label: 'Log…', call: sloCall('log-form', { review: key }) },
     { label: 'Change', call: sloCall('record', pointerTo(review)) },
-    { label: "Don't count it", call: count, isPublic: true },
+    isPlanned(review) ? { label: "It wasn't planned", call: unplanned, isPublic: true } : dismiss,
   ]
 }

@@ -30,7 +30,7 @@ import { extentText, failedEventsText, isFullOutage } from '../../slo/incident.t
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isSavedSlo } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
-import { rangesOf, vagueSizeOf } from '../../slo/size.ts'
+import { hasVagueStart, rangesOf, vagueSizeOf } from '../../slo/size.ts'
 import { hasVagueTimes } from '../../slo/size-text.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
 import { costItems, vagueCostOf } from '../cost/cost-text.ts'
@@ -38,7 +38,7 @@ import { totalDowntime } from '../cost/impact.ts'
 import { basisText, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { isGuessed, namedLines } from '../record/cause-and-fix.ts'
-import { detectedAt } from '../record/detection.ts'
+import { detectedAt, detectedWithoutIncident } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { timeBeside } from '../record/instants.ts'
 import {
@@ -225,10 +225,13 @@ export function impactBlocks(review: Review, more: readonly (string | Text)[]): 
 
 export function detectionItems(review: Review): readonly string[] {
   const { incidents, clock } = review
+  const alone = detectedWithoutIncident(review)
+  if (alone) return [`Detected at ${timeBeside(alone, review.facts?.[0]?.read?.ranges?.[0]?.from ?? 0, clock.zone)}.`]
   return incidents.flatMap((incident) => {
     const at = detectedAt(review, incident)
     if (at === undefined) return []
-    if (hasVagueTimes(rangesOf(incident) ?? [])) return `Detected at ${timeBeside(at, incident.startsAt, clock.zone)}.`
+    if (hasVagueStart(incident) || hasVagueTimes(rangesOf(incident) ?? []))
+      return `Detected at ${timeBeside(at, incident.startsAt, clock.zone)}.`
     const since = sinceStartText(at, incident, 'it started')
     // One outage of several services is over when the last of them is back.
     const ends = (hasSeveralServices(review) ? incidents : [incident]).map(({ endsAt }) => endsAt ?? Number.NaN)

@@ -179,7 +179,7 @@ export async function postFinding(
   )
   const [offer] = open.filter(isUpdate)
   const outages = await withoutLogged(
-    open.filter((each) => !isUpdate(each) && !each.incident?.planned),
+    open.filter((each) => !isUpdate(each)),
     { now, zone: listing.zone },
     { store: async () => store },
   )

@@ -86,6 +86,8 @@ const review = common.extend({
   dismissed: maybe(z.array(objectOf<Phase>()).readonly()),
   /** What a reading knows of an outage that lacks a start or an end. */
   ranges: maybe(z.array(objectOf<ToldPhase>()).min(1).readonly()),
+  /** A model gave it an SLO that couldn't be used, so it keeps holding deploys until it has one. */
+  hasLostSlo: maybe(z.literal(true)),
   /** Its card has asked for its size in a way that notifies people. */
   isAsked: maybe(z.literal(true)),
   askedIn: maybe(z.array(z.string()).readonly()),

@@ -113,7 +113,7 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
     during,
     percent,
     ranges,
-    isOnlyMentioned: isQuiet && !told.slo,
+    isOnlyMentioned: isQuiet && !told.slo && !listing.hasLostSlo,
     isPartial: rangesOf(told.incident)?.some(lacksEnd) ? undefined : isPartial,
     isJoined: joined !== undefined,
     isDismissed: bare.isDismissed || isWithdrawn === true,

@@ -81,7 +81,7 @@ const isUnbounded = ({ incident, isPartial }: PendingImpact): boolean =>
 
 /** Whether members have stated an outage, and no doubt may take anything off it. Any other has a least of nothing. */
 function isFirm({ kind, incident }: PendingImpact, doubts: readonly PendingImpact[]): boolean {
-  if (kind === 'sum' || !incident) return false
+  if (kind === 'sum' || !incident || incident.read?.mayRepeat) return false
   const mayLower = ({ kind: itsKind, replaces, corrects }: PendingImpact): boolean => {
     if (corrects) return overlap(incident, { startsAt: corrects.from, endsAt: corrects.to })
     return itsKind === 'correction' && replaces?.includes(incident.startsAt) === true
