@@ -82,6 +82,7 @@ export interface KnownCalls {
     'import-documents': 'request'
     importing: Words<
       | 'text file asked ok dates zone length trust end share running long name state open blank also noted phases'
+      | 'degraded probes'
       | 'columns'
     >
     incidents: Words<'name period severity about missing lead running length compare figure'>

@@ -229,3 +229,46 @@ describe('a column of shares with an unknown name', () => {
     expect((await upload(table('all', 'one region'))).reply.text).toContain("I didn't use “blast radius”")
   })
 })
+
+describe('a degraded state', () => {
+  const LOG = 'monitor,time,status\napi,2026-11-10 14:00,down\napi,2026-11-10 14:05,degraded\napi,2026-11-10 14:45,up'
+  const SPANS = 'service,start,minutes,status\napi,2026-11-10 14:00,5,down\napi,2026-11-11 14:00,40,Degraded'
+
+  test.each([
+    ['Count them as fully down', '(45 minutes in all)'],
+    ["Don't count them", '(5 minutes in all)'],
+  ])('is asked about: %s', async (label, total) => {
+    for (const table of [LOG, SPANS]) expect((await (await upload(table)).press(label)).text).toContain(total)
+  })
+
+  test('needs no question if its row has a share', async () => {
+    const { reply } = await upload('service,start,minutes,status,share\napi,2026-11-11 14:00,40,degraded,10%')
+
+    expect(reply.labels).toContain('Import')
+  })
+})
+
+describe('a log of several probes', () => {
+  const log = (column: string, ...rows: string[]) =>
+    [`monitor,time,status,${column}`, ...rows.map((row) => `api,2026-11-10 ${row}`)].join('\n')
+
+  test.each([
+    ['probe', 'Any of them says so', 30],
+    ['Region', 'All of them say so', 10],
+    ['check_location', 'The latest check says so', 12],
+  ])('asks when the service is down (%s): %s', async (column, label, minutes) => {
+    const { chat, reply, press } = await upload(
+      log(column, '14:00,down,fra', '14:02,up,nyc', '14:10,down,nyc', '14:20,up,fra', '14:30,up,nyc'),
+    )
+    await press(label, 'Import')
+
+    expect(reply.text).toContain('“fra” and “nyc”')
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test('has one outage and no question if they agree', async () => {
+    const { reply } = await upload(log('probe', '14:00,down,fra', '14:00,down,nyc', '14:20,up,fra', '14:20,up,nyc'))
+
+    expect(reply.text).toContain('1 new incident (20 minutes in all)')
+  })
+})

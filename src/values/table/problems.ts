@@ -21,6 +21,8 @@ export const DOUBTS = [
   'noted',
   'phases',
   'columns',
+  'degraded',
+  'probes',
 ] as const
 export type Answers = { readonly [About in (typeof DOUBTS)[number]]?: string | undefined }
 

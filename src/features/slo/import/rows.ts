@@ -12,11 +12,12 @@ import { LONGEST_NOTE } from '../edit.ts'
 import { createDetailReader } from './details.ts'
 import type { IncidentPart } from './join.ts'
 import { createNoteCheck, createOtherSloFinder, createRunningCheck } from './left-over.ts'
+import { findOutageEnds } from './monitor-log.ts'
 import { withRowPhases } from './phased.ts'
 import { createSloFinder } from './services.ts'
 import { createShareReader } from './shares.ts'
 import type { Cell, Sheet } from './sheet.ts'
-import { DOWN, filledCells, findOutageEnds, isLog, NO, OVER, UP, YES } from './states.ts'
+import { DOWN, filledCells, isLog, isUncountedDegradation, NO, OVER, UP, YES } from './states.ts'
 import { createTimeReader, type Times } from './times.ts'
 import { PLANNED, PRODUCTION } from './unnamed.ts'
 
@@ -91,7 +92,9 @@ function createMarkCheck(sheet: Sheet, whole: Table): (row: Row) => string | und
       sheet.used.add(impact)
       return 'no impact'
     }
-    const kind = sheet.cells(row, 'kind').find(isNoOutage)
+    const kind = sheet
+      .cells(row, 'kind')
+      .find((cell) => isNoOutage(cell) || isUncountedDegradation(row, cell.text, sheet))
     if (kind) {
       sheet.used.add(kind.column)
       return `marked ${quoted(kind.text)}`

@@ -1,11 +1,8 @@
-// Reads what a row says about a service's health, and turns a monitor's log of ups and downs into outages.
+// Reads what a row says about a service's health, and recognises a monitor's log.
 
 import { quoted } from '../../../declarations/refusal.ts'
-import { listText } from '../../../format/text.ts'
-import type { Ms } from '../../../store/schema.ts'
-import { nameKey } from '../../../values/slo-names.ts'
 import { type Column, hasTimes } from '../../../values/table/columns.ts'
-import { ImportQuestion, mapRows } from '../../../values/table/problems.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
 import type { Sheet } from './sheet.ts'
 
@@ -18,7 +15,7 @@ export const DOWN =
   /^(?:down|degraded|partial|(?:under.)?maintenance|(?:major.)?outage|offline|unhealthy|unavailable|fail|error|firing|time.?out|5\d\d\b)/i
 export const OVER = /^(?:resolved|closed|done|completed|postmortem)$/i
 /** These only mean "up" in a monitor's log. In a list of incidents, a resolved one was an outage. */
-const BACK_UP = /^(?:resolved|recovered|restored)$/i
+export const BACK_UP = /^(?:resolved|recovered|restored)$/i
 
 /** The cells of a column that aren't empty. A plain loop, because a wide table has millions and `flatMap` is several times slower. */
 export function filledCells({ rows }: Table, { index }: Column): string[] {
@@ -39,7 +36,7 @@ export function mostlyHas(table: Table, column: Column, ...words: readonly RegEx
 const has = ({ rows }: Table, { index }: Column, ...words: readonly RegExp[]): boolean =>
   rows.some(({ cells }) => words.some((each) => each.test(cells[index] ?? '')))
 
-const findStateColumn = (table: Table): Column | undefined =>
+export const findStateColumn = (table: Table): Column | undefined =>
   table.columns.find(({ role }) => role === 'up' || role === 'down') ??
   table.columns.find((column) => column.role === 'kind' && has(table, column, DOWN) && has(table, column, UP, BACK_UP))
 
@@ -74,50 +71,19 @@ export function withStatusSettled(table: Table, answer: string | undefined): Tab
   }
 }
 
-/** Names of columns that say which monitor a row of a log belongs to. */
-const WATCHED =
-  /^(?:(?:monitor|check).?id|group|url|host(?:name)?|site|target|instance|endpoint|region|env(?:ironment)?)$/i
-
 /**
- * The end of each outage in a log, by the row that begins it, or null if it has none. Rows that say neither up nor down are
- * passed to `leave`.
+ * Whether a row is only degraded, and the asker doesn't count that as down. Throws an ImportQuestion until they've said,
+ * because such a row would otherwise be a full outage.
  */
-export async function findOutageEnds(
-  sheet: Sheet,
-  timeOf: (row: Row) => Ms,
-  leave: (row: Row, why: string) => [],
-): Promise<ReadonlyMap<Row, Ms | null>> {
-  const column = findStateColumn(sheet) as Column
-  const [ups, downs] = column.role === 'kind' ? [[UP, BACK_UP], DOWN] : column.role === 'up' ? [[YES], NO] : [[NO], YES]
-  // A check that couldn't connect may have no host, and still belongs to its monitor.
-  const isAlwaysFilled = (each: Column): boolean => filledCells(sheet, each).length === sheet.rows.length
-  const isNamed = sheet.columns.some(({ role }) => role === 'slo')
-  const watched = sheet.columns.filter(
-    (each) =>
-      each.role === 'slo' ||
-      (WATCHED.test(each.name) && (!isNamed || !/^host/i.test(each.name) || isAlwaysFilled(each))),
-  )
-  const events = await mapRows(sheet.rows, (row) => {
-    const text = row.cells[column.index] ?? ''
-    const isUp = ups.some((each) => each.test(text))
-    if (!isUp && !downs.test(text)) return leave(row, `marked ${quoted(text)}`)
-    return [{ row, at: timeOf(row), state: isUp ? 'up' : /maintenance/i.test(text) ? 'planned' : 'down' }]
-  })
-  // Within one minute or second, only the file's order says what came first.
-  if ((events[0]?.at ?? 0) > (events.at(-1)?.at ?? 0)) events.reverse()
-  events.sort((a, b) => a.at - b.at)
-  const ends = new Map<Row, Ms | null>()
-  const latest = new Map<string, (typeof events)[number]>()
-  for (const event of events) {
-    const key = watched.map(({ index }) => nameKey(event.row.cells[index] ?? '')).join('\t')
-    const before = latest.get(key)
-    if (before?.state === event.state) continue
-    if (before && ends.has(before.row)) ends.set(before.row, event.at)
-    if (event.state !== 'up') ends.set(event.row, null)
-    latest.set(key, event)
-  }
-  for (const each of [column, ...watched]) sheet.used.add(each)
-  const same = watched.length > 0 ? ` with the same ${listText(watched.map(({ name }) => quoted(name)))}` : ''
-  sheet.assumptions.add(`An outage runs from a row that says down to the next one${same} that says up.`)
-  return ends
+export function isUncountedDegradation(row: Row, state: string, sheet: Sheet): boolean {
+  const isDegraded = ['degraded', 'partial'].some((word) => state.toLowerCase().startsWith(word))
+  if (!isDegraded || sheet.cells(row, 'share').some(({ column }) => sheet.used.has(column))) return false
+  const { degraded } = sheet.answers
+  if (degraded !== 'down' && degraded !== 'up')
+    throw new ImportQuestion('degraded', `${row.where} says ${quoted(state)}. Should such times count as down?`, {
+      down: 'Count them as fully down',
+      up: "Don't count them",
+    })
+  sheet.assumptions.add(`Degraded and partial states count as ${degraded}.`)
+  return degraded === 'up'
 }
