@@ -12,6 +12,7 @@ import { RECORD_FORMS } from '../src/english/plain-forms/record.ts'
 import { REVIEW_FORMS } from '../src/english/plain-forms/review.ts'
 import { SUM_FORMS } from '../src/english/plain-forms/sums.ts'
 import { PLAIN_FORMS } from '../src/english/plain-forms/table.ts'
+import { UNSUPPORTED_FORMS } from '../src/english/plain-forms/unsupported.ts'
 import { cell } from './markdown.ts'
 
 /** These get a description, since a remark such as "it's back" doesn't say what it changes. */
@@ -24,6 +25,7 @@ const REQUESTS: Readonly<Record<string, readonly PlainForm[]>> = {
   Actions: ACTION_FORMS,
   'Budgets and targets': [...BUDGET_FORMS, ...SUM_FORMS],
   'Learning and the quiz': LEARNING_FORMS,
+  'What Nines declines': UNSUPPORTED_FORMS,
 }
 
 function exampleList(title: string, forms: readonly PlainForm[]): string[] {

@@ -188,7 +188,7 @@ trends:
 warnings:
   title: Warnings on a budget
   answer: >-
-    I can't warn you when a budget runs low, but `/slo weekly mon 09:00` posts what's left each week.
+    I can't warn you when a budget runs low or a service goes down, but `/slo weekly mon 09:00` posts what's left each week.
     To get paged, `/budget alerts 99.9 30d` says which alerts to set in your monitoring.
   keywords: [warn]
   asked: [warn this channel when the budget is nearly used, can you alert me when the budget runs low, notify us if we breach the slo,

@@ -103,6 +103,14 @@ no-hours:
   asked: [do you support business hours slos, count only service hours, slo for weekdays during office hours,
     can you ignore nights and weekends]
 
+no-grant:
+  title: More budget
+  answer: >-
+    I can't add to a budget, cut it, reset it or pause it, because it follows from the SLO's target.
+    You can change that with `/slo set checkout 99.8 30d`, or log planned work with `/slo log checkout 30m planned`.
+  buttons: ["What can I ask?"]
+  asked: [can you grant us extra budget, top up the error budget, suspend an slo]
+
 no-weights:
   title: Weighted SLOs
   answer: >-

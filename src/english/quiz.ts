@@ -10,7 +10,9 @@ import { withQuiz } from '../features/quiz/command-context.ts'
 import { getSchedule } from '../features/quiz/daily-schedule.ts'
 import { topicNamed } from '../features/quiz/topics.ts'
 import { listText } from '../format/text.ts'
-import { words } from '../values/scan/words.ts'
+import { withoutValues } from '../values/outage/vocabulary.ts'
+import { wordSet } from '../values/scan/chat-words.ts'
+import { isStop, words } from '../values/scan/words.ts'
 import { days, writeDays } from '../values/schedule.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
 import type { Intent, Rule } from './intent.ts'
@@ -74,7 +76,33 @@ export const wantsQuiz = ({ unquotedText, mood, asks }: Message): boolean =>
     (mood !== 'hypothetical' &&
       !/\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(unquotedText)))
 
+const PAUSE_VERBS = wordSet('pause suspend snooze stop skip resume unpause')
+const QUIZ_WORDS = wordSet('quiz quizzes question questions trivia daily post posts posting asking schedule')
+const BEFORE_DATES = wordSet('until till til for from over during through on next this')
+
+/** Whether the verb has an object that isn't the quiz, as in "pause deploys until Monday". */
+function pausesSomethingElse({ unquotedText }: Message): boolean {
+  const said = words(withoutValues(unquotedText))
+  const verb = said.findIndex((word) => PAUSE_VERBS.has(word))
+  if (verb < 0 || said.some((word) => QUIZ_WORDS.has(word))) return false
+  const next = said.slice(verb + 1).find((word) => BEFORE_DATES.has(word) || !isStop(word))
+  return next !== undefined && !BEFORE_DATES.has(next)
+}
+
 export const QUIZ_RULES: readonly Rule[] = [
+  {
+    name: 'other things are paused too',
+    after: ['guess'],
+    catches: 'pause deploys until Monday',
+    leaves: 'can we pause the quiz next week?',
+    apply({ call }, message, { thread }) {
+      const isPause = call.command === 'quiz' && ['pause', 'skip', 'omit', 'off', 'resume'].includes(call.form)
+      if (!isPause || thread.answered?.startsWith('quiz') || !pausesSomethingElse(message)) return undefined
+      throw new Refusal('left-over', "I can't tell what to pause or resume, so I haven't changed anything.").offering([
+        { label: 'What I post unasked', call: homeCall('help-entry', { ids: 'noise' }) },
+      ])
+    },
+  },
   {
     name: 'a schedule is read whole, or asked about',
     after: ['guess'],

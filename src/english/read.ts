@@ -10,7 +10,7 @@ import { hasOutage, isRunning, loggedIncidents, type Review, threadReview } from
 import { hasQuestionMark } from '../format/text.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { ADDS } from '../values/outage/roles.ts'
-import { analyse } from './analyse.ts'
+import { analyse, LONGEST_SENTENCE } from './analyse.ts'
 import { STAGES } from './intent.ts'
 import { isWrite } from './is-write.ts'
 import { withLeftOverChecked } from './left-over.ts'
@@ -24,9 +24,11 @@ import { asLeftover, keepLeftover } from './review/leftovers.ts'
 import { CORRECT_LOGGED } from './review/logged-correction.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
+import { askAboutCondition } from './slo/conditions.ts'
 import { BURNS } from './slo/measured.ts'
 import { askAboutPartOfPeriod } from './slo/part-of-period.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
+import { readForEachIncident } from './slo/several-incidents.ts'
 import { partsOf } from './tagger/parts.ts'
 import { toldOutages } from './topic/subject.ts'
 import { type Decision, decide } from './understand.ts'
@@ -195,6 +197,17 @@ const exactThings: Step = async ({ message, readerContext }) => {
     : { ...answeredByReview(exact, message, readerContext), steps: exact.steps, isPlain: true }
 }
 
+const mayBeOfLedger = ({ message, readerContext, isPasted }: Reading): boolean =>
+  !isPasted && readerContext.slos.length > 0 && message.text.length <= LONGEST_SENTENCE
+
+const severalIncidents: Step = async (reading) => {
+  if (!mayBeOfLedger(reading)) return undefined
+  const { message, readerContext } = reading
+  const read = (text: string) => readMessage(analyse(text, readerContext), readerContext, false)
+  const all = await orQuestionBack(() => readForEachIncident(message, readerContext, read))
+  return all && { ...all, steps: [{ name: 'several incidents', candidate: all }], isPlain: true }
+}
+
 /** These only calculate, and what a thread has just worked out goes before any other source. */
 const lastResult: Step = async ({ message, readerContext }) => {
   const read = await decide(message, readerContext, ['result'])
@@ -237,6 +250,7 @@ const partsOfReview: Step = async ({ message, readerContext, review }) => {
 const STEPS: readonly Step[] = [
   partOfPeriod,
   exactThings,
+  severalIncidents,
   lastResult,
   pointers,
   termsFirst,
@@ -244,6 +258,20 @@ const STEPS: readonly Step[] = [
   ledgerKeeping,
   partsOfReview,
 ]
+
+async function readBySteps(reading: Reading): Promise<Decision> {
+  const { message, readerContext, isPasted, review } = reading
+  for (const step of STEPS) {
+    const decision = await step(reading)
+    if (decision) return decision
+  }
+  const going = await review()
+  const read = await readByIntents(message, readerContext, going, isPasted)
+  const asked = !going && askedOfBudget(read, message, readerContext)
+  return asked
+    ? { call: asked, steps: [...read.steps, { name: BY_TAGGER, candidate: { call: asked } }], isPlain: true }
+    : read
+}
 
 /** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
 export async function readMessage(
@@ -253,14 +281,10 @@ export async function readMessage(
 ): Promise<Decision> {
   let loaded: Promise<Review | undefined> | undefined
   const review = (): Promise<Review | undefined> => (loaded ??= reviewGoingOn(readerContext))
-  for (const step of STEPS) {
-    const decision = await step({ message, readerContext, isPasted, review })
-    if (decision) return decision
-  }
-  const going = await review()
-  const read = await readByIntents(message, readerContext, going, isPasted)
-  const asked = !going && askedOfBudget(read, message, readerContext)
+  const reading = { message, readerContext, isPasted, review }
+  const read = await readBySteps(reading)
+  const asked = mayBeOfLedger(reading) && (await orQuestionBack(() => askAboutCondition(read, message, readerContext)))
   return asked
-    ? { call: asked, steps: [...read.steps, { name: BY_TAGGER, candidate: { call: asked } }], isPlain: true }
+    ? { ...asked, steps: [...read.steps, { name: 'a condition is left over', candidate: asked }], isPlain: true }
     : read
 }

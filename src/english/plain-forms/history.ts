@@ -1,7 +1,7 @@
 // The plain forms for questions across incidents.
 
 import { homeCall, sloCall, withArguments } from '../../declarations/call.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
+import { quoted, unlessRefused } from '../../declarations/refusal.ts'
 import { loadHistory, loadPostmortems, mentions } from '../../features/review/lookup.ts'
 import { todayOf } from '../../values/day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -119,6 +119,18 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
         name: service,
         period: period ?? spanIn(text)?.period ?? (text.toLowerCase().includes('quarterly') ? 'quarter' : undefined),
       }),
+  },
+  {
+    does: 'The same, as a file',
+    templates: [
+      '(export|download) [the|a|our] [{period}] [reliability|SLO] report [(for|of) {period}] [(as|to) [a|an] {name} [file]] [?]',
+    ],
+    examples: ['export the October report'],
+    after: LOGGED,
+    read: ({ period, name: format = 'markdown' }) => ({
+      call: sloCall('report', { period }),
+      readings: format.toLowerCase() === 'markdown' ? [] : [`I can only write it as Markdown, not ${quoted(format)}.`],
+    }),
   },
   {
     does: 'Sums up a period',

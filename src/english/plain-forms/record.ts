@@ -19,6 +19,7 @@ import { clausesIn } from '../../values/outage/clauses.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
+import { askBeforeAll } from '../offer.ts'
 import { reviewGoingOn } from '../review/read.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
@@ -180,15 +181,30 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     does: "Makes a review's incidents one",
     templates: [
       '(join|merge) (them|the (outages|incidents))',
-      '(join|merge) [incidents] [#] {number} (and|,) [#] {number}',
+      '(join|merge) [incidents] [#] {number} (and|,|with|into) [#] {number}',
     ],
     examples: ['join the outages', 'join 1 and 2'],
     after: `${LOGGED} || /slo log checkout 15:00-15:10`,
-    read(_, { text }, { thread: { subject } }) {
+    read(_, { text }, { thread: { subject }, slos }) {
       // "1 and 2" may be actions too, so the numbers have to be those of the review's incidents.
       const numbers = text.match(/\d+/g) ?? []
       const areIncidents = numbers.every((number) => subject?.incidents.includes(Number(number)))
-      return hasOutage(subject) && areIncidents ? sloCall('join', { incident: numbers.join(', ') }) : undefined
+      const call = sloCall('join', { incident: numbers.join(', ') })
+      if (hasOutage(subject) && areIncidents) return call
+      // Pull requests have such numbers too.
+      return slos[0] && text.includes('#')
+        ? { call, ask: confirmation(`Should I join the incidents #${numbers.join(' and #')} into one?`, call) }
+        : undefined
+    },
+  },
+  {
+    does: 'Reopens an incident',
+    templates: ['reopen ((the|this) (incident|outage)|(incident [#]|#) {number})'],
+    examples: ['reopen the incident'],
+    after: LOGGED,
+    read({ number }, _, { slos, thread, context }) {
+      const call = sloCall('edit', { incident: number, end: 'running' })
+      return !number && hasOutage(thread.subject) ? call : slos[0] && askBeforeAll([call], context)
     },
   },
   {

@@ -14,6 +14,7 @@ import { QUESTION_FORMS } from './questions.ts'
 import { RECORD_FORMS } from './record.ts'
 import { REVIEW_FORMS } from './review.ts'
 import { SUM_FORMS } from './sums.ts'
+import { UNSUPPORTED_FORMS } from './unsupported.ts'
 
 export const PLAIN_FORMS: readonly PlainForm[] = [
   ...RECORD_FORMS,
@@ -28,6 +29,7 @@ export const PLAIN_FORMS: readonly PlainForm[] = [
   ...CHANNEL_FORMS,
   ...FIRST_STEP_FORMS,
   ...LEARNING_FORMS,
+  ...UNSUPPORTED_FORMS,
 ]
 
 export const PLAIN_FORM: Intent = {

@@ -160,6 +160,24 @@ function refuseCountByLead(rest: string, call: Call): void {
     ).offering([{ label: 'List all incidents', call }])
 }
 
+const BETWEEN_INCIDENTS = ['without', 'between', 'gap', 'streak', 'uptime', 'free']
+const RUNNERS_UP = ['second', 'third', '2nd', '3rd', 'next']
+
+/** "The longest time without an incident" and "the second longest" aren't the longest incident. */
+function refuseOtherRanking(rest: string, { raw }: Call): void {
+  const said = rest.toLowerCase().split(/\W+/)
+  const at = said.findIndex(isStandout)
+  if (at < 0) return
+  const refusal = (message: string): Refusal =>
+    new Refusal('bad-choice', message, '/slo incidents').offering([
+      { label: 'List the incidents', call: sloCall('incidents', { ...raw, figure: undefined }) },
+    ])
+  if (RUNNERS_UP.includes(said[at - 1] ?? ''))
+    throw refusal(`I can only pick the ${said[at]} incident, not the ones after it.`)
+  if (said.slice(at).some((word) => BETWEEN_INCIDENTS.includes(word)))
+    throw refusal('I can only rank incidents, not the times between them.')
+}
+
 /** Throws a Refusal that names what's left of the question. */
 function refuseLeftOver(rest: string, call: Call): void {
   const numbers = valuesIn(rest.replace(/\d+(?:st|nd|rd|th)\b|#\d+/g, '')).flatMap(({ text, kind }) =>
@@ -239,6 +257,7 @@ export async function incidentsCall(
   })
   const call = overWholeRecord(asked, masked)
   refuseCountByLead(rest, call)
+  refuseOtherRanking(rest, call)
   refuseLeftOver(
     rest
       .replace(known.name ?? '', '')
