@@ -4,7 +4,8 @@ import type { Context, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import { lookUpChannel } from '../../src/bot/platform/channel-source.ts'
 import type { Claims } from '../../src/bot/platform/deduplicate.ts'
-import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
+import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/declarations/watching.ts'
+import { DAY_MS } from '../../src/values/time.ts'
 import { isShared } from './channels.ts'
 import { isOfOtherCompany, type SlackUser } from './company.ts'
 import { reasonOf } from './errors.ts'
@@ -12,7 +13,7 @@ import type { Reader } from './history.ts'
 import { isGuestUser } from './profiles.ts'
 import type { ReadLimit } from './read-limit.ts'
 import { workspaceOf } from './receive.ts'
-import { readActivity, readReplies, readTopLevel } from './watched-talk.ts'
+import { type Progress, readActivity, readReplies, readTopLevel } from './watched-talk.ts'
 
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 /** In a larger channel, listing the whole workspace takes fewer requests than asking about each member. */
@@ -30,6 +31,13 @@ export const asFound = ({ id = '', name = '', is_member = false }: Pick<Channel,
   place: id,
   name,
   isIn: is_member,
+})
+
+const asWatched = (channel: Channel): WatchedChannel => ({
+  name: channel.name ?? '',
+  isPrivate: channel.is_private !== false,
+  isShared: isShared(channel),
+  ...(channel.is_archived && { isArchived: true }),
 })
 
 /** Undefined unless it's a channel that the bot can see. A group DM would need another scope. */
@@ -57,7 +65,12 @@ export function createChannelSource(
   claims: Claims,
 ): ChannelSource {
   const contexts = new LRUCache<string, Context>(CACHE)
-  const bookmarks = new LRUCache<string, Set<number>>({ ...CACHE, updateAgeOnGet: true, memoMethod: () => new Set() })
+  const progress = new LRUCache<string, Progress>({
+    ...CACHE,
+    ttl: DAY_MS,
+    updateAgeOnGet: true,
+    memoMethod: () => ({ bookmarks: new Set() }),
+  })
   const users = new LRUCache<string, { readonly user?: SlackUser }>(CACHE)
 
   async function readerOf(workspace: string, canWait = false): Promise<Reader> {
@@ -121,22 +134,34 @@ export function createChannelSource(
   return {
     find,
     isGuest,
+    // Each takes up to five calls of conversations.info, and questions need some of the minute's 50.
+    noticesAMinute: 6,
+    hasFewReads: (workspace) => limitOf(workspace).hasFewReads(),
     conversationOf: (_, thread) => thread,
     threadBelow: (reference) => reference.split('/')[1] ?? '',
-    activity: async (workspace, place, from) => readActivity(await readerOf(workspace), place, from),
+    activity: async (workspace, place, from) =>
+      readActivity(await readerOf(workspace), place, from, progress.memo(`${workspace}/${place}`)),
 
     async read(workspace, place, thread, from, canWait) {
       const reader = await readerOf(workspace, canWait)
       if (thread) return readReplies(reader, place, thread, from)
-      return readTopLevel(reader, place, from, bookmarks.memo(`${workspace}/${place}`))
+      return readTopLevel(reader, place, from, progress.memo(`${workspace}/${place}`))
     },
 
     async describe(workspace, place, withGuests) {
       const channel = await fetchInfo(await clientOf(workspace), place)
       if (!channel || !(channel.is_member || isShared(channel))) return undefined
-      const facts = { name: channel.name ?? '', isPrivate: channel.is_private !== false, isShared: isShared(channel) }
-      if (channel.is_archived) return { ...facts, isArchived: true }
-      return withGuests ? { ...facts, hasGuests: await hasGuests(workspace, place) } : facts
+      const facts = asWatched(channel)
+      return withGuests && !facts.isArchived ? { ...facts, hasGuests: await hasGuests(workspace, place) } : facts
+    },
+
+    async describeAll(workspace) {
+      const request = { types: 'public_channel', exclude_archived: true, limit: 999, ...teamOf(workspace) }
+      const all = new Map<string, WatchedChannel>()
+      for await (const page of (await clientOf(workspace)).paginate('users.conversations', request))
+        for (const channel of (page as webApi.UsersConversationsResponse).channels ?? [])
+          all.set(channel.id ?? '', asWatched(channel))
+      return all
     },
 
     async lookUp(workspace, given) {

@@ -17,6 +17,8 @@ const MOST_FOR_WATCHING = 25
 const MOST_FOR_PAST = 15
 /** If the store takes longer or fails, a replica goes by its own count. */
 const PATIENCE_MS = 300
+/** An app that is distributed outside the Marketplace gets one page of this size a minute. A thread's first message may come on top. */
+const SMALL_PAGE = 15
 const MARK = 'slack-read/'
 
 type Method = 'history' | 'replies'
@@ -32,6 +34,10 @@ export interface ReadLimit {
   hasRoom(): boolean
   /** Counts a read that nobody has asked for. Rejects if that would take what questions need. */
   takeUnasked(method: Method, canWait?: boolean): Promise<void>
+  /** Learns from a page that was asked to be large, since Slack doesn't say which limit an app has. */
+  notePage(size: number, hasMore: boolean): void
+  /** See `ChannelSource.hasFewReads`. */
+  hasFewReads(): boolean
 }
 
 /** @param now a monotonic clock in milliseconds */
@@ -40,6 +46,7 @@ export function createReadLimits(
   now = (): number => performance.now(),
 ): (workspace: string) => ReadLimit {
   const times = new LRUCache<string, readonly number[]>({ max: 5000 })
+  const withFewReads = new LRUCache<string, true>({ max: 5000 })
   const replica = randomUUID()
   const wallClock = (): number => Temporal.Now.instant().epochMilliseconds
   const withClaims = async <T>(query: (claims: Store['claims']) => Promise<T>): Promise<T | undefined> =>
@@ -71,6 +78,11 @@ export function createReadLimits(
       refresh,
       count: () => void count('threads'),
       hasRoom,
+      notePage(size, hasMore) {
+        if (size > SMALL_PAGE + 1) withFewReads.delete(workspace)
+        else if (size >= SMALL_PAGE && hasMore) withFewReads.set(workspace, true)
+      },
+      hasFewReads: () => withFewReads.has(workspace),
       async takeUnasked(method, canWait) {
         await refresh()
         if (total(method) >= (canWait ? MOST_FOR_PAST : MOST_FOR_WATCHING) || (method === 'replies' && !hasRoom()))

@@ -23,8 +23,19 @@ import type { SlackFile } from './receive.ts'
 
 /** The most that conversations.history takes. */
 const PAGE = LARGEST_PAGE - 1
+/** How far back the free plan shows messages. Slack's answer only says that it hides some. */
+const FREE_PLAN_DAYS = 90
+/** A search that has rested for longer begins again. */
+const RESUME_MS = 60 * 60_000
 /** Incident tools keep the state in the channel's topic. */
 const WATCHED = [...WRITTEN, 'channel_topic', 'channel_purpose', 'group_topic', 'group_purpose']
+
+/** How far earlier reads of a channel got, in epoch milliseconds and without any words. Losing it only costs requests. */
+export interface Progress {
+  readonly bookmarks: Set<number>
+  /** An unfinished search for lost events, with each thread's last message. `at` is by the monotonic clock. */
+  search?: { readonly reached: number; readonly found: ReadonlyMap<string, number>; readonly at: number } | undefined
+}
 
 export const isWatchedTalk = (message: SlackMessage, reader: Pick<Reader, 'context'>): boolean =>
   isTalk(message, reader, WATCHED)
@@ -69,47 +80,61 @@ function createDecoder(reader: Reader, channel: string, thread: string) {
 /** Slack leaves out the message at `oldest`. */
 const oldestFor = (from: number): string => tsOf(Math.max(0, from - 1))
 
+interface TopLevelPage {
+  /** The latest first. */
+  readonly messages: readonly SlackMessage[]
+  /** The time of its oldest message, if more are to come. */
+  readonly reached: number | undefined
+  /** The workspace is on the free plan, and has older messages than that shows. */
+  readonly isLimited: boolean
+}
+
 /** The top level between two times, both included, with the latest first. */
-async function* messagesBack(
+async function* pagesBack(
   { client, limit }: Reader,
   channel: string,
   from: number,
   to = Temporal.Now.instant().epochMilliseconds + DAY_MS,
-): AsyncGenerator<SlackMessage> {
+): AsyncGenerator<TopLevelPage> {
   const request = { channel, limit: PAGE, oldest: oldestFor(from), latest: tsOf(to + 1) }
   let cursor: string | undefined
   do {
     await limit.takeUnasked('history')
     const page = await client.conversations.history({ ...request, ...(cursor && { cursor }) })
-    const messages = (page.messages ?? []) as readonly SlackMessage[]
-    yield* messages.filter(({ ts }) => msOf(ts) >= from).sort((a, b) => Number(b.ts) - Number(a.ts))
+    const all = (page.messages ?? []) as readonly SlackMessage[]
     cursor = page.response_metadata?.next_cursor || undefined
+    limit.notePage(all.length, cursor !== undefined)
+    const messages = all.filter(({ ts }) => msOf(ts) >= from).sort((a, b) => Number(b.ts) - Number(a.ts))
+    const last = cursor ? messages.at(-1) : undefined
+    yield { messages, reached: last && msOf(last.ts), isLimited: 'is_limited' in page && page.is_limited === true }
   } while (cursor)
 }
 
 /**
  * See `ChannelSource.read`. Slack only pages backwards, so the first read of a long backlog has to pass all of it. It leaves a bookmark
- * at each page, even if a rate limit ends it, and later reads begin two bookmarks ahead.
- * @param bookmarks the channel's, in epoch milliseconds. Without them a read only takes more requests.
+ * at each page, even if a rate limit ends it. Later reads begin two bookmarks ahead, or one if they only get one page.
  */
 export async function readTopLevel(
   reader: Reader,
   channel: string,
   from: number,
-  bookmarks: Set<number>,
+  { bookmarks }: Progress,
 ): Promise<ChannelHistory> {
-  const [, to] = [...bookmarks].filter((at) => at > from).sort((a, b) => a - b)
-  const oldest: SlackMessage[] = []
+  const ahead = [...bookmarks].filter((at) => at > from).sort((a, b) => a - b)
+  const to = ahead[reader.limit.hasFewReads() ? 0 : 1]
+  let oldest: SlackMessage[] = []
   let count = 0
-  for await (const message of messagesBack(reader, channel, from, to)) {
-    if (count > 0 && count % PAGE === 0) bookmarks.add(msOf(message.ts))
-    count++
-    oldest.unshift(message)
-    if (oldest.length > MOST_MESSAGES) oldest.pop()
+  let hiddenUntil: number | undefined
+  for await (const { messages, reached, isLimited } of pagesBack(reader, channel, from, to)) {
+    const isPageFurther = (count % PAGE) + messages.length >= PAGE || reader.limit.hasFewReads()
+    if (reached && isPageFurther) bookmarks.add(reached)
+    if (isLimited) hiddenUntil = Temporal.Now.instant().epochMilliseconds - FREE_PLAN_DAYS * DAY_MS
+    count += messages.length
+    oldest = [...messages.toReversed(), ...oldest].slice(0, MOST_MESSAGES)
   }
   const cutAt = count > oldest.length ? msOf(oldest.at(-1)?.ts ?? '0') : to
   const threads = threadsIn(oldest, reader).map(({ id, lastAt }) => ({ thread: id, lastAt }))
-  return { messages: await createDecoder(reader, channel, '')(oldest), cutAt, threads }
+  return { messages: await createDecoder(reader, channel, '')(oldest), cutAt, threads, hiddenUntil }
 }
 
 /** See `ChannelSource.read`. */
@@ -120,6 +145,7 @@ export async function readReplies(reader: Reader, channel: string, thread: strin
     const request = { channel, ts: thread, limit: LARGEST_PAGE, oldest: oldestFor(from), ...(cursor && { cursor }) }
     const page = await fetchReplies(reader, request)
     const all = ((page.messages ?? []) as readonly SlackMessage[]).filter(({ ts }) => !cursor || ts !== thread)
+    reader.limit.notePage(all.length, Boolean(page.response_metadata?.next_cursor))
     return {
       messages: await decode(all.filter(({ ts }) => msOf(ts) >= from)),
       count: all.length,
@@ -132,14 +158,21 @@ export async function readReplies(reader: Reader, channel: string, thread: strin
   )
 }
 
-/** See `ChannelSource.activity`. */
-export async function readActivity(reader: Reader, channel: string, from: number): Promise<ThreadActivity[]> {
-  const threads: ThreadActivity[] = []
-  let top: ThreadActivity | undefined
-  for await (const message of messagesBack(reader, channel, from)) {
-    if (isWatchedTalk(message, reader)) top ??= { thread: '', lastAt: msOf(message.ts) }
-    for (const { id, lastAt } of threadsIn([message], reader)) threads.push({ thread: id, lastAt })
+/** See `ChannelSource.activity`. With one page a minute, it goes on where the rate limit ended its last try. */
+export async function readActivity(
+  reader: Reader,
+  channel: string,
+  from: number,
+  progress: Progress,
+): Promise<ThreadActivity[]> {
+  const { search } = progress
+  const goesOn = search && search.reached >= from && performance.now() - search.at < RESUME_MS
+  const found = new Map(goesOn ? search.found : [])
+  for await (const { messages, reached } of pagesBack(reader, channel, from, goesOn ? search.reached : undefined)) {
+    const latest = messages.find((each) => isWatchedTalk(each, reader))
+    if (latest && !found.has('')) found.set('', msOf(latest.ts))
+    for (const { id, lastAt } of threadsIn(messages, reader)) found.set(id, lastAt)
+    progress.search = reached && reader.limit.hasFewReads() ? { reached, found, at: performance.now() } : undefined
   }
-  threads.reverse()
-  return top ? [top, ...threads] : threads
+  return [...found].map(([thread, lastAt]) => ({ thread, lastAt })).sort((a, b) => Number(a.thread) - Number(b.thread))
 }

@@ -26,6 +26,8 @@ export interface ThreadActivity {
 export interface ChannelHistory extends History {
   /** The threads that begin in this stretch of a top level. If it's missing, only `activity` lists them. */
   readonly threads?: readonly ThreadActivity[]
+  /** The platform no longer shows all that was written in the channel before this time. */
+  readonly hiddenUntil?: number | undefined
 }
 
 /**
@@ -39,6 +41,12 @@ export interface ChannelSource {
    * @param withGuests also works out `hasGuests`, which costs more requests
    */
   describe(workspace: string, place: string, withGuests?: boolean): Promise<WatchedChannel | undefined>
+  /** Describes the public channels that the bot is in, by their ids. It takes fewer requests than asking about each. */
+  describeAll?(workspace: string): Promise<ReadonlyMap<string, WatchedChannel>>
+  /** How many channels may be checked and given a notice in a minute, if the platform limits that. */
+  readonly noticesAMinute?: number
+  /** Whether the platform has turned out to allow just one read a minute, of about 15 messages. */
+  hasFewReads?(workspace: string): boolean
   /** The channel that somebody has given in a command, as "#incidents", a mention or an id. A name only finds a public channel. */
   lookUp(workspace: string, given: string): Promise<FoundChannel | undefined>
   /** The public channels whose name begins with this, by default without the archived ones. */
@@ -47,7 +55,7 @@ export interface ChannelSource {
   join?(workspace: string, place: string): Promise<void>
   /**
    * The messages written at or after `from` in a public thread, counting its first one, or at the top level if `thread` is empty.
-   * If there are more than `MOST_MESSAGES`, it gives the oldest and `cutAt`. A deleted thread has none, and a private one rejects.
+   * If there are more than it takes at once, it gives the oldest and `cutAt`. A deleted thread has none, and a private one rejects.
    * @param canWait leaves a part of the platform's rate limit to other reads
    */
   read(workspace: string, place: string, thread: string, from: number, canWait?: boolean): Promise<ChannelHistory>

@@ -38,3 +38,7 @@ export function storedPastReadings(db: Db) {
       readings.update({ workspace, place, orderedAt }, to),
   }
 }
+
+/** From when on a reading has had all that its channels' people wrote. */
+export const wholeFrom = (reading: PastReadingRow): number =>
+  Math.max(reading.startsAt, ...channelsOf(reading).map(({ hiddenUntil = 0 }) => hiddenUntil))

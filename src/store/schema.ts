@@ -555,6 +555,8 @@ export interface PastChannel {
   readonly isTold?: true
   /** Why it isn't read, or not to its end. */
   readonly obstacle?: PastObstacle | undefined
+  /** The platform no longer showed all its messages from before then. */
+  readonly hiddenUntil?: Ms
 }
 
 /** A team's last order to read its channels' past. */

@@ -32,17 +32,20 @@ export interface CursorMove {
   readonly readUntil: Ms
   /** The first message that is left for the next reading, if there is one. */
   readonly rest: Ms | undefined
+  /** Some of the fetched messages are left, and they may be edits from before `rest`. */
+  readonly keepsEdits?: boolean
   readonly about: string | null
   readonly at: Ms
 }
 
 /** Throws a Conflict if another replica has read the thread meanwhile, or its watch has ended. */
-export async function moveCursor(db: Db, { seen, readUntil, rest, about, at }: CursorMove): Promise<void> {
+export async function moveCursor(db: Db, { seen, readUntil, rest, keepsEdits, about, at }: CursorMove): Promise<void> {
   const { workspace, place, source, thread, revision } = seen
   const cursors = table(db, 'watchCursors')
   const key = { workspace, place, source, thread, readUntil: seen.readUntil }
-  const left = rest === undefined ? { unreadSince: null, unreadFrom: null, editedFrom: null } : { unreadFrom: rest }
-  if (await cursors.update({ ...key, revision }, { readUntil, about, ...left })) return
+  const left = rest === undefined ? { unreadSince: null, unreadFrom: null } : { unreadFrom: rest }
+  const edits = keepsEdits ? {} : { editedFrom: null }
+  if (await cursors.update({ ...key, revision }, { readUntil, about, ...left, ...edits })) return
   // People have written again since the fetch. A check that came before them needn't wait for that, but a rest stays as old as it is.
   const unreadSince = (await cursors.find(key))?.unfetchedSince ?? at
   const unread = rest === undefined ? { unreadFrom: readUntil, unreadSince } : left

@@ -19,6 +19,7 @@ export function pastRecordText(reading: PastReadingRow, zone: string): string | 
     skipped > 0 && plural(skipped, 'message'),
     hasStops === 1 && 'the times in which watching was stopped',
   ])
-  const begins = `The record from chat begins on ${dateText(recordFrom, zone)}.`
+  const why = recordFrom > reading.startsAt ? ', because the chat no longer shows older messages' : ''
+  const begins = `The record from chat begins on ${dateText(recordFrom, zone)}${why}.`
   return gaps.length > 0 ? `${begins} It has gaps, because I couldn't read ${listText(gaps)}.` : begins
 }

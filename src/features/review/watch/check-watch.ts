@@ -14,6 +14,19 @@ function memoize<T>(load: (key: string) => T): (key: string) => T {
   }
 }
 
+const MOST_ASKED_ALONE = 3
+
+/** A request for each of many channels would overrun a rate limit, so all but the first few come from the platform's list, if it has them. */
+function createDescribe({ workspace, channels }: Team): (place: string) => Promise<WatchedChannel | undefined> {
+  let count = 0
+  let listed: Promise<ReadonlyMap<string, WatchedChannel> | undefined> | undefined
+  return memoize(async (place) => {
+    count += 1
+    if (count > MOST_ASKED_ALONE) listed ??= channels.describeAll?.(workspace).catch(() => undefined)
+    return (await listed)?.get(place) ?? channels.describe(workspace, place)
+  })
+}
+
 /** Each method rejects if the platform doesn't answer, so a passing failure ends no watch. */
 export interface WatchCheck {
   obstacleTo(watch: WatchRow): Promise<EndReason | undefined>
@@ -27,7 +40,7 @@ export interface WatchCheck {
 /** One check of any number of a team's watches. It asks the platform once about each channel and each person, so don't keep it. */
 export function startCheck(team: Team): WatchCheck {
   const { workspace, place, channels, watcher, store } = team
-  const describe = memoize((channel) => channels.describe(workspace, channel))
+  const describe = createDescribe(team)
   const hasLeft = memoize(async (person) => {
     if (!person || (await watcher.poster.isIn?.(workspace, place, person)) === false) return true
     return channels.isGuest(workspace, person)

@@ -1,6 +1,7 @@
 // Fetches a team's unread threads, and tells their new messages from the earlier ones.
 
-import { type History, mergeMessages, type ThreadMessage } from '../../../declarations/history.ts'
+import { mergeMessages, type ThreadMessage } from '../../../declarations/history.ts'
+import type { ChannelHistory } from '../../../declarations/watching.ts'
 import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Said } from '../talk/findings.ts'
@@ -8,7 +9,7 @@ import { isReading, QUIET_DAYS, type Team } from './channels.ts'
 import { checkWatches, startCheck } from './check-watch.ts'
 import { endWatch } from './end-watch.ts'
 import { forgetEditedAmong } from './forget.ts'
-import { loadLeftOut } from './left-out.ts'
+import { loadLeftOut, noteMissed } from './left-out.ts'
 import { fetchReadable, keepReadable } from './readable.ts'
 
 /** The most threads that are fetched at once. */
@@ -46,8 +47,16 @@ export function inOrder(all: readonly Heard[]): Heard[] {
 }
 
 /** Fetches a second time if the earlier messages fill all that the platform gives at once. */
-async function fetchMessages(cursor: CursorRow, earlierFrom: Ms, freshFrom: Ms, { channels }: Team): Promise<History> {
-  const { workspace, source, thread } = cursor
+async function fetchMessages(
+  cursor: CursorRow,
+  earlierFrom: Ms,
+  freshFrom: Ms,
+  { channels }: Team,
+): Promise<ChannelHistory> {
+  const { workspace, source, thread, editedFrom } = cursor
+  // The minute's one read would go to the earlier messages every time.
+  if (channels.hasFewReads?.(workspace))
+    return channels.read(workspace, source, thread, Math.max(earlierFrom, Math.min(freshFrom, editedFrom ?? Infinity)))
   const first = await channels.read(workspace, source, thread, earlierFrom)
   if (first.cutAt === undefined || first.cutAt > freshFrom) return first
   const rest = await channels.read(workspace, source, thread, freshFrom)
@@ -64,7 +73,9 @@ async function fetchThread(cursor: CursorRow, watch: WatchRow, number: number, t
   const earlierFrom = Math.max(floor, Math.min(freshFrom - contextMs, editedFrom ?? Infinity))
 
   const leftOut = await loadLeftOut(team)
-  const { messages, cutAt } = await fetchMessages(cursor, earlierFrom, freshFrom, team)
+  const { messages, cutAt, hiddenUntil = 0 } = await fetchMessages(cursor, earlierFrom, freshFrom, team)
+  if (unreadFrom !== null && unreadFrom < hiddenUntil)
+    await noteMissed({ startsAt: unreadFrom, endsAt: hiddenUntil, reason: 'gone' }, watch, team)
   await forgetEditedAmong(messages, cursor, team)
   const room = thread ? `#${watch.name} thread ${number}` : `#${watch.name}`
   const heard = (await keepReadable(messages, watch, team)).map((each) => ({ ...each, room, in: { source, thread } }))
@@ -95,7 +106,7 @@ async function findLively(own: readonly Fetched[], since: Ms, team: Team): Promi
  */
 async function fetchContext(own: readonly Fetched[], watches: readonly WatchRow[], team: Team): Promise<Fetched[]> {
   const [first] = inOrder(own.flatMap(({ fresh }) => fresh))
-  if (!first) return []
+  if (!first || team.channels.hasFewReads?.(team.workspace)) return []
   const since = changedAt(first) - DAY_MS
   const leftOut = await loadLeftOut(team)
   const threads: Fetched[] = []

@@ -27,21 +27,24 @@ export const noteDeleted = (source: string, at: Ms, team: Team): Promise<boolean
 export const noteUnreadable = (source: string, message: ThreadMessage, team: Team): Promise<boolean> =>
   team.store.claims.claim(team.workspace, unreadableKey(source, message, team), team.now + QUIET_DAYS * DAY_MS)
 
+/** Notes talk that will never be read, which holds up deploys for a day. */
+export async function noteMissed(
+  talk: Pick<MissedTalkRow, 'startsAt' | 'endsAt' | 'reason'>,
+  watch: WatchRow,
+  { store, now }: Team,
+): Promise<void> {
+  const { workspace, place, source } = watch
+  const missed: MissedTalkRow = { workspace, place, source, ...talk }
+  await store.watchGaps.add({ missed, hold: holdForMissed(missed, watch, now) })
+}
+
 /** It may tell of an outage, so it holds up deploys for a day, and the team is asked to look at it. */
 export async function giveUpOn(message: ThreadMessage, watch: WatchRow, team: Team): Promise<void> {
-  const { store, context, watcher, now } = team
-  const { workspace, place, source } = watch
+  const { context, watcher } = team
+  const { source } = watch
   const key = unreadableKey(source, message, team)
   const clock = await clockOf(context)
-  const missed: MissedTalkRow = {
-    workspace,
-    place,
-    source,
-    startsAt: message.at,
-    endsAt: message.at,
-    reason: 'skipped',
-  }
-  await store.watchGaps.add({ missed, hold: holdForMissed(missed, watch, now) })
+  await noteMissed({ startsAt: message.at, endsAt: message.at, reason: 'skipped' }, watch, team)
   if (!(await noteUnreadable(source, message, team))) return
   await tell(
     watcher.poster,

@@ -118,6 +118,7 @@ function moveOf({ cursor, cutAt }: Fetched, part: Part, about: string | null, no
     seen: cursor,
     readUntil: Math.max(cursor.readUntil, ...read.map(changedAt)),
     rest: next ? Math.min(changedAt(next), cutAt ?? Infinity) : cutAt,
+    keepsEdits: next !== undefined,
     about,
     at: now,
   }

@@ -24,6 +24,8 @@ const READ_ANSWER_AFTER_MS = 30_000
 /** A retro may go on below a card, and mustn't cost a request for each message. */
 const MOST_EARLY_READINGS = 5
 const RETRY_MS = 5 * 60_000
+/** If a platform allows one read a minute, it fails after each. */
+const RETRY_FEW_READS_MS = 60_000
 const POLL_MS = 250
 /** Nobody waits for more fetches than this in a row. */
 const MOST_ROUNDS = 10
@@ -33,13 +35,15 @@ interface ScheduleOptions {
   readonly known: KnownWatches
   readonly asTeam: AsTeam
   readonly log: LogProblem
+  hasFewReads(workspace: string): boolean
   onEvent(event: Event): void
 }
 
 /** The console's clock may jump either way. */
-const isRecent = (failedAt: Ms | undefined, now: Ms): boolean => Math.abs(now - (failedAt ?? 0)) < RETRY_MS
+const isRecent = (failedAt: Ms | undefined, now: Ms, waitMs = RETRY_MS): boolean =>
+  Math.abs(now - (failedAt ?? 0)) < waitMs
 
-export function createSchedule({ store, known, asTeam, log, onEvent }: ScheduleOptions) {
+export function createSchedule({ store, known, asTeam, log, hasFewReads, onEvent }: ScheduleOptions) {
   /** Events from before this time may have been lost. */
   let startedAt: Ms | undefined
   /** The time of the last event, tick or question. A reading that follows a slow one goes by this. */
@@ -141,7 +145,8 @@ export function createSchedule({ store, known, asTeam, log, onEvent }: ScheduleO
 
   async function doDueWork(team: InPlace, hasDueTalk: boolean, now: Ms): Promise<void> {
     if (hasProbes(team, now)) await probe(team, now)
-    if (isRecent(failedAt.get(keyOf(team)), now)) return
+    const waitMs = hasFewReads(team.workspace) ? RETRY_FEW_READS_MS : RETRY_MS
+    if (isRecent(failedAt.get(keyOf(team)), now, waitMs)) return
     const swept = await sweepIfDue(team, now)
     const outcome = await conclude(team, swept, hasDueTalk ? await readUpTo(team, now) : 'done')
     if (outcome === 'done' || outcome === 'busy') return

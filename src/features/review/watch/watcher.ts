@@ -96,7 +96,8 @@ export function createWatcher({
   const asPastReader: AsPastReader = (reading, now, work) =>
     runAs({ ...askerFor(reading, now), zone: async () => reading.zone, canWait: true }, work)
   const readPast = createPastJob(store, asPastReader, log)
-  const schedule = createSchedule({ store, known, asTeam, log, onEvent })
+  const hasFewReads = (workspace: string): boolean => poster.channels?.(workspace)?.hasFewReads?.(workspace) ?? false
+  const schedule = createSchedule({ store, known, asTeam, log, hasFewReads, onEvent })
   const failed = (what: string) => (error: unknown) => log('warn', `${what} failed, will retry`, error)
   let refreshedAt: Ms | undefined
   let unreadSince: Ms | undefined

@@ -18,7 +18,7 @@ import {
 } from '../../../../declarations/reply.ts'
 import { countText, plural } from '../../../../format/numbers.ts'
 import { cut, listText } from '../../../../format/text.ts'
-import { channelsOf } from '../../../../store/past-readings.ts'
+import { channelsOf, wholeFrom } from '../../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
 import type { BudgetStatus } from '../../../slo/ledger.ts'
@@ -107,8 +107,9 @@ function outageLine(services: readonly PastOutage[], zone: string): Text {
   return spans(url ? link(day, url) : day, `, ${names}`, title && `: ${cut(title, MOST.characters)}`)
 }
 
-function headline({ state, messages, startsAt, readUntil, zone }: PastReadingRow, outages: number): string {
-  const found = `${outages > 0 ? plural(outages, 'outage') : 'no new outage'} in ${plural(messages, 'message')} since ${dateText(startsAt, zone)}`
+function headline(reading: PastReadingRow, outages: number): string {
+  const { state, messages, readUntil, zone } = reading
+  const found = `${outages > 0 ? plural(outages, 'outage') : 'no new outage'} in ${plural(messages, 'message')} since ${dateText(wholeFrom(reading), zone)}`
   return state === 'done' ? `I found ${found}.` : `I stopped at ${dateText(readUntil, zone)}, with ${found}.`
 }
 

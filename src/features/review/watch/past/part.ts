@@ -2,6 +2,7 @@
 
 import type { ThreadMessage } from '../../../../declarations/history.ts'
 import type { Ms } from '../../../../store/schema.ts'
+import type { Findings } from '../../talk/findings.ts'
 import { MOST_EARLIER } from '../../talk/read.ts'
 import type { Team } from '../channels.ts'
 import type { Heard } from '../fetch-unread.ts'
@@ -9,10 +10,11 @@ import { inOrder } from '../fetch-unread.ts'
 import { deletedKey, loadLeftOut } from '../left-out.ts'
 import { keepReadable } from '../readable.ts'
 import { watchFor } from './sources.ts'
-import { fetchPage, type Room, roomName, type Stretch, type Stub } from './survey.ts'
+import { type PastPage, type Room, roomName, type Stretch, type Stub } from './survey.ts'
 
 /** So that a part's words are only minutes old, even under a rate limit. */
-const MOST_ROOMS = 40
+const MOST = { rooms: 40, messages: Infinity }
+const MOST_WITH_FEW_READS = { rooms: 3, messages: 50 }
 
 export interface PastPart {
   readonly stubs: readonly Stub[]
@@ -20,13 +22,16 @@ export interface PastPart {
   readonly pickedAt: Ms
   readonly todo: Stretch[]
   readonly messages: Map<Room, ThreadMessage[]>
+  /** What the model has found in these of its messages, while the check before saving that has no answer. */
+  readonly unsaved?: { readonly findings: Findings; readonly said: readonly Heard[] }
 }
 
 /**
  * The oldest messages after `readUntil`. Those of one instant stay together. Undefined if none is left.
  * @param space in characters
  */
-export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, now: Ms): PastPart | undefined {
+export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, team: Team): PastPart | undefined {
+  const most = team.channels.hasFewReads?.(team.workspace) ? MOST_WITH_FEW_READS : MOST
   const start = all.findIndex(({ at }) => at > readUntil)
   if (start < 0) return undefined
   const stubs: Stub[] = []
@@ -35,7 +40,7 @@ export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, now
   let until = readUntil
   for (const stub of all.values().drop(start)) {
     size += stub.size
-    const isFull = size > space || (rooms.size >= MOST_ROOMS && !rooms.has(stub.room))
+    const isFull = size > space || stubs.length >= most.messages || (rooms.size >= most.rooms && !rooms.has(stub.room))
     if (isFull && stubs.length > 0 && stub.at > until) break
     stubs.push(stub)
     rooms.add(stub.room)
@@ -46,13 +51,11 @@ export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, now
     const times = own.map(({ at }) => at)
     return { room, from: Math.min(...times), to: Math.max(...times) }
   })
-  return { stubs, until, pickedAt: now, todo, messages: new Map() }
+  return { stubs, until, pickedAt: team.now, todo, messages: new Map() }
 }
 
-export async function fetchPartPage(stretch: Stretch, { messages }: PastPart, team: Team): Promise<void> {
-  const page = await fetchPage(stretch, team)
-  messages.set(stretch.room, [...(messages.get(stretch.room) ?? []), ...page.messages])
-  stretch.from = page.next
+export function addToPart({ room }: Stretch, page: PastPage, { messages }: PastPart): void {
+  messages.set(room, [...(messages.get(room) ?? []), ...page.messages])
 }
 
 /** The part's messages that may go to the model right now, the oldest first. */

@@ -51,7 +51,7 @@ async function narrowDown({ stubs, until }: PastPart, fresh: readonly Heard[], r
 /** Resolves to why the reading has to wait, if it does. */
 export async function readPastPart(part: PastPart, model: Model, run: Run, team: Team): Promise<Delay | undefined> {
   const { reading } = run
-  const said = await readableIn(part, team)
+  const said = part.unsaved?.said ?? (await readableIn(part, team))
   const { earlier = [], fresh = [] } = Object.groupBy(said, ({ at }) => (at > reading.readUntil ? 'fresh' : 'earlier'))
   const check = (): Promise<void> => checkPart(part, said, run, team)
   const checked = withCheck(model, check)
@@ -66,8 +66,8 @@ export async function readPastPart(part: PastPart, model: Model, run: Run, team:
 
   // A failure is only the part's fault if the model has just taken the same request without its messages.
   const isSuspect = reading.readUntil < run.failedUntil
-  if (isSuspect && !(await findIn(asGreeting(fresh), []))) return delayOf(model)
-  const findings = await findIn(fresh, earlier)
+  if (isSuspect && !part.unsaved && !(await findIn(asGreeting(fresh), []))) return delayOf(model)
+  const findings = part.unsaved?.findings ?? (await findIn(fresh, earlier))
   if (!findings) {
     if (NOT_ASKED.includes(model.failure() ?? '')) return delayOf(model)
     run.failedUntil = part.until
@@ -77,7 +77,11 @@ export async function readPastPart(part: PastPart, model: Model, run: Run, team:
   }
   const count = new Set(fresh.map(({ at, author }) => `${at} ${author}`)).size
   const to = { readUntil: part.until, messages: reading.messages + count }
-  await check()
+  await check().catch((error: unknown) => {
+    // The reading is paid for, so a failure of the platform only puts off saving it.
+    if (!(error instanceof Overtaken)) run.part = { ...part, unsaved: { findings, said } }
+    throw error
+  })
   await savePast({ findings, said, near, step: { seen: reading, to }, check: () => checkRunning(run, team) }, team)
   run.reading = { ...reading, ...to }
   run.modelStrikes = 0

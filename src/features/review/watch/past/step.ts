@@ -1,5 +1,6 @@
 // One step of reading the past: tell the channels, survey them, and read the next part. Each stage goes on where the last step left it.
 
+import { wholeFrom } from '../../../../store/past-readings.ts'
 import type { PastChannel } from '../../../../store/schema.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import type { Delay } from '../../history/unread-text.ts'
@@ -8,11 +9,20 @@ import { fitsPattern, isPattern, type Team } from '../channels.ts'
 import { startCheck } from '../check-watch.ts'
 import { Overtaken } from '../read-part.ts'
 import { READ_AFTER_MS } from '../schedule.ts'
-import { fetchPartPage, pickPart } from './part.ts'
+import { addToPart, pickPart } from './part.ts'
 import { readPastPart } from './read-past.ts'
 import { advance, checkRunning, openChannels, type Run, saveChannel } from './run.ts'
 import { obstacleTo, tellChannel, watchFor } from './sources.ts'
-import { keepNewest, type Room, type Stretch, type Survey, startSurvey, surveyPage } from './survey.ts'
+import {
+  fetchPage,
+  keepNewest,
+  type PastPage,
+  type Room,
+  type Stretch,
+  type Survey,
+  startSurvey,
+  surveyPage,
+} from './survey.ts'
 
 /** A shutdown and the other teams wait for a step, so it's kept short. */
 const IN_A_STEP = { notices: 10, pages: 50 }
@@ -46,18 +56,28 @@ async function tryIn(channel: PastChannel, run: Run, team: Team, work: () => Pro
 /** Resolves to whether all are told. */
 async function tellChannels(run: Run, team: Team): Promise<boolean> {
   const untold = openChannels(run).filter(({ isTold }) => !isTold)
-  for (const channel of untold.slice(0, IN_A_STEP.notices))
+  const { noticesAMinute } = team.channels
+  const most = noticesAMinute ?? IN_A_STEP.notices
+  for (const channel of untold.slice(0, most))
     await tryIn(channel, run, team, async () => saveChannel(await tellChannel(channel, run.reading, team), run, team))
-  return untold.length <= IN_A_STEP.notices
+  if (untold.length <= most) return true
+  if (noticesAMinute) run.retryAt = team.now + 60_000
+  return false
+}
+
+type TakePage = (stretch: Stretch, page: PastPage) => Promise<void> | void
+
+/** Moves a stretch on by a page, and notes if the platform has hidden some of it. */
+async function fetchNext(stretch: Stretch, take: TakePage, run: Run, team: Team): Promise<void> {
+  const page = await fetchPage(stretch, team)
+  const { hiddenUntil = 0 } = page
+  if (hiddenUntil > stretch.from) await saveChannel({ ...stretch.room.channel, hiddenUntil }, run, team)
+  await take(stretch, page)
+  stretch.from = page.next
 }
 
 /** Resolves to whether all are fetched. */
-async function fetchAll(
-  todo: Stretch[],
-  run: Run,
-  team: Team,
-  fetch: (stretch: Stretch) => Promise<void>,
-): Promise<boolean> {
+async function fetchAll(todo: Stretch[], run: Run, team: Team, take: TakePage): Promise<boolean> {
   for (let pages = 0; pages < IN_A_STEP.pages; pages++) {
     const [stretch] = todo
     if (!stretch) break
@@ -66,7 +86,7 @@ async function fetchAll(
       await saveChannel({ ...channel, obstacle: 'stopped' }, run, team)
       return false
     }
-    await tryIn(channel, run, team, () => fetch(stretch))
+    await tryIn(channel, run, team, () => fetchNext(stretch, take, run, team))
     if (stretch.from > stretch.to) todo.shift()
   }
   return todo.length === 0
@@ -93,9 +113,9 @@ async function wasEverStopped(run: Run, { workspace, store }: Team): Promise<boo
 
 async function finish(run: Run, team: Team): Promise<void> {
   if (openChannels(run).length === 0) return advance(run, { state: 'stopped' }, team)
-  const { startsAt, recordFrom } = run.reading
+  const recordFrom = Math.min(wholeFrom(run.reading), run.reading.recordFrom ?? Infinity)
   const hasStops = (await wasEverStopped(run, team)) ? 1 : 0
-  await advance(run, { state: 'done', hasStops, recordFrom: Math.min(startsAt, recordFrom ?? startsAt) }, team)
+  await advance(run, { state: 'done', hasStops, recordFrom }, team)
 }
 
 /** The operator may have lowered the setting since the order. */
@@ -121,13 +141,14 @@ export async function takeStep(run: Run, team: Team): Promise<Wait | undefined> 
   run.survey ??= startSurvey(openChannels(run), run.reading)
   const { survey } = run
   prune(survey, run, team)
-  if (!(await fetchAll(survey.todo, run, team, (each) => surveyPage(each, survey, run.reading, team)))) return undefined
+  if (!(await fetchAll(survey.todo, run, team, (each, page) => surveyPage(each, page, survey, run.reading, team))))
+    return undefined
   keepNewest(survey)
   if (survey.startsAt > run.reading.startsAt) await advance(run, { startsAt: survey.startsAt }, team)
 
-  run.part ??= pickPart(survey.stubs, run.reading.readUntil, Math.min(run.space, roomForItems(model)), team.now)
+  run.part ??= pickPart(survey.stubs, run.reading.readUntil, Math.min(run.space, roomForItems(model)), team)
   const { part } = run
-  if (part && !(await fetchAll(part.todo, run, team, (each) => fetchPartPage(each, part, team)))) return undefined
+  if (part && !(await fetchAll(part.todo, run, team, (each, page) => addToPart(each, page, part)))) return undefined
   run.part = undefined
   const delay = part && (await readPastPart(part, model, run, team))
   if (survey.stubs.every(({ at }) => at <= run.reading.readUntil)) await finish(run, team)

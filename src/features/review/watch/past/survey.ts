@@ -46,10 +46,9 @@ export function startSurvey(channels: readonly PastChannel[], { askedFrom, start
 }
 
 /** As much of a stretch as the platform gives at once, and where the rest begins. */
-export async function fetchPage(
-  { room, from, to }: Stretch,
-  team: Team,
-): Promise<ChannelHistory & { readonly next: Ms }> {
+export type PastPage = ChannelHistory & { readonly next: Ms }
+
+export async function fetchPage({ room, from, to }: Stretch, team: Team): Promise<PastPage> {
   const page = await team.channels.read(team.workspace, room.channel.source, room.thread, from, true)
   // A page may end between two messages of the same instant, so the next one has both.
   const next = Math.min(to + 1, Math.max(from + 1, page.cutAt ?? Infinity))
@@ -66,10 +65,15 @@ export function keepNewest(survey: Survey): void {
 }
 
 /** Adds a stretch's next page to the survey. If the platform fails, nothing changes. */
-export async function surveyPage(stretch: Stretch, survey: Survey, reading: PastReadingRow, team: Team): Promise<void> {
+export async function surveyPage(
+  stretch: Stretch,
+  page: PastPage,
+  survey: Survey,
+  reading: PastReadingRow,
+  team: Team,
+): Promise<void> {
   const { room, from, to } = stretch
   const { channel } = room
-  const page = await fetchPage(stretch, team)
   const isChannelStart = room.thread === '' && from === reading.askedFrom
   const threads =
     page.threads ?? (isChannelStart ? await team.channels.activity(team.workspace, channel.source, from) : [])
@@ -83,5 +87,4 @@ export async function surveyPage(stretch: Stretch, survey: Survey, reading: Past
     survey.stubs.push({ room, at, size })
   }
   if (survey.stubs.length > 1.1 * MOST_PAST_MESSAGES) keepNewest(survey)
-  stretch.from = page.next
 }
