@@ -14,8 +14,18 @@ import type { ChannelSource, FoundChannel } from '../../src/declarations/watchin
 import type { InPlace } from '../../src/store/schema.ts'
 import { DAY_MS } from '../../src/values/time.ts'
 
-/** In characters. Past a limit the oldest messages go, except a thread's first, and the threads that were used longest ago. */
-const LIMITS = { message: 40_000, thread: 1_000_000, all: 10_000_000, perMessage: 100, channels: 5000 }
+/**
+ * In characters. Past a limit the oldest messages go, except a thread's first, and the threads that were used longest ago. A question gets
+ * less than is kept for a watch.
+ */
+const LIMITS = {
+  message: 40_000,
+  question: 1_000_000,
+  thread: 5_000_000,
+  all: 10_000_000,
+  perMessage: 100,
+  channels: 5000,
+}
 
 export interface Overheard {
   add(asker: Asker, message: ThreadMessage): void
@@ -34,17 +44,42 @@ interface Channel {
   readonly threads: Set<string>
   /** When the conversation at its top level began. */
   askedAt?: number
+  /** Some of its messages from before then have been dropped. */
+  hiddenUntil?: number
 }
 
-const sizeOfAll = (messages: readonly ThreadMessage[]): number =>
-  messages.reduce((sum, { text }) => sum + text.length + LIMITS.perMessage, 0)
+/** A thread or a top level. */
+interface Talk extends Recent {
+  /** Its channel's key. */
+  readonly channel: string
+  readonly messages: ThreadMessage[]
+  readonly size: number
+}
+
+const sizeOf = ({ text }: ThreadMessage): number => text.length + LIMITS.perMessage
+
+function noteDropped(channel: Channel, messages: readonly ThreadMessage[]): void {
+  for (const { at } of messages) channel.hiddenUntil = Math.max(channel.hiddenUntil ?? 0, at + 1)
+}
+
+/** The first message, and as many of the latest as a question gets. */
+function recentOf(talk: Talk | undefined): Recent {
+  if (!talk) return { messages: [] }
+  const { messages: all, missing, askedAt } = talk
+  const messages = [...all.slice(0, 1), ...all.slice(Math.max(1, all.length - MOST_MESSAGES + 1))]
+  let size = messages.reduce((sum, each) => sum + sizeOf(each), 0)
+  while (size > LIMITS.question) size -= sizeOf(messages.splice(1, 1)[0] as ThreadMessage)
+  return { messages, askedAt, ...((missing || messages.length < all.length) && { missing: 'part' }) }
+}
 
 const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
 
 export function createOverheard(): Overheard {
-  const threads = new LRUCache<string, Recent>({
+  const threads = new LRUCache<string, Talk>({
     maxSize: LIMITS.all,
-    sizeCalculation: ({ messages }) => sizeOfAll(messages) + LIMITS.perMessage,
+    sizeCalculation: ({ size }) => size + LIMITS.perMessage,
+    dispose: ({ channel, messages }) => messages[0] && noteDropped(channels.memo(channel), messages),
+    noDisposeOnSet: true,
   })
   const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
 
@@ -52,7 +87,7 @@ export function createOverheard(): Overheard {
 
   function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
     const { threads: ids } = channels.memo(keyOf(asker))
-    const talkIn = (id?: string): Recent => threads.get(keyOf(asker, id)) ?? { messages: [] }
+    const talkIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
     async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
       const { messages: all, missing } = talkIn()
       const messages = all.filter(({ at }) => from <= at && at <= to)
@@ -108,6 +143,7 @@ export function createOverheard(): Overheard {
       ),
     read: async (workspace, place, thread, from) => ({
       messages: messagesIn({ workspace, place }, thread).filter(({ at }) => at >= from),
+      hiddenUntil: channels.get(keyOf({ workspace, place }))?.hiddenUntil,
     }),
     activity: async (workspace, place, from) =>
       ['', ...(channels.get(keyOf({ workspace, place }))?.threads ?? [])].flatMap((thread) => {
@@ -132,16 +168,19 @@ export function createOverheard(): Overheard {
 
     add(asker, message) {
       const key = keyOf(asker, asker.thread)
-      const before = threads.get(key)
-      const text = message.text.slice(0, LIMITS.message)
-      const messages = [...(before?.messages ?? []), { ...message, text }]
-      let isPart = before?.missing !== undefined || text !== message.text
-      while (messages.length > MOST_MESSAGES || sizeOfAll(messages) > LIMITS.thread) {
-        messages.splice(1, 1)
-        isPart = true
+      const channel = keyOf(asker)
+      const before: Talk = threads.get(key) ?? { channel, messages: [], size: 0 }
+      const kept = { ...message, text: message.text.slice(0, LIMITS.message) }
+      before.messages.push(kept)
+      let size = before.size + sizeOf(kept)
+      const isPart = kept.text !== message.text || size > LIMITS.thread
+      while (size > LIMITS.thread) {
+        const dropped = before.messages.splice(1, 1)
+        noteDropped(channels.memo(channel), dropped)
+        size -= sizeOf(dropped[0] as ThreadMessage)
       }
-      threads.set(key, { ...before, messages, ...(isPart && { missing: 'part' }) })
-      if (asker.thread !== undefined) channels.memo(keyOf(asker)).threads.add(asker.thread)
+      threads.set(key, { ...before, size, ...(isPart && { missing: 'part' }) })
+      if (asker.thread !== undefined) channels.memo(channel).threads.add(asker.thread)
     },
 
     name(asker, name) {
@@ -152,8 +191,9 @@ export function createOverheard(): Overheard {
       if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
       const key = keyOf(asker, asker.thread)
       const isMention = readsChannels && !asker.direct && !threads.has(key)
-      const thread = threads.get(key) ?? { messages: [], askedAt: asker.now.epochMilliseconds }
-      threads.set(key, thread)
+      if (!threads.has(key))
+        threads.set(key, { channel: keyOf(asker), messages: [], size: 0, askedAt: asker.now.epochMilliseconds })
+      const thread = recentOf(threads.get(key))
       const id = joined.get(key) ?? asker.thread
       const join = async (review: string): Promise<void> => void joined.set(key, review)
       const readers = {
