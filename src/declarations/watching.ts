@@ -60,7 +60,7 @@ export interface ChannelSource {
    */
   read(workspace: string, place: string, thread: string, from: number, canWait?: boolean): Promise<ChannelHistory>
   /**
-   * The top level and the public threads that have talk at or after `from`, to find talk whose events were lost. Slack only lists the
+   * The top level and the public threads that have talk at or after `from`, to find talk whose events were lost. A platform may only list the
    * threads that also began since then.
    */
   activity(workspace: string, place: string, from: number): Promise<readonly ThreadActivity[]>

@@ -68,7 +68,7 @@ async function sweepChannel(watch: WatchRow, team: Team): Promise<void> {
   const lastTalkAt = Math.max(beganAt(watch), ...cursors.map(({ lastAt }) => lastAt))
   if (watch.pattern && now - lastTalkAt >= QUIET_DAYS * DAY_MS) return endIfAllRead(watch, 'quiet', team)
 
-  // Slack doesn't list a new reply to an old thread, so those of the record are fetched. That only costs a reading if there is one.
+  // A platform may not list a new reply to an old thread, so those of the record are fetched. That only costs a reading if there is one.
   const unlisted = cursors.filter(({ thread }) => !listed.some((each) => each.thread === thread))
   for (const { thread, lastAt, about, unreadSince } of unlisted)
     if (about && unreadSince === null) await store.watches.mark({ ...watch, thread }, lastAt, true, now)
