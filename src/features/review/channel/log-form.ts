@@ -18,12 +18,12 @@ import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, outageText, referenceTo, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { isShareOpen } from '../../slo/phases.ts'
 import { rangesOf } from '../../slo/size.ts'
+import { readSizeFields, sizeFields } from '../editing/size-form.ts'
 import { withoutLogged } from '../record/channel.ts'
 import { changedSince } from '../record/edits.ts'
 import { loadReview } from '../record/load.ts'
 import { affectedService, hasSeveralServices } from '../record/review.ts'
 import { SHARING_TEXT } from '../record/sharing.ts'
-import { readSizeFields, sizeFields } from './size-form.ts'
 
 /** A correction is of an outage that is known already. */
 export const mayLogByForm = ({ open, slo }: UnloggedOutage, { asker }: Context): boolean =>

@@ -24,6 +24,7 @@ import {
 } from '../../../values/review/kinds.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { clockText, incidentToOutage, incidentToOutages } from '../../slo/incident-time.ts'
+import { rangesOf } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
@@ -39,6 +40,7 @@ import {
 } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { reviewTitle } from '../wording/what-happened.ts'
+import { sizeFields } from './size-form.ts'
 
 /** Even the platform with the largest forms only takes 100 blocks in one. */
 const MOST_FIELDS = 90
@@ -86,6 +88,20 @@ function outageName(review: Review, at: number, noun = 'outage'): string {
   return `${cut(name, 20)}${isOnly ? '' : ` (${at + 1})`}`
 }
 
+/** An outage with ranges has stand-ins as its figures. Its fields only show what was stated, with the range as a hint. */
+function withoutGuesses(
+  incident: ReviewedIncident | undefined,
+  review: Review,
+  suffix: string,
+): (field: Field) => Field {
+  const ranges = incident ? rangesOf(incident) : review.facts?.[0]?.read?.ranges
+  const sized = ranges ? sizeFields(ranges, review.clock) : []
+  return (field) => {
+    const known = sized.find(({ name }) => name + suffix === field.name)
+    return { ...field, ...omitUndefined({ value: known?.value, placeholder: known?.placeholder }) }
+  }
+}
+
 /**
  * Returns an incident's form fields in two groups: its times and share, and then its phases and details. If the
  * incident has several phases, their list replaces the start, end and share in the first group.
@@ -118,7 +134,8 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
     ...(countsEvents ? declaredFields({ failed }, incident ?? {}, suffix, of) : []),
   ]
   const detection = isFurther ? [] : [{ ...detected, ...(isSeveral && { label: 'Detected' }) }]
-  if (listed) return [[phases, ...detection], details]
+  const asKnown = withoutGuesses(incident, review, suffix)
+  if (listed) return [[asKnown(phases), ...detection], details]
   const share = (incident && printImpact(incidentToOutage(incident, clock))) ?? '100%'
   return [
     [
@@ -126,7 +143,7 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
       ...detection,
       time('end', 'Ended', incident?.endsAt),
       field(`share${suffix}`, `Share${of}`, share, { placeholder: '30% of requests' }),
-    ],
+    ].map(asKnown),
     [phases, ...details],
   ]
 }

@@ -67,9 +67,12 @@ function changedValues<Name extends string>(
 /** Builds the edits that add the first outage to a review that has none. */
 function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const { clock } = review
-  if (!['start', 'end', 'phases'].some((name) => changed.has(name))) return []
+  if (!['start', 'end', 'share', 'phases'].some((name) => changed.has(name))) return []
+  // What a reading knows of it was filled in, and counts although nobody has changed it.
+  const filledIn = review.facts?.[0]?.read?.ranges?.length === 1 ? allFields(review) : []
+  const sent = (name: string) => changed.get(name) ?? filledIn.find((field) => field.name === name)?.value
   const moment = (name: string): string => {
-    const given = changed.get(name)
+    const given = sent(name)
     if (!given) throw new Refusal('missing', `When did it ${name}? I need both times.`, '/slo review', [], name)
     return utcText(readInstant(given, name, timelineEvents(review)[0]?.at, clock))
   }
@@ -77,14 +80,22 @@ function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const times =
     phases ||
     (meansRunning(changed.get('end') ?? '') ? `since ${moment('start')}` : `${moment('start')} to ${moment('end')}`)
-  const share = changed.get('share') || undefined
+  const share = sent('share') || undefined
   return blameField(
     (option) => (option === 'share' ? option : phases ? 'phases' : 'end'),
     () => readIncidents(times, true, { share }, clock).map((incident) => ({ op: 'add-incident', incident })),
   )
 }
 
+/** New phases replace all the old ones, and one without a share would count as a full outage. */
+function refuseOpenPhases(changed: ChangedFields): void {
+  for (const [name, value] of changed)
+    if (name.startsWith('phases') && value.includes('?'))
+      throw new Refusal('bad-when', 'Replace each “?” with a time or a share.', '/slo review', [], name)
+}
+
 function incidentChanges(changed: ChangedFields, given: Review, context: Context): Edit[] {
+  refuseOpenPhases(changed)
   const added = given.incidents.length === 0 ? firstIncident(changed, given) : []
   const review = applyEdits(given, added)
   const edits = review.incidents.flatMap((incident, nth): Edit[] => {

@@ -1,4 +1,4 @@
-// The fields of **Log…** for an outage that a reading only knows roughly. What was stated is filled in, and the rest has to be typed.
+// The fields of **Log…** and **Change** for an outage that a reading only knows roughly. What was stated is filled in, and the rest has to be typed.
 
 import type { Outage } from '../../../declarations/outage.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
