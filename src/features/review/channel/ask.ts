@@ -74,6 +74,8 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
 export async function withMeantIncident(call: Call, context: Context): Promise<Call> {
   const { incident, name } = call.raw
   const { thread, asker, isInWords } = context
+  // A random key may look like a period, as in "…-Q3".
+  if (referredKey(incident)) return call
   if (incident === undefined) {
     if (hasOwnReview(context)) return call
     const shown = thread.shown?.incident
