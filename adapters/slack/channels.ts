@@ -140,7 +140,7 @@ export function createChannels(
         isDirect: (place: string) => isDirect(delivery, sender, place),
         async hasOutsiders(otherChannel?: string) {
           if (otherChannel) return !otherChannel.startsWith('D') && mayBeShared({ ...delivery, body: {} }, otherChannel)
-          return isOutside || ((!direct || isInChannel(sender)) && mayBeShared(delivery, sender.place))
+          return isOutside || (!direct && mayBeShared(delivery, sender.place))
         },
       }
       return { ...sender, ...stored, direct, ...lookups, ...(isOutside && OUTSIDER) }
@@ -148,7 +148,7 @@ export function createChannels(
   }
 }
 
-/** A form counts as direct wherever it was opened, but it has to reach its thread and its channel, and its reply may be posted there. */
+/** False in anybody's direct messages, and for a view that names no channel. */
 export const isInChannel = ({ place, person }: Pick<Sender, 'place' | 'person'>): boolean =>
   !place.startsWith('D') && place !== person
 
@@ -167,7 +167,7 @@ function threadReaders(
   }
   const thread = threadOf(sender)
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
-  const hasTalk = thread !== undefined && thread !== event?.ts && (isInChannel(sender) || !sender.direct)
+  const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
   return {
     history: (after) => readThread(reader, sender, after),
     ...(isInChannel(sender) && {
