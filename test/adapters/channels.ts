@@ -3,6 +3,8 @@
 import { expect, onTestFinished, vi } from 'vitest'
 import { createApi } from '../../adapters/mcp/http.ts'
 import type { Bot } from '../../src/bot/bot.ts'
+import type { MenuItem } from '../../src/bot/platform/message-menu.ts'
+import type { Outcome } from '../../src/bot/turn/outcome.ts'
 import { createPoster, type Poster, type Route } from '../../src/declarations/adapter.ts'
 import type { Asker, Context } from '../../src/declarations/context.ts'
 import type { WithModel } from '../../src/declarations/model.ts'
@@ -14,7 +16,19 @@ import type { Json } from './discord/check.ts'
 import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
 import * as people from './discord/people.ts'
 import { running } from './discord/run-bot.ts'
-import { ADA, CHANNEL, EVE, GUILD, guild, MENTION, snowflake, THREAD, THREADS, written } from './discord/world.ts'
+import {
+  ADA,
+  CHANNEL,
+  EVE,
+  GUILD,
+  guild,
+  interaction,
+  MENTION,
+  snowflake,
+  THREAD,
+  THREADS,
+  written,
+} from './discord/world.ts'
 import { overLimits } from './slack/check.ts'
 import { mentioned, run } from './slack/run-bot.ts'
 import type { Handle } from './slack/seen.ts'
@@ -62,6 +76,8 @@ export interface Workspace extends AsyncDisposable {
   removeThread?(id: string): Promise<Seen[]>
   /** A slash command in the team's channel. */
   command(line: string): Promise<Seen[]>
+  /** Picks an item from the menu of a message of `say`. */
+  pick(item: MenuItem, id: string): Promise<Seen[]>
   press(on: Seen | undefined, label: string): Promise<Seen[]>
   fill(form: Seen | undefined, values: Readonly<Record<string, string>>): Promise<Seen[]>
   /** The next request for the channel's top level, or for this thread, meets that. Call the result to end a wait. */
@@ -224,7 +240,17 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
     askAsWriter: (channel, text) =>
       program.event('app-mention', { text: mentioned(text), channel: ids[channel], user: api.people.bob }),
     command: program.command,
-    press: (on, label) => program.press(on as Seen, label, api.people.ada),
+    pick({ id: callback_id }, message_ts) {
+      const message = all.find(({ ts }) => ts === message_ts)
+      return program.explain('', { callback_id, message_ts, message, channel: { id: message?.channel } })
+    },
+    press(on, label) {
+      const handle = (on as Seen).handle as Handle
+      // An edit doesn't name its message's thread, but a press does.
+      const thread = calls('chat.postMessage').find(({ answer }) => answer.ts === handle.ts)?.body.thread_ts
+      const origin = { thread, ...handle.origin }
+      return program.press({ ...(on as Seen), handle: { ...handle, origin } }, label, api.people.ada)
+    },
     fill(form, changes) {
       const values = ((form as Seen).handle as Handle).blocks.flatMap(({ block_id, element }) =>
         element
@@ -295,9 +321,13 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
     channels.set(id, thread)
     return id
   }
+  /** A form that no message has opened is sent from where the last interaction was. */
+  let lastPlace = CHANNEL
   /** An interaction brings its channel along. */
-  const interact = (data: Json) =>
-    send('INTERACTION_CREATE', { ...data, channel: channels.get(String(data.channel_id)) ?? data.channel })
+  function interact(data: Json): Promise<Seen[]> {
+    lastPlace = String(data.channel_id)
+    return send('INTERACTION_CREATE', { ...data, channel: channels.get(lastPlace) ?? data.channel })
+  }
   const pathOf = (id: string): RegExp => new RegExp(`^/channels/${id}/messages$`)
   const indexOf = (id: string): number => discord.history.findIndex((each) => each.id === id)
   /** The gateway only sends the text of a message that mentions the bot. */
@@ -358,6 +388,11 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
     askAsWriter: (channel, text) => send('MESSAGE_CREATE', people.mention(text, EVE, ids[channel])),
     removeThread: (id) => send('THREAD_DELETE', channels.get(id) as Json),
     command: (line) => interact(people.command(line)),
+    pick({ name }, id) {
+      const message = discord.history[indexOf(id)] as Json
+      const data = { id: snowflake(), type: 3, name, target_id: id, resolved: { messages: { [id]: message } } }
+      return interact(interaction(2, data, ADA, {}, String(message.channel_id)))
+    },
     press(on, label) {
       const [{ message }, button] = [on?.handle as DiscordHandle, on?.buttons.find((each) => each.label === label)]
       if (!message || !button) throw new Error(`there is no button ${label} on ${on?.text}`)
@@ -375,7 +410,8 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
             ]
           : [],
       )
-      return interact(people.fill(form, { ...Object.fromEntries(values), ...changes }, message))
+      const filled = people.fill(form, { ...Object.fromEntries(values), ...changes }, message)
+      return interact({ ...filled, channel_id: message?.channelId ?? lastPlace })
     },
     fail(how, channel, thread) {
       const { promise, resolve } = Promise.withResolvers<void>()
@@ -439,9 +475,11 @@ export async function openWorkspace(
     watcher,
   })
   let last: Asker
+  const outcomes: Outcome[] = []
   const answer: Bot['answer'] = async (input, asker) => {
     last = asker
     const outcome = await bot.answer(input, asker)
+    outcomes.push(outcome)
     // The bot doesn't wait for its notices to other channels, so they could turn up among the next input's replies.
     await Promise.all(posts.mock.results.map(({ value }) => value))
     return outcome
@@ -475,6 +513,8 @@ export async function openWorkspace(
     source: poster.channels?.(workspace.id) as ChannelSource,
     /** The asker of the last input, as the adapter made it. */
     asker: () => last,
+    /** What the bot has given the adapter so far. */
+    outcomes,
     tick: (now = Temporal.Now.instant()) => workspace.after(() => parts.tick(now)),
     tickCards: (now: Temporal.Instant) => workspace.after(() => bot.tick(now)),
     store: parts.store,

@@ -1,0 +1,143 @@
+// The scenes from which every control is tried. To cover a new control, add a scene that shows it, and a good value for any new field.
+
+import { MESSAGE_MENU, type MenuItem } from '../../../src/bot/platform/message-menu.ts'
+import { finds } from '../../support/readings.ts'
+import type { Channel } from '../channels.ts'
+import type { Seen } from '../contract.ts'
+import type { Door } from './doors.ts'
+
+export interface Scene {
+  /** Resolves to the messages or the form to start from. */
+  play(door: Door): Promise<Seen[]>
+  /** Labels that the scene has to lead to. The sample only presses these, and the long tests press all. */
+  readonly shows: readonly string[]
+  /** Options that are bad values, and so are rightly refused. */
+  readonly skips?: readonly string[]
+  /** In place of those in `GOOD_VALUES`. */
+  readonly values?: Readonly<Record<string, string>>
+}
+
+/** By a field's name. It's typed if the field is empty, or has a "?" to replace. */
+export const GOOD_VALUES: Readonly<Record<string, string>> = {
+  when: '10:30-12:30',
+  start: '10:30',
+  end: '12:30',
+  share: '40%',
+  name: 'checkout',
+  title: 'The pool ran dry',
+  text: 'cause: the pool was too small',
+  lesson: 'watch the pool',
+}
+
+export const VAGUE = '10:00..11:00-12:00..13:00 5%..50%'
+export const RUNNING = '13:30..13:50-13:55..running 100%'
+export const TWO_PHASES = '10:00..10:30-11:00 5%..50%; 12:00-12:30..13:00 10%..60%'
+const EXACT = '11:00-12:00 100%'
+const EXACT_TALK = 'checkout was down from 11:00 to 12:00'
+const TIMELINE = '11:00 checkout went down, all requests failing\n11:20 we rolled back\n12:00 checkout recovered'
+
+export const menuItem = (name: string): MenuItem => MESSAGE_MENU.find((item) => item.name === name) as MenuItem
+
+/** Every scene begins here, at 14:00 UTC on 1 May. */
+export async function setUp(door: Door): Promise<void> {
+  for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d open']) await door.ask('team', line)
+  await door.tickAt('05-01 14:00')
+}
+
+/** A watch finds an outage in a thread, and posts its card at 15:00. */
+export async function watchFinds(door: Door, phases: string, talk = 'checkout is flaky', channel: Channel = 'team') {
+  const thread = await door.say(channel, 'is something up?')
+  await door.tickAt('05-01 14:01')
+  await door.ask('team', channel === 'team' ? '/slo watch' : '/slo watch #outages')
+  await door.tickAt('05-01 14:02')
+  const message = await door.say(channel, talk, thread)
+  door.model.reads(finds({ outages: [{ phases, title: 'Checkout failed' }] }))
+  await door.tickAt('05-01 14:20')
+  return { thread, message, card: await door.tickAt('05-01 15:00') }
+}
+
+const cardOf =
+  (phases: string, talk?: string, channel?: Channel): Scene['play'] =>
+  async (door) =>
+    (await watchFinds(door, phases, talk, channel)).card
+
+const afterFinding =
+  (phases: string, play: Scene['play']): Scene['play'] =>
+  async (door) => {
+    await watchFinds(door, phases)
+    return play(door)
+  }
+
+/** Says these in one thread, and shows the last reply. */
+const inThread =
+  (...lines: readonly string[]): Scene['play'] =>
+  async (door) => {
+    const thread = await door.say('team', 'good afternoon')
+    let seen: Seen[] = []
+    for (const line of lines) seen = await door.ask('team', line, thread)
+    return seen
+  }
+
+export async function summaryOfPast(door: Door): Promise<Seen[]> {
+  await door.say('team', 'checkout was flaky')
+  door.model.reads(finds({ outages: [VAGUE] }))
+  await door.tickAt('05-01 15:00')
+  const offer = (await door.ask('team', '/slo watch')).find(({ buttons }) => buttons[0])
+  await door.press(offer, 'Read the last 30 days')
+  const seen = [...(await door.tickAt('05-01 15:01')), ...(await door.tickAt('05-01 15:10'))]
+  return seen.filter(({ buttons }) => buttons[0]).slice(-1)
+}
+
+export const SCENES: Readonly<Record<string, Scene>> = {
+  "a vague outage's card": { play: cardOf(VAGUE), shows: ['Log…', 'Change'] },
+  'a card with two phases': {
+    play: cardOf(TWO_PHASES),
+    shows: [],
+    values: { phases: '10:15 to 11:00 at 40%;\n12:00 to 12:45 at 20%' },
+  },
+  'a card without an end': { play: cardOf('10:00..11:00-11:30..? 5%..50%'), shows: [] },
+  "a running outage's card": { play: cardOf(RUNNING), shows: ["It's back"], values: { start: '13:40', end: '14:10' } },
+  'a card with stated figures': { play: cardOf(EXACT, EXACT_TALK), shows: [] },
+  "a card from another channel's talk": { play: cardOf(VAGUE, undefined, 'incident'), shows: [] },
+  'a verdict on a vague outage': { play: afterFinding(VAGUE, inThread('/slo deploy')), shows: ['Log…', 'Go ahead'] },
+  'a private verdict': {
+    play: afterFinding(VAGUE, (door) => door.command('/slo deploy')),
+    shows: [],
+  },
+  'a summary, whose Take back is in a menu': {
+    async play(door) {
+      await door.command('/slo log name:checkout when:11:00-12:00')
+      return door.command('/slo review part:summary')
+    },
+    shows: ['Share', 'Take back'],
+  },
+  'a list with a vague outage': {
+    play: afterFinding(VAGUE, (door) => door.command('/slo incidents')),
+    shows: ['Log…'],
+  },
+  'the summary of past talk': { play: summaryOfPast, shows: ['Log…'] },
+  'the end of a watch': { play: afterFinding(VAGUE, inThread('/slo watch off')), shows: [] },
+  'an offer to update': {
+    async play(door) {
+      await door.command('/slo log name:checkout when:11:00-11:10')
+      return cardOf(EXACT, EXACT_TALK)(door)
+    },
+    shows: [],
+  },
+  'Add to review in a watched thread': {
+    play: async (door) => door.pick(menuItem('Add to review'), (await watchFinds(door, VAGUE)).message),
+    shows: [],
+  },
+  'Log as incident': {
+    play: async (door) => door.pick(menuItem('Log as incident'), await door.say('team', EXACT_TALK)),
+    shows: [],
+  },
+  // The menu for its start has every line, even the last.
+  'a pasted timeline': { play: inThread(`/slo note ${TIMELINE}`), shows: [], skips: ['12:00 checkout recovered'] },
+  'a logged incident': { play: inThread('/slo log checkout 11:00-12:00', 'action: grow the pool'), shows: [] },
+  help: {
+    play: (door) => door.command('/nines help'),
+    shows: ['Start a review'],
+    values: { when: '10:30-12:30 Asia/Tokyo' },
+  },
+}
