@@ -25,7 +25,7 @@ export function commandsPage(commands: Commands): string {
   const onDiscord = (example: string): string | undefined => {
     const named = notation(example, 'named')
     const [command = ''] = named.split(/ [a-z]+:/)
-    return `${example} `.startsWith(`${command} `) ? undefined : command
+    return `${example} `.startsWith(`${command} `) ? undefined : named
   }
   const rows = commands
     .flatMap((command) => (command.picks === undefined ? subcommandRows(command, commands) : [pickRow(command)]))
@@ -37,7 +37,7 @@ export function commandsPage(commands: Commands): string {
     '# Commands',
     '',
     'Every command also works as `/nines <command> ...`, in a direct message, and in a message that mentions the bot.',
-    'Discord asks for each value by name, as in `/concept term:cap`, and that spelling works everywhere. The last column has the command if it begins differently there.',
+    'Discord asks for each value by name, as in `/concept term:cap`, and that spelling works everywhere. The last column has it if the command begins differently there.',
     'You can name any value, in any order: `/slo log checkout 14:02-14:49 share=30% note=disk full`. A text runs to the next name. If its end could be another value, Nines asks, unless you put the text in quotes.',
     'You can also guess: `/budget --slo 99.9 40m@25%`, `/availability 99.5 * 99.9` and a whole sentence after the command all work.',
     '`help` after a command or a subcommand shows examples. A change that Nines has to guess waits for your **Yes**.',
