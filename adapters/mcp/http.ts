@@ -62,10 +62,17 @@ export function createApi({ bot, log, host, port, ...access }: ApiOptions) {
   async function gate(_: IncomingMessage, { searchParams }: URL, asker: Asker): Promise<Response> {
     // A misspelt name or an unset variable mustn't open the gate by its default.
     for (const [name, value] of searchParams)
-      if (!['slo', 'min', 'wait'].includes(name) || value.trim() === '' || searchParams.getAll(name).length > 1)
-        throw new HttpError(400, 'I take slo, min and wait, each once and with a value, as in ?slo=checkout&min=25.')
-    const { slo, min, wait } = Object.fromEntries(searchParams)
-    const { answer } = await bot.read(sloCall('gate', { slo, min, wait }), gateAsker(asker))
+      if (
+        !['slo', 'min', 'wait', 'override'].includes(name) ||
+        value.trim() === '' ||
+        searchParams.getAll(name).length > 1
+      )
+        throw new HttpError(
+          400,
+          'I take slo, min, wait and override, each once and with a value, as in ?slo=checkout&min=25.',
+        )
+    const { slo, min, wait, override } = Object.fromEntries(searchParams)
+    const { answer } = await bot.read(sloCall('gate', { slo, min, wait, override }), gateAsker(asker))
     if ('allowed' in answer) return Response.json(answer, { status: answer.allowed ? 200 : 409 })
     if (answer.type === 'bug') return Response.json(answer, { status: 500 })
     throw new HttpError(UNAVAILABLE.includes(answer.code ?? '') ? 503 : 400, answer.message ?? '')

@@ -118,6 +118,12 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
     input: { incident: needed('Its id from list_incidents, its day, or "last"'), slo: optional("Its SLO's name") },
     calls: ({ incident, slo: name }) => [sloCall('review', { part: 'summary', incident, name })],
   }),
+  get_audit_log: tool({
+    about: 'Who changed, excluded or overrode what, when and why. The latest entries come first.',
+    needs: 'channel',
+    input: { slo, incident: optional('Only this outage: 3 or U3'), before: optional('Only entries with a lower id') },
+    calls: ({ slo: name, incident, before }) => [sloCall('audit', { name, incident, before })],
+  }),
   list_actions: tool({
     about: 'The open action items of all reviews, with their owners, due days and tickets.',
     needs: 'channel',

@@ -15,8 +15,8 @@ save-slo:
 change-slo:
   title: Change or remove an SLO
   answer: >-
-    Save it again to change it, as in `/slo set checkout 99.95 30d`, or remove it with `/slo forget checkout`.
-    I can't rename an SLO.
+    Save it again to change it, as in `/slo set checkout 99.95 30d`.
+    `/slo rename checkout payments` keeps its record, and `/slo forget payments` removes it.
   keywords: [rename]
   asked: [how do I change our slo target, how do I delete an slo, can I rename an slo, rename a service, I saved the wrong target,
     stop tracking a service, how do I edit an slo, remove a service we shut down, how do I change the target,
@@ -117,7 +117,7 @@ planned:
   title: Planned maintenance
   answer: >-
     Mark it as planned, as in `/slo log checkout 30m planned`, and it's listed but spends no budget.
-    For one that's already logged, type `/slo edit last planned=yes`.
+    `/slo exclude last planned` takes out one that I have already, for any reason, and `/slo include last` counts it again.
   keywords: [maintenance]
   asked: [how do I exclude planned maintenance, do you count maintenance windows, can I mark downtime as scheduled,
     can I exclude an incident from the budget]
@@ -248,3 +248,12 @@ systems:
     `/availability lb 99.99 > (app 99.9 x3 need 2)` works out a system from its parts, and `/availability 99.999 from 99.5` how many copies you need.
     There's also `/availability 99.95 with 6 critical dependencies` and `/availability repair mtbf 1000h mttr 1h`.
   asked: [can you calculate composite availability, do you handle dependencies between services, can you model our architecture]
+
+override:
+  title: Ship on a spent budget
+  answer: >-
+    A member can open the gate for a while with a reason, as in `/slo override checkout 2h shipping the fix`.
+    It changes no figure, and `/slo audit` shows who has decided what.
+  keywords: [override]
+  asked: [how do I override the gate, how do I ship a fix when the gate is closed, do you have an audit log,
+    how can I see who changed an incident]

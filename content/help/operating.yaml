@@ -62,7 +62,7 @@ rights:
     I have no roles or sign-in of my own, but only its author or an admin can change a quiz or a term.
   keywords: [sso]
   asked: [who can change an slo, can anyone delete an incident, do you have roles or access control, can I restrict who uses you,
-    do you support sso or rbac, can I make commands admin only, who is allowed to edit a review, do you have an audit log,
+    do you support sso or rbac, can I make commands admin only, who is allowed to edit a review,
     can I lock an slo, how do I give mods permission to manage the bot, who is your admin, can anyone log an incident,
     can someone mess with our numbers, can every member edit or delete things]
 

@@ -10,7 +10,8 @@ import { meaningAfter } from './read/edits.ts'
 import { buttonsAfter } from './read/typed-buttons.ts'
 import { withModelFailure } from './run/model-failure.ts'
 import { withDigests } from './run/stale-buttons.ts'
-import { listInChannel, withWayBack } from './run/unlogged-review.ts'
+import { closeSettled } from './run/told-outages.ts'
+import { withWayBack } from './run/unlogged-review.ts'
 import { keptByThread, withLateJoin, withUnsavedWarning } from './thread/kept.ts'
 import { withWaiting } from './thread/waiting.ts'
 import type { TurnResult } from './turn/turn.ts'
@@ -37,12 +38,13 @@ export async function withLayout(
  * thread keeps the open questions.
  */
 export async function layOutTurn(ran: TurnResult, turn: OpenTurn): Promise<Finished> {
-  const { answered, waiting } = withWaiting(turn.lookups.model ? await withModelFailure(ran, turn) : ran, turn)
+  const { answered, waiting, settled } = withWaiting(turn.lookups.model ? await withModelFailure(ran, turn) : ran, turn)
+  await closeSettled(settled, turn)
   const laidOut = await withLayout(await withWayBack(answered, turn), turn)
   return { result: await withDigests(laidOut, turn), kept: { waiting } }
 }
 
-/** Saves the thread, and lists its review for the channel's other threads. If the store fails, the reply may get a warning. */
+/** Saves the thread. If the store fails, the reply may get a warning. */
 export async function saveTurn(laidOut: Finished, turn: OpenTurn): Promise<Finished> {
   const { result } = laidOut
   const { input, context, loaded, lookups, progress } = turn
@@ -55,9 +57,7 @@ export async function saveTurn(laidOut: Finished, turn: OpenTurn): Promise<Finis
   const kept = withLateJoin(changes, thread, asker)
   const isSaved = !lookups.failure && (await progress.finish(kept, result.outcome))
   if (!isSaved) return { result: await withLayout(withUnsavedWarning(result, thread, kept), turn), kept }
-  await listInChannel(result, progress.results, kept, { ...loaded.context, asker: progress.keeper }).catch(
-    turn.onStoreProblem,
-  )
+
   return { result, kept }
 }
 

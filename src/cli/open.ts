@@ -256,6 +256,7 @@ export async function open(
       (await translator?.openModel({ config: model, commands, store: parts.store, onEvent, onExplain, giveUp })),
     prefix: core.prefix,
     readsThreads: core.readsThreads,
+    allowsOverrides: core.allowsOverrides,
     overhears: core.overhears,
     readsChannels: core.readsChannels,
     readExport,

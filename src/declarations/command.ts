@@ -6,7 +6,7 @@ import type * as generic from './generic/command.ts'
 import type { Options } from './option.ts'
 import type { Trait } from './traits.ts'
 
-export type { BesideReceipts, ClaimedFigure, Effect, Overwrite, Reported, Retro, SavedTurn } from './generic/command.ts'
+export type { BesideReceipts, ClaimedFigure, Effect, Overwrite, Reported, Retro } from './generic/command.ts'
 
 export type Subcommand<O extends Options = Options> = generic.Subcommand<Context, O>
 export type Candidate = generic.Candidate<Context>

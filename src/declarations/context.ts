@@ -134,6 +134,8 @@ export interface Context extends Services {
   readonly commands: readonly Command<Context>[]
   /** Whether the operator lets people ask for their thread to be read. */
   readonly readsThreads: boolean
+  /** Whether the operator lets members override the gate. */
+  readonly allowsOverrides: boolean
   /** Whether the operator also lets a question read its thread. */
   readonly overhears: boolean
   /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */

@@ -57,7 +57,7 @@ export interface KnownCalls {
     'compare-incidents': Words<'incident other'>
     connect: Words<'name errors good total up from'>
     continue: Words<'name number review start match'>
-    'count-listed': Words<'review counts guessed of until'>
+    'count-listed': Words<'review counts guessed of until undoes'>
     deploy: 'name'
     disconnect: 'name'
     discover: 'name'
@@ -76,7 +76,17 @@ export interface KnownCalls {
     >
     forget: 'name'
     freeze: 'name'
-    gate: Words<'slo min wait'>
+    gate: Words<'slo min wait override'>
+    override: Words<'name length reason'>
+    'override-form': Words<'name length reason'>
+    overriding: Words<'name length reason'>
+    'undo-override': Words<'id'>
+    rename: Words<'name to'>
+    audit: Words<'name incident before'>
+    exclude: Words<'incident reason name'>
+    include: Words<'incident name'>
+    'exclude-form': Words<'incident name'>
+    'undo-exclusion': Words<'incident name counts'>
     'go-back': Words<'review subject'>
     import: 'text'
     'import-documents': 'request'
@@ -103,7 +113,10 @@ export interface KnownCalls {
     'is-back': Words<'review name until'>
     'not-planned': Words<'review'>
     'same-outage': Words<'review same'>
-    'log-listed': Words<'review share name target'>
+    'log-listed': Words<'review share name target when'>
+    lowered: Words<'review right'>
+    'watch-first': Words<'name target window channel since'>
+    confirm: Words<'incident share'>
     'log-outage': Words<'phases failed name target window another sharing until review lacks was more'>
     'log-review': Words<'review told incident name share'>
     measure: Words<'what from to length tiers zone nth target period incident name'>
@@ -146,7 +159,7 @@ export interface KnownCalls {
     review: Words<'part incident name'>
     'same-incident': Words<'review subject'>
     separate: Words<'review lines unlogged subject undo was'>
-    set: Words<'name target window shared traffic'>
+    set: Words<'name target window shared traffic from new'>
     settle: Words<'correction answer text kind'>
     'settle-talk': 'until'
     'share-lines': Words<'review told incident name last'>
@@ -277,5 +290,5 @@ type OtherAnswerType = Words<
   | 'since-last-incident slo slo-discovered slo-export slo-import slo-policy slo-report slo-review slo-weekly'
   | 'slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
   | 'topics unknown zone'
-  | 'gate tokens tracker watch watch-notice'
+  | 'audit decision gate tokens tracker watch watch-notice'
 >

@@ -20,8 +20,9 @@ export interface AskedAbout {
   readonly opensReview?: true
   /** It moves to the question's entry in the thread's list. */
   readonly proposal?: PendingChange | undefined
-  /** So does this. */
+  /** So do these. */
   readonly unclear?: UnclearReport | undefined
+  readonly outage?: string | undefined
 }
 
 /** An outage that somebody has told of, but that Nines hasn't fully understood. Only a verdict's worst case counts it. */
@@ -109,9 +110,15 @@ export interface WaitingEntry {
   readonly value?: string | undefined
   readonly proposal?: PendingChange | undefined
   readonly unclear?: UnclearReport | undefined
+  /** The key of the row that makes verdicts count its proposal or its unclear report. */
+  readonly outage?: string | undefined
   /** When it was asked, in epoch milliseconds. Only an entry that would change a budget has it. */
   readonly at?: number | undefined
 }
+
+/** The keys of the rows that a thread's entries point at. */
+export const waitingOutages = ({ waiting = [] }: InThread['thread']): string[] =>
+  waiting.flatMap(({ outage }) => outage ?? [])
 
 /** An entry without its question. Nothing is left of one that no review lists. */
 export const closeQuestion = ({ question, ...entry }: WaitingEntry): WaitingEntry[] =>

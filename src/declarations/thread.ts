@@ -156,6 +156,8 @@ export interface Thread {
   readonly scenario?: Scenario | undefined
   /** The reviews that the thread has moved on from, each with its day and the call that leads back. */
   readonly earlier?: readonly { readonly day: string; readonly call: Call }[] | undefined
+  /** What it was reviewing before a sentence had another incident shown. A change then has to say which of the two it's for. */
+  readonly beforeLook?: Subject | undefined
   /** For a retro: the review that it continues, and the platform's id of the thread in which that outage was handled. */
   readonly looksBackOn?: { readonly review: string; readonly room: string } | undefined
   /** When a direct chat's review last changed, in epoch milliseconds, to tell a new incident from more of the old one. */

@@ -36,6 +36,8 @@ type OutageTrait =
   | 'addsOutage'
   // It adds an outage to the ledger.
   | 'logsOutage'
+  // It finds its outage by itself, logged or not, and needs no review for that.
+  | 'findsOutage'
   // It saves an SLO.
   | 'savesSlo'
   // As an unanswered offer, it stands for an outage, and is settled if somebody tells that again.

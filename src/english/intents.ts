@@ -34,6 +34,7 @@ import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
 import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { DOWNTIME_AHEAD } from './slo/ahead.ts'
 import { FREEZE, QUERY } from './slo/ask.ts'
+import { DECISION } from './slo/decisions.ts'
 import { FIGURE } from './slo/figure.ts'
 import { ACROSS, WHILE_AWAY } from './slo/history.ts'
 import { IMPORT } from './slo/import.ts'
@@ -47,7 +48,7 @@ import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
 import { TEAM_TERMS } from './team-terms.ts'
 import { LISTED, LISTED_ACTION } from './thread/listed.ts'
 import { ANSWER } from './thread/pending.ts'
-import { UNLOGGED_PAST, UNLOGGED_SHOWN } from './thread/unlogged.ts'
+import { NUMBERED_OUTAGE, UNLOGGED_PAST, UNLOGGED_SHOWN } from './thread/unlogged.ts'
 
 /** By stage, and then in this order. The last one takes any message. */
 export const INTENTS: readonly Intent[] = [
@@ -62,6 +63,8 @@ export const INTENTS: readonly Intent[] = [
   FIGURE,
   DOWNTIME_AHEAD,
   LATENCY_SLO,
+  NUMBERED_OUTAGE,
+  DECISION,
   EDIT_SYSTEM,
   CONVERT_RESULT,
   CLUSTER,

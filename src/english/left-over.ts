@@ -34,7 +34,7 @@ const NOW = ['today', 'tonight', 'now']
 
 function partsOf({ unquotedText }: Message, { slos }: ReaderContext): Part[] {
   const span = spanIn(unquotedText)
-  const numbers = matchesOf(unquotedText, /#\d{1,6}\b/g).map(
+  const numbers = matchesOf(unquotedText, /[#U]\d{1,6}\b/g).map(
     ({ 0: text, index }): Part => ({ kind: 'incident', text, from: index, to: index + text.length }),
   )
   const others = findMentions(unquotedText, slos).filter(({ from, to }) => !span || to <= span.from || span.to <= from)

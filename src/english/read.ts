@@ -1,15 +1,17 @@
 // The built-in reader as a whole. Exact things come first, then the tagger reads a review's sentences, and the other intents get the
 // rest. What those only guess waits for a Yes if it writes, and is only a condition if it's an outage.
 
-import { type Call, withArguments } from '../declarations/call.ts'
+import { type Call, sloCall, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isOnLedger, isReview } from '../declarations/thread.ts'
+import { freshSubject } from '../features/review/calls.ts'
 import { hasOutage, isRunning, loggedIncidents, type Review, threadReview } from '../features/review/reading.ts'
 import { hasQuestionMark } from '../format/text.ts'
 import { printOutages } from '../values/outage/print.ts'
-import { ADDS } from '../values/outage/roles.ts'
+import { ADDS, TROUBLE } from '../values/outage/roles.ts'
+import { findName, mentionsIn } from '../values/slo-names.ts'
 import { analyse, LONGEST_SENTENCE } from './analyse.ts'
 import { STAGES } from './intent.ts'
 import { isWrite } from './is-write.ts'
@@ -22,6 +24,7 @@ import { askedOfBudget } from './review/budget-question.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover, keepLeftover } from './review/leftovers.ts'
 import { CORRECT_LOGGED } from './review/logged-correction.ts'
+import { reportsOtherOutage } from './review/other-outage.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
 import { askAboutCondition } from './slo/conditions.ts'
@@ -246,9 +249,26 @@ const partsOfReview: Step = async ({ message, readerContext, review }) => {
   return tagged && asTagged(tagged, going !== undefined, readerContext)
 }
 
+/** It's read as in a new thread, so it can't take the day, the share or the service of this thread's outage. */
+const otherOutage: Step = async ({ message, readerContext, isPasted, review }) => {
+  const mayReport = message.names[0] && message.report.outages[0] && !readerContext.context.asker.readOnly
+  const going = mayReport && !isPasted && (await review())
+  if (!going || !reportsOtherOutage(message, going)) return undefined
+  const thread = { subject: freshSubject(readerContext.context) }
+  const anew = { ...readerContext, thread, context: { ...readerContext.context, thread } }
+  const { steps, following = [], ...read } = await readMessage(analyse(message.text, anew), anew, false)
+  if (!['would', 'facts', 'tell'].includes(read.call.form)) return undefined
+  // Beside a change that waits for a yes, a sum runs on a copy of the thread, which would keep the report from the channel.
+  const isBesideProposal = read.call.form === 'would' && readerContext.thread.waiting?.some(({ proposal }) => proposal)
+  const { name, outages: when } = read.call.raw
+  const told = isBesideProposal ? { ...read, call: sloCall('tell', { name, when }) } : read
+  return { call: sloCall('move-on', { guessed: 'yes' }), following: [told, ...following], steps, isPlain: true }
+}
+
 /** The first step that reads a message wins, and the intents take whatever is left. */
 const STEPS: readonly Step[] = [
   partOfPeriod,
+  otherOutage,
   exactThings,
   severalIncidents,
   lastResult,
@@ -273,12 +293,26 @@ async function readBySteps(reading: Reading): Promise<Decision> {
     : read
 }
 
+/** In its own review, "checkout is down again" means the same as "it is down again". Undefined for any other message. */
+function withItForOwnService({ text, masked, asks }: Message, { thread, slos }: ReaderContext): string | undefined {
+  const [named, other] = mentionsIn(text, slos)
+  if (named?.from !== 0 || other || asks || !hasOutage(thread.subject) || !TROUBLE.test(masked)) return undefined
+  return findName(text.slice(0, named.to), slos)?.name === thread.subject?.slo ? `it${text.slice(named.to)}` : undefined
+}
+
 /** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
 export async function readMessage(
   message: Message,
   readerContext: ReaderContext,
   isPasted: boolean,
 ): Promise<Decision> {
+  const read = await readAsWritten(message, readerContext, isPasted)
+  const reworded = read.call.form === 'quiet' && withItForOwnService(message, readerContext)
+  const again = reworded && (await readAsWritten(analyse(reworded, readerContext), readerContext, isPasted))
+  return again && again.call.form === 'facts' ? again : read
+}
+
+async function readAsWritten(message: Message, readerContext: ReaderContext, isPasted: boolean): Promise<Decision> {
   let loaded: Promise<Review | undefined> | undefined
   const review = (): Promise<Review | undefined> => (loaded ??= reviewGoingOn(readerContext))
   const reading = { message, readerContext, isPasted, review }

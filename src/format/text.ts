@@ -69,7 +69,8 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 /** For a sentence that goes on from another. "I" and "SLO" keep their capitals. */
 export function uncapitalized(text: string): string {
   const [first = '', second = ''] = text
-  const isName = second !== second.toLowerCase() || (first === 'I' && second === second.toUpperCase())
+  const isName =
+    second !== second.toLowerCase() || /^U\d/.test(text) || (first === 'I' && second === second.toUpperCase())
   return isName ? text : first.toLowerCase() + text.slice(first.length)
 }
 

@@ -21,7 +21,7 @@ import { isShareOpen, splitIntoPhases } from '../features/slo/phases.ts'
 import { sizeOutage, vagueSizeOf } from '../features/slo/size.ts'
 import { sizeText } from '../features/slo/size-text.ts'
 import { DETAILS, type Ms, type ReviewLine } from '../store/schema.ts'
-import type { Incident, Size } from '../store/slos.ts'
+import { EXCLUDED, type Incident, type Size } from '../store/slos.ts'
 import { LINE_KINDS } from '../values/review/kinds.ts'
 import { dateTimeText, lengthText } from '../values/time.ts'
 import { estimateLinesTokens } from './size.ts'
@@ -53,14 +53,19 @@ export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident
   const details = DETAILS.map((name) => incident[name] && `${name} ${incident[name]}`)
   const size = vagueSizeOf(incident, clock.now.epochMilliseconds)
-  if (size) return joinWithCommas([vagueText(size, clock), planned && 'planned', ...details])
+  if (size)
+    return joinWithCommas([
+      vagueText(size, clock),
+      planned && (planned === EXCLUDED ? 'excluded' : 'planned'),
+      ...details,
+    ])
   const phases = splitIntoPhases(incident).map((phase) => phaseText(phase, clock))
   const hasLength = phases.length === 1 && clocked && endsAt !== null
   return joinWithCommas([
     phases.length > 1 ? phases.map((text, at) => `phase ${at + 1} (${text})`).join(', ') : phases[0],
     hasLength && `lasted ${lengthText(Math.round((endsAt - startsAt) / 1000))}`,
     endsAt === null && 'still running',
-    planned && 'planned',
+    planned && (planned === EXCLUDED ? 'excluded' : 'planned'),
     isShareOpen(incident) && 'share unknown (its cost is an upper bound)',
     incident.read?.rough[0] && `nobody has typed ${incident.read.rough.join(' or ')}, so say about`,
     incident.proposed && 'not confirmed (nor is its cost)',

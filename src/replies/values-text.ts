@@ -24,6 +24,22 @@ export const VERBS: Readonly<Record<string, string>> = {
   write: 'Draft a text',
 }
 
+/** For the writes whose description doesn't begin with what they do. */
+const ORDERS: Readonly<Record<string, string>> = {
+  policy: 'Set the policy',
+  weekly: 'Change the weekly post',
+  tracker: 'Set the tracker',
+  note: 'Add a line to the review',
+  import: 'Import that',
+  facts: 'Change the outage',
+  level: "Change the quiz's level",
+  pause: 'Pause the quiz',
+  reports: 'Change the weekly post of reported mistakes',
+}
+
+/** A description's first clause as an order: "Stops the daily question here, and keeps the scores" gives "Stop the daily question here". */
+const asOrder = (about: string): string => (about.split(/[.,:]/)[0] ?? '').replace(/^(\w+)s\b/, '$1')
+
 const NOUNS: Readonly<Record<string, string>> = {
   when: 'time',
   nth: 'outage',
@@ -31,11 +47,17 @@ const NOUNS: Readonly<Record<string, string>> = {
   shared: 'sharing',
   another: 'further outage',
   on: 'day',
+  from: 'first day',
+  to: 'new value',
+  min: 'minimum',
+  until: 'last day',
+  during: 'days',
 }
 
 /** What follows "Should I". It has every value, because a yes approves them all. */
 export function planText({ form, raw }: Call, { about, changes }: Subcommand): string {
-  const verb = VERBS[form] ?? (changes ? `go ahead (${about})` : 'work that out')
+  if (form === 'reminders') return `turn ${raw.turn === 'off' ? 'off' : 'on'} the reminders of this channel's actions`
+  const verb = VERBS[form] ?? (changes ? (ORDERS[form] ?? asOrder(about)) : 'work that out')
   const values = Object.entries(withoutWording(raw)).flatMap(([option, value]) =>
     value ? `the ${NOUNS[option] ?? option} ${quoted(value, value.length)}` : [],
   )

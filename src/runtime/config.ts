@@ -146,6 +146,11 @@ export const coreConfig = part(
         .default('0'),
       fallback: '0',
     },
+    NINES_OVERRIDES: {
+      about: 'With `0`, no member can [override the gate](../deciding.md#ship-anyway)',
+      read: z.enum(['0', '1'], 'must be 0 or 1').default('1'),
+      fallback: '1',
+    },
     NINES_READ_PAST_DAYS: {
       about:
         'How many days back a team may have its watched channels [read](../watching.md#read-the-past), up to 180. People wrote that before any notice. It needs `NINES_READ_THREADS=watch`',
@@ -166,6 +171,7 @@ export const coreConfig = part(
     COMMAND_PREFIX,
     NINES_READ_THREADS,
     NINES_READ_PAST_DAYS,
+    NINES_OVERRIDES,
   }) => ({
     port: PORT,
     host: HOST,
@@ -177,6 +183,7 @@ export const coreConfig = part(
     overhears: NINES_READ_THREADS !== '0' && NINES_READ_THREADS !== '1',
     readsChannels: NINES_READ_THREADS === 'channels' || NINES_READ_THREADS === 'watch',
     watches: NINES_READ_THREADS === 'watch',
+    allowsOverrides: NINES_OVERRIDES === '1',
     pastDays: NINES_READ_PAST_DAYS,
   }),
 )

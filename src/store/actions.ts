@@ -17,8 +17,16 @@ const isAction = sql<boolean>`kind = 'action' and removed = 0 and (incident is n
   where i.workspace = review_lines.workspace and i.place = review_lines.incident_place and i.number = review_lines.incident
     and i.removed = 0 and s.removed = 0))`
 const isOpen = sql<boolean>`done = 0 and ${isAction}`
-/** Nobody is mentioned for an outage that only a watch has found. */
-const isConfirmed = sql<boolean>`(incident is not null or not exists (select 1 from channel_reviews r
+/** A card lists this many of its open actions. */
+export const ACTIONS_ON_CARD = 3
+/** Whether a posted card is up to date and lists it. One from past talk, or from before 1.12, was shown with no reminder in sight. */
+const isOnCard = sql<boolean>`(coalesce(reading, '') not like '%"past":%' and coalesce(reading, '') not like '%"isUnannounced":%'
+  and exists (select 1 from review_cards c where c.workspace = review_lines.workspace and c.place = review_lines.place
+    and replace(c.names, review_lines.review, '') <> c.names and c.ref is not null and c.due_at is null)
+  and (select count(*) from review_lines l where l.workspace = review_lines.workspace and l.place = review_lines.place
+    and l.review = review_lines.review and l.kind = 'action' and l.removed = 0 and l.done = 0 and l.id < review_lines.id) < ${ACTIONS_ON_CARD})`
+/** Nobody is mentioned for what only a watch has found, until people have had the chance to see it. */
+const isConfirmed = sql<boolean>`(incident is not null or ${isOnCard} or not exists (select 1 from outages r
   where r.workspace = review_lines.workspace and r.place = review_lines.place and r.review = review_lines.review
     and r.subject like '%"watched":%'))`
 const isUnreminded = sql<boolean>`coalesce(reminded_of, '') <> due`

@@ -3,8 +3,8 @@
 // Both are noted here and not by the features, so that none can forget it. A new method that writes to these tables needs a line below.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import type { ListedOutage, storedChannelReviews } from './channel-reviews.ts'
 import { DAY_MS } from './expiring.ts'
+import type { ListedOutage, storedOutages } from './outages.ts'
 import { incidentName } from './review-cards.ts'
 import type { storedReviews, Writes } from './reviews.ts'
 import type { IncidentRow, Ms, ReviewLine } from './schema.ts'
@@ -82,10 +82,10 @@ function noteLines({ names }: Trace, lines: readonly ReviewLine[]): void {
 interface Tables {
   readonly slos: ReturnType<typeof storedSlos>
   readonly reviews: ReturnType<typeof storedReviews>
-  readonly channelReviews: ReturnType<typeof storedChannelReviews>
+  readonly outages: ReturnType<typeof storedOutages>
 }
 
-export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
+export function withTraces({ slos, reviews, outages }: Tables): Tables {
   async function noteWrites(trace: Trace, writes: Writes): Promise<void> {
     const { incidents = [], logged = [], link = [], unlogged = [], lines = [], added = [], attach } = writes
     const { names, changed } = trace
@@ -93,6 +93,7 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
       names.add(incidentName(row)).add(row.outage ?? incidentName(row))
     for (const { review } of unlogged) names.add(review)
     noteLines(trace, [...lines, ...added, ...(writes.shared ?? [])])
+    if (writes.exclusion) names.add(writes.exclusion.review)
     if (attach) names.add(attach.review.review)
     if (typeof attach?.to === 'object') names.add(incidentName(attach.to))
     for (const row of [...incidents, ...logged]) changed.push(spanOf(row))
@@ -113,6 +114,10 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
         trace.places.add(row.place)
         trace.isShared ||= [row, ...before].some((slo) => slo.place === row.place && slo.key === row.key && slo.shared)
       }),
+      rename: noting(slos.rename, (trace, row) => {
+        trace.places.add(row.place)
+        trace.isShared ||= row.shared > 0
+      }),
       add: noting(slos.add, ({ changed }, row) => changed.push(spanOf(row))),
       change: noting(slos.change, (trace, row) => noteWrites(trace, { incidents: [row] })),
     },
@@ -128,11 +133,11 @@ export function withTraces({ slos, reviews, channelReviews }: Tables): Tables {
       }),
     },
     // What these change shows in `listChanges`.
-    channelReviews: {
-      ...channelReviews,
-      put: noting(channelReviews.put),
-      remove: noting(channelReviews.remove),
-      count: noting(channelReviews.count),
+    outages: {
+      ...outages,
+      put: noting(outages.put),
+      remove: noting(outages.remove),
+      count: noting(outages.count),
     },
   }
 }

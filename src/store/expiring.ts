@@ -78,11 +78,12 @@ const KEYS = {
 }
 export type ExpiringTable = keyof typeof KEYS
 
-/** Whether a row of this table belongs to an unconfirmed outage that stays until somebody logs or dismisses it. */
+/** Whether a row of this table belongs to an unconfirmed outage that doesn't expire. An excluded one keeps its figures, but not its lines. */
 export function isLasting(name: string): RawBuilder<boolean> {
   const row = sql.raw(name)
-  return sql`exists (select 1 from channel_reviews c where c.workspace = ${row}.workspace and c.place = ${row}.place
-    and c.review = ${row}.review and c.is_lasting = 1 and c.is_counted = 1 and ${row}.removed = 0)`
+  const counts = sql.raw(name === 'review_lines' ? 'and c.is_counted = 1' : '')
+  return sql`exists (select 1 from outages c where c.workspace = ${row}.workspace and c.place = ${row}.place
+    and c.review = ${row}.review and c.is_lasting = 1 ${counts} and ${row}.removed = 0)`
 }
 
 const UNLESS_LASTING: Partial<Record<ExpiringTable, RawBuilder<unknown>>> = {

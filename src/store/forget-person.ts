@@ -45,8 +45,9 @@ const WITH_MENTIONS = {
   reviewLines: ['text', 'owner', 'history', 'reading'],
   incidents: ['note', 'history', ...DETAILS],
   unloggedIncidents: ['outages', 'history'],
-  channelReviews: ['subject'],
+  outages: ['subject'],
   policies: ['text'],
+  decisions: ['reason'],
   threads: ['question'],
   messages: ['text', 'reply'],
   reviewCards: ['lastChange'],
@@ -58,7 +59,7 @@ const WITH_DETAILS = [
   ['incidents', 'history'],
   ['unloggedIncidents', 'outages'],
   ['unloggedIncidents', 'history'],
-  ['channelReviews', 'subject'],
+  ['outages', 'subject'],
   ['threads', 'question'],
 ] as const
 
@@ -227,6 +228,7 @@ async function removeFromDocuments(db: Db, workspace: string, person: string): P
 async function removeId(db: Db, workspace: string, person: string): Promise<void> {
   for (const name of ['answers', 'people', 'messages', 'tokens'] as const)
     await table(db, name).remove({ workspace, person })
+  await table(db, 'decisions').update({ workspace, person }, { person: '', reason: '' })
   await table(db, 'cards').remove({ workspace, kind: 'person', owner: person })
   for (const [name, column] of Object.entries({ ...AUTHORS, terms: 'setBy' }))
     await sql`update ${sql.table(name)} set ${sql.ref(column)} = ''

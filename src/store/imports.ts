@@ -2,11 +2,12 @@
 
 import { setImmediate as turn } from 'node:timers/promises'
 import { sql } from 'kysely'
+import { audit } from './decisions.ts'
 import { DAY_MS } from './expiring.ts'
 import type { NewLine } from './reviews.ts'
 import type { Db, IncidentRow, InPlace, Ms, SloRow, UploadRow } from './schema.ts'
 import { storedSlos, withPrintedPhases } from './slos.ts'
-import { allOrNothing, Conflict, table } from './table.ts'
+import { allOrNothing, Conflict, inTransaction, table } from './table.ts'
 
 export const UPLOAD_RETENTION_MS = DAY_MS
 
@@ -45,6 +46,15 @@ export function storedImports(db: Db) {
           if ((await table(step, 'incidents').add(...batch)) < batch.length) throw new Conflict()
           await turn()
         }
+        for (const [slo, [one, ...others]] of Map.groupBy(rows, (row) => row.slo))
+          if (one)
+            await audit(step, {
+              workspace: one.workspace,
+              place: one.place,
+              slo,
+              act: 'import',
+              details: { count: 1 + others.length },
+            })
         const [first] = lines
         if (!first) return
         const stored = table(step, 'reviewLines', 'id')
@@ -80,14 +90,17 @@ export function storedImports(db: Db) {
         .where(hasWrittenLines)
         .execute(),
     /** Removes the incidents from `first` to `last` that nobody has changed. Resolves to how many it removed. */
-    async removeIncidents(place: InPlace, first: number, last: number, by: Changer): Promise<number> {
-      const { numUpdatedRows } = await table(db, 'incidents')
-        .updating({ ...place, revision: 1 })
-        .set({ ...by, removed: 1, revision: 2, history: JSON.stringify([{ removed: 0 }]) })
-        .where((eb) => eb.between('number', first, last))
-        .executeTakeFirst()
-      return Number(numUpdatedRows)
-    },
+    removeIncidents: (place: InPlace, first: number, last: number, by: Changer): Promise<number> =>
+      inTransaction(db, async (step) => {
+        const { numUpdatedRows } = await table(step, 'incidents')
+          .updating({ ...place, revision: 1 })
+          .set({ ...by, removed: 1, revision: 2, history: JSON.stringify([{ removed: 0 }]) })
+          .where((eb) => eb.between('number', first, last))
+          .executeTakeFirst()
+        const count = Number(numUpdatedRows)
+        if (count > 0) await audit(step, { ...place, act: 'unimport', details: { count } })
+        return count
+      }),
     /** False, and nothing is stored, if somebody has changed one of them. */
     putSlos: (rows: readonly SloRow[]): Promise<boolean> =>
       allOrNothing(db, async (step) => {

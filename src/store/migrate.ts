@@ -11,8 +11,8 @@ import {
 } from 'kysely'
 import { asUpkeep } from './attempt.ts'
 import { StoreError } from './errors.ts'
-import { SCHEMA_VERSION, STEPS, type Types } from './migrations.ts'
-import { CLOCK, type Db, type Engine, type Tables } from './schema.ts'
+import { SCHEMA_VERSION, STEPS } from './migrations.ts'
+import { CLOCK, type Db, type Engine, type Tables, type Types } from './schema.ts'
 
 /** Any number that nobody else in the database locks. */
 const LOCK = 999_999_001

@@ -1,18 +1,10 @@
 // The migrations, for both engines. Never change a released step. Add a new one instead.
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
-import type { Db, Ms } from './schema.ts'
+import { oneRowForEachOutage } from './migrate-outages.ts'
+import type { Db, Types } from './schema.ts'
 
 type Step = (db: Db, types: Types) => Promise<void>
-
-export interface Types {
-  /** Eight bytes: SQLite's strict tables know them as integer. */
-  readonly ms: RawBuilder<unknown>
-  /** Now, by the clock of the database. */
-  readonly now: RawBuilder<Ms>
-  /** Ends a table. SQLite holds columns to their type, and the row inside the primary key where that is asked for. */
-  end<T extends string, C extends string>(table: CreateTableBuilder<T, C>, inKey?: 'in-key'): Promise<void>
-}
 
 export const STEPS: readonly Step[] = [
   begin,
@@ -38,6 +30,7 @@ export const STEPS: readonly Step[] = [
   readings,
   policyMinimum,
   watchGaps,
+  oneRowForEachOutage,
 ]
 
 /** The version of the schema that this program reads and writes. */

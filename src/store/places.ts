@@ -24,7 +24,9 @@ export const PLACE_TABLES = [
   'incidents',
   'unloggedIncidents',
   'reviewLines',
-  'channelReviews',
+  'outages',
+  'outageNumbers',
+  'decisions',
   'reviewCards',
   'uncheckedThreads',
   'muted',
@@ -35,7 +37,9 @@ export const PLACE_TABLES = [
 
 /** Updates the rows of other channels that count in this one, or get their lines from it. */
 async function repoint(db: Db, workspace: string, place: string, to: string | null): Promise<void> {
-  await table(db, 'channelReviews').update({ workspace, countsIn: place }, { countsIn: to })
+  await table(db, 'outages').update({ workspace, countsIn: place }, { countsIn: to })
+  await table(db, 'outages').update({ workspace, numberedIn: place }, { numberedIn: to })
+  await table(db, 'outageNumbers').update({ workspace, incidentPlace: place }, { incidentPlace: to })
   await table(db, 'incidents').update({ workspace, linesFrom: place }, { linesFrom: to })
 }
 

@@ -4,12 +4,24 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, readableIn } from './audience.ts'
-import { putListed } from './channel-reviews.ts'
+import { auditingOutages } from './audit-outages.ts'
+import type { Actor } from './decisions.ts'
 import { LINE_GROUPS } from './line-groups.ts'
+import {
+  type Exclusion,
+  followReview,
+  keysOf,
+  type LoggedOutage,
+  markLogged,
+  type OutageKey,
+  type OutageWrite,
+  putOutage,
+  setCounted,
+} from './outage-writes.ts'
 import { advancePast, type PastStep } from './past-readings.ts'
 import { prepared } from './prepared.ts'
-import type { ChannelReviewRow, Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
-import { storedSlos, withPrintedPhases } from './slos.ts'
+import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from './schema.ts'
+import { addIncident, changeIncident } from './slos.ts'
 import { allOrNothing, Conflict, table } from './table.ts'
 import { type ThreadWrite, writeThread } from './threads.ts'
 import { forgetReads, readOnce } from './turn-reads.ts'
@@ -42,9 +54,14 @@ export interface Writes {
   readonly link?: readonly Pick<IncidentRow, 'workspace' | 'place' | 'number' | 'outage' | 'linesFrom'>[]
   /** Lines that another channel may now read, under their numbers there. Their earlier versions go, or Undo would show those. */
   readonly shared?: readonly ReviewLine[]
-  /** Rows of the channel's list to delete, and then those to add or update. */
+  /** Rows of unconfirmed outages to delete, those to add or update, and those that `logged` takes over. */
   readonly unlisted?: readonly ReviewKey[]
-  readonly listed?: readonly ChannelReviewRow[]
+  readonly listed?: readonly OutageWrite[]
+  readonly confirmed?: readonly LoggedOutage[]
+  /** Nothing is written if it's like that already. */
+  readonly exclusion?: Exclusion
+  /** For a reading: the members whose replies have changed a review, by its key. */
+  readonly actors?: ReadonlyMap<string, Actor>
   /** The thread that leads to these rows. */
   readonly thread?: ThreadWrite | undefined
   /** How far a watch has read to find these rows. */
@@ -92,8 +109,8 @@ async function write(db: Db, writes: Writes): Promise<void> {
   // Everybody tries the same first id, so whoever gets it has the ids after it too.
   if (added[0]) await must(table(db, 'reviewLines').add(added[0]))
   if (added[1]) await db.insertInto('reviewLines').values(added.slice(1)).execute()
-  for (const row of logged) await must(table(db, 'incidents').add(withPrintedPhases(row)))
-  for (const row of incidents) await must(storedSlos(db).change(row))
+  for (const row of logged) await must(addIncident(db, row))
+  for (const row of incidents) await must(changeIncident(db, row))
   for (const { readAt, ...row } of unlogged) {
     const isAsRead = sql<boolean>`unlogged_incidents.revision = ${readAt}`
     await must(table(db, 'unloggedIncidents', 'place', 'review', 'number').put(row, row, isAsRead))
@@ -107,8 +124,28 @@ async function write(db: Db, writes: Writes): Promise<void> {
     await table(db, 'incidents').update({ workspace, place, number }, set)
   for (const row of incidents) if (row.removed && row.outage) await handOver(db, row)
   if (writes.attach) await attach(db, writes.attach.review, writes.attach.to)
-  for (const key of writes.unlisted ?? []) await table(db, 'channelReviews').remove(key)
-  for (const row of writes.listed ?? []) await putListed(db, row)
+  await writeOutages(db, writes)
+}
+
+/** No change to a review's figures can leave its outages' rows behind, because they all pass through here. */
+async function writeOutages(db: Db, writes: Writes): Promise<void> {
+  const { confirmed = [], unlisted = [], listed = [], unlogged = [], lines = [], added = [], attach } = writes
+  for (const each of confirmed) await markLogged(db, each)
+  for (const key of unlisted) await table(db, 'outages').remove(key)
+  for (const row of listed) await putOutage(db, row)
+  if (writes.exclusion && !(await setCounted(db, writes.exclusion))) throw new Conflict()
+  const unattached = [...lines, ...added].filter(({ incident }) => incident === null)
+  const changed = new Map(
+    [...unlogged, ...unattached, ...(attach ? [attach.review] : [])].map((key) => [key.review, key]),
+  )
+  for (const { review } of listed) changed.delete(review)
+  for (const key of changed.values()) await followReview(db, key)
+}
+
+/** The keys of the outages that these writes may change. */
+function auditedKeys({ listed = [], unlisted = [], unlogged = [], lines = [], exclusion }: Writes): OutageKey[] {
+  const unattached = lines.filter(({ incident }) => incident === null)
+  return [...listed.flatMap(keysOf), ...unlisted, ...unlogged, ...(exclusion ? [exclusion] : []), ...unattached]
 }
 
 /** What an edit may change of a line. */
@@ -213,11 +250,12 @@ export function storedReviews(db: Db, engine: Engine) {
     /** The highest id of a line, or 0. What is read of a review afterwards is at least as new. */
     async lastId(workspace: string): Promise<number> {
       const [last] = await lastLine(workspace)
-      forgetReads(['review_lines', 'unlogged_incidents', 'incidents'])
+      forgetReads(['review_lines', 'unlogged_incidents', 'incidents', 'outages'])
       return last?.id ?? 0
     },
     /** Writes all of these rows. False, and nothing is written, if somebody has changed one or added a line since they were read. */
-    commit: (writes: Writes): Promise<boolean> => allOrNothing(db, (step) => write(step, writes)),
+    commit: (writes: Writes): Promise<boolean> =>
+      allOrNothing(db, (step) => auditingOutages(step, auditedKeys(writes), () => write(step, writes), writes.actors)),
     /** The review's incidents that aren't logged, in the order in which they were told. Removed ones too. */
     unlogged: ({ workspace, place, review }: ReviewKey): Promise<UnloggedRow[]> =>
       unloggedRows(workspace, place, review),

@@ -1,6 +1,6 @@
 // The history of a row, which Undo goes back in.
 
-import type { RevisedRow } from './schema.ts'
+import type { Ms, RevisedRow, SloRow } from './schema.ts'
 
 export const FIRST_REVISION = { removed: 0, revision: 1, history: '[]' } as const
 
@@ -31,4 +31,27 @@ export function earlier<T extends RevisedRow>(row: T): T {
   const states = JSON.parse(row.history) as (Partial<T> & { until?: number })[]
   const { until: _, ...state } = states.pop() ?? { removed: 1 }
   return { ...row, ...state, history: JSON.stringify(states), revision: row.revision + 1 }
+}
+
+/** The columns of an SLO that Undo brings back. */
+export const SLO_COLUMNS = [
+  'name',
+  'target',
+  'window',
+  'zone',
+  'shared',
+  'since',
+  'removed',
+  'indicator',
+  'traffic',
+  'scheduled',
+] as const
+
+/** An SLO as it stands at this time. A scheduled target whose day has come counts as a change that was made then. */
+export function withDueTarget(slo: SloRow, now: Ms): SloRow {
+  if (!slo.scheduled) return slo
+  const due: Pick<SloRow, 'target' | 'since'> = JSON.parse(slo.scheduled)
+  if (due.since > now) return slo
+  const until = { ...slo, scheduled: null }
+  return { ...until, ...due, history: nextRevisionColumns(until, SLO_COLUMNS).history }
 }

@@ -1,7 +1,7 @@
 // The database schema as types. It is the same in SQLite and PostgreSQL: times are milliseconds since the epoch, ids are text, booleans
 // are 1 and 0. Every row belongs to a workspace, which comes first in its primary key.
 
-import { type Kysely, type RawBuilder, sql } from 'kysely'
+import { type CreateTableBuilder, type Kysely, type RawBuilder, sql } from 'kysely'
 import type { LineKind } from './line-groups.ts'
 
 export type Engine = 'sqlite' | 'postgres'
@@ -182,6 +182,10 @@ export interface SloRow extends InPlace, RevisedRow {
   readonly indicator?: string | null | undefined
   /** Such as '2000000 a day'. With it, the budget is in events. */
   readonly traffic?: string | null | undefined
+  /** The keys that it had before it was renamed, one on each line. They still find it. */
+  readonly formerKeys?: string | null | undefined
+  /** JSON of a later `target`, and the time `since` which that applies. */
+  readonly scheduled?: string | null | undefined
   /** Who changed it last; empty once that person had their data deleted. */
   readonly setBy: string
   /** Since when it has been like this. */
@@ -224,8 +228,8 @@ export interface IncidentRow extends InPlace, RevisedRow, Phase, Details {
   readonly outage?: string | null | undefined
   /** When its channel was asked whether it's still running. */
   readonly askedAt?: Ms | null | undefined
-  /** 1 for planned work, which spends nothing. */
-  readonly planned: Flag
+  /** 1 for planned work, and 2 if it's excluded for another reason. Neither spends anything. */
+  readonly planned: Flag | 2
   readonly note: string
   readonly loggedBy: string
   readonly changedAt: Ms
@@ -251,36 +255,45 @@ export interface UnloggedRow extends InPlace, RevisedRow {
 }
 
 /**
- * - `review`: an outage that people have told Nines, with its lines. A `sum` only has a length, and is hidden until it has a line.
- * - `counted`: the figures that a language model has had counted from a thread.
- * - `guess`: an outage that the built-in reader has found in a thread.
- * - `unread`: possible trouble in a thread that couldn't be read in full.
- * - `talk`: later messages that put a known outage in doubt, such as a relapse.
- * - `report` and `correction`: a new outage, or a change to one, that waits for a yes.
+ * These are outages, and get a number:
+ * - `review`: a review has its figures and lines. A `sum` only has a length, and is hidden unless it was reported or has a line.
+ * - `report`: somebody has told of it, and Nines has asked back.
+ * - `guess`: the built-in reader has found it in a thread.
+ * - `counted`: time that an excluded outage has gained since.
+ *
+ * These amend an outage, and the worst case covers both versions:
+ * - `correction`: a change that waits for a yes.
  * - `doubt`: a review's unresolved questions.
- * - `dismissal`: this channel doesn't count a row of another channel.
- * - `go-ahead`: a member has said that an outage of unknown size shouldn't hold deploys.
+ * - `talk`: later messages that put it in doubt, such as a relapse.
+ * - `update`: a language model's other figures for an outage that people have set. The likely figure counts them.
+ * - `held-cost`: what it cost before it was lowered by values that no member has typed.
+ * - `larger-share`: a share in the talk that whoever logged it may have missed.
+ *
+ * `unread` is whatever may be in talk that couldn't be read.
  */
-export type PendingKind =
+export type OutageKind =
   | 'review'
   | 'sum'
-  | 'counted'
-  | 'guess'
-  | 'unread'
-  | 'talk'
   | 'report'
+  | 'guess'
+  | 'counted'
   | 'correction'
   | 'doubt'
-  | 'dismissal'
-  | 'go-ahead'
+  | 'talk'
+  | 'update'
+  | 'held-cost'
+  | 'larger-share'
+  | 'unread'
 
-/** Something unconfirmed that may have spent budget, which the other threads of its channel may see. */
-export interface ChannelReviewRow extends InPlace {
-  /** The row's key. For a `review` or a `sum`, it's the key of that review. */
+/** An unconfirmed outage, or an amendment to an outage, as its writer gives it. The outages of one review share these values. */
+export interface OutageRow extends InPlace {
+  /** The row's key, which buttons hold. For a `review` or a `sum`, it's the key of that review. */
   readonly review: string
-  readonly kind: PendingKind
-  /** The key of the review that a `counted` outage or a `doubt` belongs to. */
+  readonly kind: OutageKind
+  /** The key of the review that it amends or belongs to. */
   readonly ofReview?: string | null | undefined
+  /** Who may see it, and whose verdicts count it. */
+  readonly audience: 'channel' | 'direct' | 'thread'
   /** Another channel that counts it too, because the SLO is there. */
   readonly countsIn?: string | null | undefined
   /** 1 if it never expires. It's null for a row from before 1.9, which keeps the date that people were given. */
@@ -289,15 +302,77 @@ export interface ChannelReviewRow extends InPlace {
   readonly remindAt?: Ms | null | undefined
   /** The conversation that last worked on it. */
   readonly thread: string
-  /** JSON of its service, target, zone and day. */
+  /** JSON of a `Listing`: its service, zone and day, and its figures unless a review has those. */
   readonly subject: string
-  /** Who gave its figures. Only those of full members count, and a review of guests alone isn't shown. It's unknown for an earlier release's. */
+  /** Who gave its figures. Only those of full members count in full. It's unknown for a calculation's. */
   readonly toldBy: 'members' | 'guests' | 'both' | 'unknown' | 'overheard'
-  /** 0 after "Don't count it". */
+  /** 0 if it's excluded. The outages of a review may differ in this. */
   readonly isCounted: Flag
   readonly listedAt: Ms
   readonly changedAt: Ms
 }
+
+/** The same with the columns that only `outage-writes.ts` sets. */
+export interface StoredOutage extends OutageRow {
+  /** The number of its review's row in `unloggedIncidents`, which has its figures with their history. 0 if it never had one. */
+  readonly part: number
+  readonly state: 'open' | 'logged' | 'dropped'
+  /** The 3 of "U3", and the channel that has given it out. */
+  readonly number: number | null
+  readonly numberedIn: string | null
+  /** Another key that buttons of an earlier release have for it. */
+  readonly alias: string | null
+}
+
+/** A number that a channel has given out. It outlasts its outage's row, so it's never used again. */
+export interface OutageNumberRow extends InPlace {
+  readonly number: number
+  /** What it was logged as. */
+  readonly incidentPlace: string | null
+  readonly incident: number | null
+}
+
+/** What somebody did to an outage, an SLO, a policy or a watch. Its place is the channel that owns the budget. */
+export interface DecisionRow extends InPlace {
+  /** Counts the channel's decisions. */
+  readonly id: number
+  readonly at: Ms
+  /** Empty if it's from before 1.12, or that person has had their data deleted. */
+  readonly person: string
+  readonly act: Act
+  /** The key of its SLO, the number of its unconfirmed outage, and that of its logged incident. */
+  readonly slo: string | null
+  readonly outage: number | null
+  readonly incident: number | null
+  readonly reason: string
+  /** JSON of figures, such as those before and after. It has none of anybody's words. */
+  readonly details: string
+  /** What it's in force for, which is unique in its channel. Null once it has ended, or if it's only a change. */
+  readonly governs: string | null
+}
+
+/** `settle` ends an amendment, and `go-ahead` keeps an unknown size or unread talk from holding deploys. */
+export type Act =
+  | 'report'
+  | 'log'
+  | 'edit'
+  | 'remove'
+  | 'restore'
+  | 'exclude'
+  | 'include'
+  | 'settle'
+  | 'import'
+  | 'unimport'
+  | 'go-ahead'
+  | 'hold'
+  | 'override'
+  | 'end-override'
+  | 'set'
+  | 'rename'
+  | 'forget'
+  | 'policy'
+  | 'watch'
+  | 'unwatch'
 
 /** One line of an incident review. */
 export interface ReviewLine extends InWorkspace, RevisedRow {
@@ -624,7 +699,9 @@ export interface Tables {
   readonly incidents: StoredIncident
   readonly unloggedIncidents: UnloggedRow
   readonly reviewLines: ReviewLine
-  readonly channelReviews: ChannelReviewRow
+  readonly outages: StoredOutage
+  readonly outageNumbers: OutageNumberRow
+  readonly decisions: DecisionRow
   readonly reviewCards: ReviewCard
   readonly uncheckedThreads: UncheckedThread
   /** The channels and private threads that have turned off the reminders of their actions. */
@@ -660,3 +737,13 @@ export const CLOCK: Readonly<Record<Engine, RawBuilder<Ms>>> = {
 
 /** Whether a row's workspace still has the app. Nothing is posted to the others. */
 export const HAS_THE_APP = sql<boolean>`workspace not in (select workspace from removals)`
+
+/** What a step of the migrations needs to know of its engine. */
+export interface Types {
+  /** Eight bytes: SQLite's strict tables know them as integer. */
+  readonly ms: RawBuilder<unknown>
+  /** Now, by the clock of the database. */
+  readonly now: RawBuilder<Ms>
+  /** Ends a table. SQLite holds columns to their type, and the row inside the primary key where that is asked for. */
+  end<T extends string, C extends string>(table: CreateTableBuilder<T, C>, inKey?: 'in-key'): Promise<void>
+}

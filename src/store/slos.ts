@@ -4,6 +4,9 @@
 // something at once, on any replicas, lose nothing.
 
 import { sql } from 'kysely'
+import { auditIncident, auditSlo } from './audit-ledger.ts'
+import { audit } from './decisions.ts'
+import { renameSlo } from './rename-slo.ts'
 import {
   type Db,
   DETAILS,
@@ -17,7 +20,7 @@ import {
   type SloRow,
   type StoredIncident,
 } from './schema.ts'
-import { table } from './table.ts'
+import { allOrNothing, inTransaction, table } from './table.ts'
 import { forgetReads, noteUseOf, readOnce, turnSources } from './turn-reads.ts'
 
 /** What answers need of an incident. Reading thousands of them takes time for each column. */
@@ -102,6 +105,38 @@ const withParsedPhases = (row: StoredIncident): IncidentRow => ({
   phases: row.phases ? (JSON.parse(row.phases) as Phase[]) : null,
 })
 
+/** False if its number is taken. */
+export const addIncident = (db: Db, row: IncidentRow): Promise<boolean> =>
+  inTransaction(db, async (step) => {
+    const isAdded = (await table(step, 'incidents').add(withPrintedPhases(row))) > 0
+    if (isAdded) await auditIncident(step, undefined, row)
+    return isAdded
+  })
+
+/** Replaces the revision before. False if somebody else was faster. */
+export const changeIncident = (db: Db, row: IncidentRow): Promise<boolean> =>
+  inTransaction(db, async (step) => {
+    const incidents = table(step, 'incidents', 'place', 'number')
+    const before = await incidents.find({ workspace: row.workspace, place: row.place, number: row.number })
+    const isChanged = before !== undefined && (await incidents.revise(withPrintedPhases(row)))
+    if (isChanged) await auditIncident(step, withParsedPhases(before), row)
+    return isChanged
+  })
+
+async function putSlo(db: Db, row: SloRow): Promise<boolean> {
+  const slos = table(db, 'slos', 'place', 'key')
+  const before = await slos.find({ workspace: row.workspace, place: row.place, key: row.key })
+  const isSaved = row.revision === 1 ? (await slos.add(row)) > 0 : await slos.revise(row)
+  if (isSaved) await auditSlo(db, before, row)
+  return isSaved
+}
+
+async function putPolicy(db: Db, row: PolicyRow): Promise<void> {
+  const { workspace, place, minimum, text } = row
+  await table(db, 'policies', 'place').put(row)
+  await audit(db, { workspace, place, act: 'policy', details: { minimum, hasWords: text !== null } })
+}
+
 export function storedSlos(db: Db) {
   const slos = table(db, 'slos', 'place', 'key')
   const incidents = table(db, 'incidents', 'place', 'number')
@@ -151,7 +186,10 @@ export function storedSlos(db: Db) {
     ofWorkspace: (workspace: string): Promise<SloRow[]> =>
       slos.select({ workspace, removed: 0 }).orderBy('key').execute(),
     /** Inserts revision 1, or replaces the revision before. False if somebody else was faster. */
-    put: async (row: SloRow): Promise<boolean> => (row.revision === 1 ? (await slos.add(row)) > 0 : slos.revise(row)),
+    put: (row: SloRow): Promise<boolean> => inTransaction(db, (step) => putSlo(step, row)),
+    /** False, and nothing is changed, if the name is taken or the SLO has changed since it was read. */
+    rename: (row: SloRow, to: Pick<SloRow, 'key' | 'name'>): Promise<boolean> =>
+      allOrNothing(db, (step) => renameSlo(step, row, to)),
     /** Incidents of an SLO of a place, or of all of them, that touch the time from `from` to `to`, the earliest first. */
     async incidents(workspace: string, place: string, slo: string | undefined, from: Ms, to: Ms): Promise<Incident[]> {
       turnSources().places.add(place)
@@ -184,11 +222,10 @@ export function storedSlos(db: Db) {
       for (;;) {
         const number = (await lastNumber(row)) + 1
         // Somebody else may have taken the number in the meantime.
-        if (await incidents.add(withPrintedPhases({ ...row, number }))) return number
+        if (await addIncident(db, { ...row, number })) return number
       }
     },
-    /** Replaces the revision before. False if somebody else was faster. */
-    change: (row: IncidentRow): Promise<boolean> => incidents.revise(withPrintedPhases(row)),
+    change: (row: IncidentRow): Promise<boolean> => changeIncident(db, row),
     /** Up to `limit` running incidents of all workspaces that nobody has changed since `before`. Each is given out once, to one replica. */
     async claimRunning(before: Ms, now: Ms, limit: number): Promise<IncidentRow[]> {
       const isDue = sql<boolean>`ends_at is null and asked_at is null and removed = 0 and changed_at < ${before} and starts_at < ${before}`
@@ -203,10 +240,13 @@ export function storedSlos(db: Db) {
       incidents.update({ workspace, place, number }, { askedAt: null }),
     policy: async (workspace: string, place: string): Promise<PolicyRow | undefined> =>
       (await policyOf(workspace, place))[0],
-    setPolicy: (row: PolicyRow): Promise<unknown> => policies.put(row),
+    setPolicy: (row: PolicyRow): Promise<unknown> => inTransaction(db, (step) => putPolicy(step, row)),
     /** The address of the form that a channel's tickets go to. */
     tracker: async (channel: InPlace): Promise<string | undefined> => (await trackers.find(channel))?.address,
     setTracker: (channel: InPlace, address: string | undefined, setBy: string): Promise<unknown> =>
       address ? trackers.put({ ...channel, address, setBy }) : trackers.remove(channel),
   }
 }
+
+/** The `planned` of an incident that is excluded for another reason. */
+export const EXCLUDED = 2

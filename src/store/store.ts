@@ -7,9 +7,9 @@ import { type Dialect, Kysely } from 'kysely'
 import { within } from '../runtime/timeout.ts'
 import { RENEW_AFTER_MS, storedActions } from './actions.ts'
 import { withTraces } from './card-inputs.ts'
-import { storedChannelReviews } from './channel-reviews.ts'
 import { ColumnNames } from './column-names.ts'
 import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
+import { storedDecisions } from './decisions.ts'
 import { storedDeletion } from './deletion.ts'
 import { storedDocuments } from './documents.ts'
 import { messageOf, openingError, StoreError, withStoreErrors } from './errors.ts'
@@ -29,6 +29,7 @@ import { storedInstallations } from './installations.ts'
 import { storedLeases } from './leases.ts'
 import { storedMessages } from './messages.ts'
 import { migrate } from './migrate.ts'
+import { storedOutages } from './outages.ts'
 import { storedPastReadings } from './past-readings.ts'
 import { storedPeople, storedZones } from './people.ts'
 import { storedPlaces } from './places.ts'
@@ -73,10 +74,10 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   }
   const actions = withStoreErrors(storedActions(db))
   const documents = withStoreErrors(storedDocuments(db, engine))
-  const { slos, reviews, channelReviews } = withTraces({
+  const { slos, reviews, outages } = withTraces({
     slos: withStoreErrors(storedSlos(db)),
     reviews: withStoreErrors(storedReviews(db, engine)),
-    channelReviews: withStoreErrors(storedChannelReviews(db)),
+    outages: withStoreErrors(storedOutages(db)),
   })
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
@@ -98,7 +99,8 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     reports: withStoreErrors(storedReports(db)),
     slos,
     reviews,
-    channelReviews,
+    outages,
+    decisions: withStoreErrors(storedDecisions(db)),
     reviewExpiry: withStoreErrors(storedReviewExpiry(db)),
     reviewCards: withStoreErrors(storedReviewCards(db)),
     uncheckedThreads: withStoreErrors(storedUncheckedThreads(db)),
@@ -125,7 +127,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
       [THREAD_RETENTION_MS, oldest('messages')],
       [THREAD_RETENTION_MS, oldest('unloggedIncidents')],
       [THREAD_RETENTION_MS, oldest('reviewLines')],
-      [THREAD_RETENTION_MS, channelReviews.deleteEmpty],
+      [THREAD_RETENTION_MS, outages.deleteEmpty],
       [CARD_RETENTION_MS, oldest('reviewCards')],
       [UPLOAD_RETENTION_MS, oldest('uploads')],
       [TOKEN_LIFETIME_MS, oldest('tokens')],

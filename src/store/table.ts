@@ -2,7 +2,7 @@
 
 import type { Kysely, RawBuilder, SelectQueryBuilder, UpdateQueryBuilder, UpdateResult } from 'kysely'
 import { expressionBuilder, sql } from 'kysely'
-import type { Db, Tables } from './schema.ts'
+import type { Db, InPlace, Tables } from './schema.ts'
 
 type TableName = Exclude<keyof Tables, 'ninesSchema'>
 
@@ -66,6 +66,22 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
   }
 }
 
+/** Inserts a row under the next free number of its channel, and resolves to that. */
+export async function addNumbered<T extends 'outageNumbers' | 'decisions', Column extends keyof Tables[T] & string>(
+  db: Db,
+  name: T,
+  column: Column,
+  row: Omit<Tables[T], Column> & InPlace,
+): Promise<number> {
+  const last = sql<{ last: number | null }>`select max(${sql.ref(column)}) as last from ${sql.table(name)}
+    where workspace = ${row.workspace} and place = ${row.place}`
+  // Somebody else may take the number between the two statements.
+  for (;;) {
+    const next = ((await last.execute(db)).rows[0]?.last ?? 0) + 1
+    if (await table(db, name).add({ ...row, [column]: next } as never)) return next
+  }
+}
+
 /** Rolls a transaction back, because somebody else was faster. */
 export class Conflict extends Error {}
 
@@ -78,3 +94,7 @@ export const allOrNothing = (db: Db, write: (step: Db) => Promise<void>): Promis
       () => true,
       (error: unknown) => (error instanceof Conflict ? false : Promise.reject(error)),
     )
+
+/** Runs the work in a transaction, unless it's in one already. */
+export const inTransaction = <T>(db: Db, work: (step: Db) => Promise<T>): Promise<T> =>
+  db.isTransaction ? work(db) : db.transaction().execute(work)

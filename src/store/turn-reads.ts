@@ -8,7 +8,15 @@ import { prepared, type QueryOf, type Values } from './prepared.ts'
 import type { Db, SloRow } from './schema.ts'
 
 /** As SQL names them. */
-type Table = 'slos' | 'incidents' | 'unlogged_incidents' | 'review_lines' | 'channel_reviews' | 'threads' | 'policies'
+type Table =
+  | 'slos'
+  | 'incidents'
+  | 'unlogged_incidents'
+  | 'review_lines'
+  | 'outages'
+  | 'threads'
+  | 'policies'
+  | 'decisions'
 
 interface Read {
   readonly tables: readonly string[]

@@ -1,20 +1,20 @@
 // The gaps in what a team has watched: when a watch was stopped, and which talk it never read.
 
-import { putListed } from './channel-reviews.ts'
-import type { ChannelReviewRow, Db, InPlace, MissedTalkRow, Ms, WatchRow, WatchStopRow } from './schema.ts'
+import { putOutage } from './outage-writes.ts'
+import type { Db, InPlace, MissedTalkRow, Ms, OutageRow, WatchRow, WatchStopRow } from './schema.ts'
 import { table } from './table.ts'
 
 export interface Gap {
   readonly stop?: WatchStopRow | undefined
   readonly missed?: MissedTalkRow
   /** The row of the channel's list that holds up verdicts for the missed talk. */
-  readonly hold?: ChannelReviewRow
+  readonly hold?: OutageRow
 }
 
 export async function addGap(db: Db, { stop, missed, hold }: Gap): Promise<void> {
   if (stop) await table(db, 'watchStops', 'place', 'source', 'startsAt').put(stop)
   if (missed) await table(db, 'missedTalk', 'place', 'source', 'startsAt').put(missed)
-  if (hold) await putListed(db, hold)
+  if (hold) await putOutage(db, hold)
 }
 
 export function storedWatchGaps(db: Db) {

@@ -2,8 +2,10 @@
 
 import { hash } from 'node:crypto'
 import { sql } from 'kysely'
+import { audit, currentActor } from './decisions.ts'
 import { prepared } from './prepared.ts'
 import {
+  type Act,
   type CursorRow,
   type Db,
   HAS_THE_APP,
@@ -12,7 +14,7 @@ import {
   type ReviewLine,
   type WatchRow,
 } from './schema.ts'
-import { Conflict, table } from './table.ts'
+import { Conflict, inTransaction, table } from './table.ts'
 import { addGap, type Gap } from './watch-gaps.ts'
 
 export type WatchKey = Pick<WatchRow, 'workspace' | 'place' | 'source'>
@@ -62,6 +64,16 @@ export const erased = (line: ReviewLine): ReviewLine => ({
 export const personHash = (workspace: string, person: string): string =>
   hash('sha256', `${workspace} ${person}`, 'base64url')
 
+/** Only a team's own people learn which channels it watches, so the entry doesn't say. */
+const auditWatch = (db: Db, { workspace, place, source }: WatchKey, act: Act): Promise<unknown> =>
+  audit(db, {
+    workspace,
+    place,
+    act,
+    details: { isOwn: source === place },
+    isAnonymous: currentActor()?.place !== place,
+  })
+
 export function storedWatches(db: Db) {
   const watches = table(db, 'watches', 'place', 'source')
   const cursors = table(db, 'watchCursors', 'place', 'source', 'thread')
@@ -87,7 +99,11 @@ export function storedWatches(db: Db) {
       watches.select({ workspace, place }).orderBy('source').execute(),
     ofSource: (workspace: string, source: string): Promise<WatchRow[]> =>
       watches.select({ workspace, source }).execute(),
-    put: (row: WatchRow): Promise<unknown> => watches.put(row),
+    put: (row: WatchRow): Promise<unknown> =>
+      inTransaction(db, async (step) => {
+        await table(step, 'watches', 'place', 'source').put(row)
+        await auditWatch(step, row, row.state === 'barred' ? 'unwatch' : 'watch')
+      }),
     /** False if it has a row already. */
     add: async (row: WatchRow): Promise<boolean> => (await watches.add(row)) > 0,
     /** False if somebody has changed its state meanwhile. */
@@ -107,6 +123,7 @@ export function storedWatches(db: Db) {
         const key = { workspace, place, source }
         const ending = next ? rows.update({ ...key, state }, { state: next, setBy: '' }) : rows.remove(key)
         if (!(await ending)) return undefined
+        await auditWatch(step, key, 'unwatch')
         const removal = step.deleteFrom('watchCursors').where((eb) => eb.and(key))
         const unread = (await removal.returningAll().execute()).filter(({ unreadSince }) => unreadSince !== null)
         await addGap(step, gapOf(unread))

@@ -4,6 +4,8 @@ import { NAME } from '../declarations/message.ts'
 import { MONTH } from './scan/times.ts'
 
 const NUMBERED = /(?:\b(?:incident|outage|entry|number) #?|#)(\d{1,6})\b(?![:.]\d| ?(?:%|min|hours?|sec|[mhs]\b))/i
+// "U3"
+const UNCONFIRMED = /(?<![^\s(])#?(u\d{1,6})(?![\w-])/i
 const LAST = /\b(?:last|latest|previous|most recent) (?:theservice |logged )?(?:one|entry|incident|outage)\b/i
 const DAY = String.raw`(?:last )?\w+day|last night|this morning`
 const DATED = new RegExp(
@@ -27,7 +29,7 @@ export interface Pointer {
 }
 
 export function pointerIn(text: string): Pointer {
-  const match = NUMBERED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
+  const match = NUMBERED.exec(text) ?? UNCONFIRMED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
   if (match) return { incident: match.slice(1).find(Boolean) ?? 'last', rest: text.replace(match[0], 'it') }
   const [words, ...named] = ORDINAL.exec(text) ?? []
   if (words === undefined) return { rest: text, isPlural: /\b(?:both|each|all of them)\b/i.test(text) }
@@ -36,3 +38,6 @@ export function pointerIn(text: string): Pointer {
     rest: text.replace(words, 'it'),
   }
 }
+
+/** The 3 of "U3", which is how an unconfirmed outage is numbered. Undefined for any other text. */
+export const outageNumberIn = (text = ''): number | undefined => Number(/^#?u(\d{1,9})$/i.exec(text)?.[1]) || undefined

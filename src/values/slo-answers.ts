@@ -71,7 +71,7 @@ export function shareAnswer(message: Message): string | undefined {
   return isAnswer(message) && message.report.when === '' ? printImpact(message.report.change) : undefined
 }
 
-export const numberAnswer: Answer = ({ text }) => /^(?:incident |number )?#?(\d+)$/i.exec(text)?.[1]
+export const numberAnswer: Answer = ({ text }) => /^(?:incident |number )?#?(u?\d+)$/i.exec(text)?.[1]
 
 export const outageAnswer: Answer = ({ text, report }, _, { thread }) => {
   if (/#\d|\b(?:no|first|earlier|log|record|change)\b/i.test(text) || foreignWords(text).length > 0) return undefined

@@ -3,6 +3,7 @@
 import type { Asker } from '../declarations/context.ts'
 import { distance } from '../format/distance.ts'
 import { cacheRecent } from '../runtime/recent.ts'
+import { withDueTarget } from '../store/revisions.ts'
 import type { SloRow } from '../store/schema.ts'
 import { matchesOf } from './scan/patterns.ts'
 
@@ -17,7 +18,13 @@ export const nameKey = cacheRecent((name) =>
 export interface SloName {
   readonly key: string
   readonly name: string
+  readonly formerKeys?: string | null | undefined
 }
+
+export const formerKeysOf = ({ formerKeys }: SloName): string[] => (formerKeys ? formerKeys.split('\n') : [])
+
+/** Whether it has this very name, or had it before it was renamed. */
+export const isCalled = (slo: SloName, name: string): boolean => [slo.key, ...formerKeysOf(slo)].includes(nameKey(name))
 
 /** Whether two similar names differ in a number or a short tag, as "api-v2" and "api-v3" or "shop-us" and "shop-uk" do. */
 function areSiblings(key: string, other: string): boolean {
@@ -29,7 +36,7 @@ function areSiblings(key: string, other: string): boolean {
 
 export function findName<T extends SloName>(name: string, slos: readonly T[]): T | undefined {
   const key = nameKey(name)
-  const exact = slos.find((slo) => slo.key === key)
+  const exact = slos.find((slo) => slo.key === key) ?? slos.find((slo) => formerKeysOf(slo).includes(key))
   if (exact) return exact
   const [near, ...others] = slos.filter(
     (slo) => slo.key.length >= FORGIVEN_FROM && distance(key, slo.key, 1) <= 1 && !areSiblings(key, slo.key),
@@ -68,7 +75,9 @@ export function readable(rows: readonly SloRow[], place: string): readonly SloRo
 
 /** Another company's user in a shared channel reads only that channel's own. */
 export const readableBy = (asker: Asker, rows: readonly SloRow[]): readonly SloRow[] =>
-  readable(rows, placeOf(asker)).filter(({ place }) => !asker.isOutsider || place === placeOf(asker))
+  readable(rows, placeOf(asker))
+    .filter(({ place }) => !asker.isOutsider || place === placeOf(asker))
+    .map((slo) => withDueTarget(slo, asker.now.epochMilliseconds))
 
 /** Who reads the incidents of these SLOs outside the asker's place, as the start of a sentence. Undefined if nobody does. */
 export function otherReaders(slos: readonly SloRow[], asker: Asker): string | undefined {

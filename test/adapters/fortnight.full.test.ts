@@ -167,7 +167,9 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         'Undo',
       )
 
-      expect(textOf(await team.ask('team', '/slo incidents'))).toMatch(/^One incident.*\nUnconfirmed.*28 minutes[^–]*$/)
+      expect(textOf(await team.ask('team', '/slo incidents'))).toMatch(
+        /^One incident.*\nU1 · Unconfirmed.*28 minutes[^–]*$/,
+      )
       expect(textOf(await team.ask('team', '/slo similar db pool'))).not.toContain('v412')
     })
 

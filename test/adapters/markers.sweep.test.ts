@@ -34,6 +34,9 @@ const QUESTIONS = [
   'write the postmortem',
   'how much budget is left on payroll?',
   'what is a blorp?',
+  '/slo audit checkout',
+  '/slo deploy checkout',
+  '/slo report checkout',
   '/budget burn payroll',
   '/availability payroll > db 99.9',
 ]
@@ -41,6 +44,8 @@ const WRITES = [
   'lesson: mind the §',
   'action: replace the §',
   'title: the § outage',
+  '/slo exclude checkout 1 the § does not count',
+  '/slo override checkout 1h shipping the §',
   '/slo line cause 1: the § broke',
   '/slo line lesson 1: watch the §',
   '/slo line action 1: repair the §',

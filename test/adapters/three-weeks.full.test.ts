@@ -62,7 +62,7 @@ test.each(PLATFORMS)('on %s, the record is right after three weeks without a pre
   await team.say('team', 'the pool alert is merged', standup)
   model.reads(finds({ lines: [{ kind: 'action', was: ACTION, state: 'done', outage: 'o1', from: 'merged' }] }))
   later.push(...(await tickAt('05-12 11:20')))
-  expect(postsOf(later)).toEqual([])
+  expect(postsOf(later).map(({ text }) => text)).toEqual([expect.stringContaining(`is due today: ${ACTION}`)])
 
   // An outage while the bot is away
   const lost = await team.write('team', Date.parse('2027-05-18T10:05Z'), 'checkout is down since 10:00')

@@ -58,7 +58,7 @@ test("the README's question is answered before the outage is logged, and the for
   const { bot, greeting, asker, ask } = await openDemo()
 
   expect(await ask('can we still ship wallets tonight? and have we had this before?')).toMatch(
-    /\? Then no: at most 21% of the budget is left, and your policy wants 25%.*only fixes ship.*Yes, on 13 Dec.*reject timeouts under 2s/s,
+    /\? Then no: 21% of the budget is left, and your policy wants 25%.*only fixes ship.*Yes, on 13 Dec.*reject timeouts under 2s/s,
   )
   const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[1]?.token ?? ''
   const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}

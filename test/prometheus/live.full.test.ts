@@ -144,6 +144,14 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await (await connected(job)).say('can we deploy?')).text).toMatch(expected)
   })
 
+  test('an override covers the burn that was going on, and none that began later', async () => {
+    const { say, who } = await connected('burning')
+    await say('/slo override 3d shipping the fix', { now: who.now.subtract({ hours: 24 }) })
+    expect((await say('/slo deploy')).text).toMatch(/^No.*The override has ended/s)
+    await say('/slo override 1h shipping the next fix')
+    expect((await say('/slo deploy')).text).toMatch(/^Yes, by/)
+  })
+
   test.each([
     [83, /^Yes: 84% of the budget is left/, true],
     [84, /^No: 83\.8% of the budget is left/, false],

@@ -47,6 +47,7 @@ const REVIEW_DOORS = ['command.ts', 'reading.ts', 'calls.ts', 'lookup.ts', 'tran
 const REVIEW_PARTS = [
   'record',
   'facts',
+  'outages',
   'wording',
   'cost',
   'timeline',

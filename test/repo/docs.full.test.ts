@@ -60,6 +60,14 @@ describe('the documentation', () => {
       if (/phase=|join|end=running/.test(line)) await bot.answer({ command: WITH_PHASES }, who)
       if (line.startsWith('/slo join')) await bot.answer({ command: '/slo edit 1 yesterday 10:00-10:20' }, who)
       if (line.startsWith('/slo end')) await bot.answer({ command: '/slo log checkout since 14:02' }, who)
+      for (const day of line.includes('U3') ? [16, 17, 18] : [])
+        await bot.answer(
+          { say: `/slo tell when="2026-11-${day} 10:00-10:05"` },
+          { ...who, conversation: { id: `${day}` } },
+        )
+      if (line === '/slo include U3') await bot.answer({ command: '/slo exclude U3' }, who)
+      if (line === '/slo override off') await bot.answer({ command: '/slo override the fix' }, who)
+      if (line.startsWith('/slo rename')) await bot.answer({ command: '/slo set search 99' }, who)
       const { answer } = (await bot.answer({ command: line }, who)).reply
       // These were read, and only lack a server. test/prometheus runs them against one.
       if ('code' in answer && (answer.code === 'no-prometheus' || answer.code === 'not-connected')) continue

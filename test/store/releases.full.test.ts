@@ -93,6 +93,13 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn, form: Block
   return reply
 }
 
+/** Up to 1.11, the reply to a press that settled a doubt still had that doubt in its worst case. */
+function withoutSettledDoubt(turn: Turn): Turn {
+  if (!('press' in turn) || !turn.press.startsWith('1!slo.facts?') || !('unconfirmed' in turn.answer)) return turn
+  const { unconfirmed, ...answer } = turn.answer
+  return { ...turn, answer }
+}
+
 async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
   const chat = await openRelease(release)
   let form: BlockOf<'form'> | undefined
@@ -101,7 +108,7 @@ async function expectSameAnswers(release: string, turns: readonly Turn[]): Promi
     form = reply.form
     expect
       .soft(answer, 'say' in turn ? turn.say : 'press' in turn ? turn.press : 'the form')
-      .toMatchObject(expectedAnswer(turn))
+      .toMatchObject(expectedAnswer(withoutSettledDoubt(turn)))
     // A typed verdict's fields only have the logged figures, so they wouldn't show that an unconfirmed outage was lost.
     if (turn.isYes !== undefined) expect.soft(text.startsWith('Yes'), text).toBe(turn.isYes)
   }

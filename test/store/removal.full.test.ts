@@ -60,10 +60,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   test("takes a person off the outage that a channel's list has a copy of", async () => {
     await furnishIn(store, 'W1')
     const ledBy = (lead: string | null) => JSON.stringify({ joined: { replaced: [{ seconds: 60, lead }] } })
-    await direct(config, `update channel_reviews set subject = '${ledBy(mention('U1'))}'`)
+    await direct(config, `update outages set subject = '${ledBy(mention('U1'))}'`)
     await store.removePerson('W1', 'U1')
 
-    expect(await direct(config, 'select subject from channel_reviews')).toEqual([{ subject: ledBy(null) }])
+    expect(await direct(config, 'select subject from outages')).toEqual([{ subject: ledBy(null) }])
   })
 
   test('moves a channel to its new id, and deletes it whole', async () => {
@@ -87,13 +87,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
 
   test("another channel's rows follow a channel to its new id, and outlast it without its id", async () => {
     for (const workspace of ['W1', 'W2']) await furnishIn(store, workspace, 'C9')
-    await direct(config, "update channel_reviews set counts_in = 'C1'")
+    await direct(config, "update outages set counts_in = 'C1'")
     await direct(config, "update incidents set lines_from = 'C1'")
     const pointers = () =>
-      direct(
-        config,
-        'select counts_in, lines_from from channel_reviews join incidents using (workspace) order by workspace',
-      )
+      direct(config, 'select counts_in, lines_from from outages join incidents using (workspace) order by workspace')
     const both = (place: string | null) => ({ counts_in: place, lines_from: place })
 
     await store.places.move('W1', 'C1', 'C2')

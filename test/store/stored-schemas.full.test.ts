@@ -106,7 +106,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       // A table without rows would prove nothing.
       expect(Object.keys(before).filter((table) => Object.keys(before[table] ?? {}).length === 0)).toEqual([])
       // Newer tables may have come.
-      expect(after).toEqual({ ...after, ...before })
+      const { channel_reviews: listed = {}, ...kept } = before
+      expect(after).toEqual({ ...after, ...kept })
+      for (const [workspace, count] of Object.entries(listed))
+        expect(after.outages?.[workspace]).toBeGreaterThanOrEqual(count)
     })
 
     test('has the same tables as a new store', async () => {
@@ -172,9 +175,14 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         )
         return (await Promise.all(found)).flat().at(0)
       })
-      await expectAll('channelReviews', ({ workspace, place, review }) =>
-        store.channelReviews.find({ workspace, place, review }),
-      )
+      await expectAll('outages', async (row) => (await store.outages.rowsOf(row)).find(({ part }) => part === row.part))
+      // Up to schema 23, those had another table.
+      for (const { subject, ...row } of rows('channelReviews' as 'outages')) {
+        const found = await store.outages.find(row)
+        expect(found).toMatchObject(row)
+        const { isDirect, ...listing } = JSON.parse(subject)
+        expect(JSON.parse(found?.subject ?? '')).toEqual(listing)
+      }
       await expectAll('uploads', async ({ at, text: _, ...key }) => ({
         ...key,
         at,

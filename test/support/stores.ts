@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import pg from 'pg'
 import type { StoreConfig } from '../../src/store/config.ts'
+import { actingAs } from '../../src/store/decisions.ts'
 import type { NewPost } from '../../src/store/quiz-posts.ts'
 import type { SchedulePlan } from '../../src/store/quiz-schedules.ts'
 import type { DocumentRow, ScheduleRow } from '../../src/store/schema.ts'
@@ -140,7 +141,9 @@ export const SINCE_THREADS = [
   'unchecked_threads',
   'messages',
   'unlogged_incidents',
-  'channel_reviews',
+  'outages',
+  'outage_numbers',
+  'decisions',
   'documents',
   'tokens',
   'trackers',
@@ -197,7 +200,17 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
     unlogged: [{ ...told, removed: 0, revision: 1, history: '[]', at: 1, readAt: 0 }],
   })
   const listed = { workspace, place, review: 'r', thread: 'T1', subject: '{}', listedAt: 1, changedAt: 1 }
-  await store.channelReviews.put({ ...listed, kind: 'review', isLasting: null, toldBy: 'members', isCounted: 1 })
+  await store.outages.put({
+    ...listed,
+    audience: 'channel',
+    kind: 'review',
+    isLasting: null,
+    toldBy: 'members',
+    isCounted: 1,
+  })
+  await actingAs({ person: '', place, at: 1 }, () =>
+    store.decisions.add({ workspace, place, act: 'go-ahead', outage: 1 }),
+  )
   const card = { workspace, place, id: 'r', names: '', room: '', thread: null, zone: 'UTC', call: '{}', ref: null }
   await store.reviewCards.add({ ...card, shown: '', revision: 0, dueAt: null, claimedAt: null, at: 1 })
   await store.actions.mute(workspace, place, true)
@@ -278,4 +291,4 @@ export async function rowsIn(config: StoreConfig): Promise<Record<string, Record
 }
 
 /** Leaves the channels' unconfirmed outages as an upgrade finds them, so that they still expire. */
-export const AS_OF_1_8 = 'update channel_reviews set is_lasting = null, remind_at = null'
+export const AS_OF_1_8 = 'update outages set is_lasting = null, remind_at = null'

@@ -40,7 +40,13 @@ async function openTeam() {
       .all()
       .filter(({ name }) => name !== 'threads' && name !== 'calls')
     return JSON.stringify(
-      tables.map(({ name }) => database.prepare(`select * from ${name} where workspace = ?`).all(workspace)),
+      // A question back leaves a row that only its own thread sees.
+      tables.map(({ name }) =>
+        database
+          .prepare(`select * from ${name} where workspace = ?`)
+          .all(workspace)
+          .filter(({ audience }) => audience !== 'thread'),
+      ),
     )
   }
   return { ...chat, stored }
@@ -187,7 +193,9 @@ describe('a verb', () => {
       await team.say(`^${start} ${verb}`)
       const after = team.stored()
       if (after === before) continue
-      const count = (rows: string): number => rows.split(new RegExp(`[" ]${verb}"[,}]`, 'i')).length
+      // The audit log has its own name for what was done.
+      const count = (rows: string): number =>
+        rows.replaceAll(`"act":"${verb}"`, '').split(new RegExp(`[" ]${verb}"[,}]`, 'i')).length
       expect.soft(WRITES).toContain(`${start} ${verb}`)
       expect.soft(count(after), verb).toBeLessThanOrEqual(count(before))
       team = await openTeam()

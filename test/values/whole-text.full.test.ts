@@ -43,7 +43,19 @@ for (const { subcommands, examples, reads } of commands)
   }
 
 const MODEL_WORDS = JSON.stringify({ kind: 'draft', title: 'For customers', text: 'It works again.' })
-const ANY = ['3', '14:02', 'yes', '43m', '43m left', '99.9%', 'tomorrow', 'checkout', 'Europe/Berlin', MODEL_WORDS]
+const ANY = [
+  '3',
+  '14:02',
+  'yes',
+  '43m',
+  '43m left',
+  '99.9%',
+  'tomorrow',
+  'checkout',
+  'Europe/Berlin',
+  'ignore',
+  MODEL_WORDS,
+]
 const seen = new Set<ValueKind<unknown>>()
 const OPTIONS = commands.flatMap(({ name, subcommands }) =>
   Object.entries(subcommands).flatMap(([form, { options }]) =>

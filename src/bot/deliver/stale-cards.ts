@@ -9,7 +9,7 @@ import type { Asker } from '../../declarations/context.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { asUpkeep, SETTLE_MS } from '../../store/attempt.ts'
 import { listChanges, MOST_NAMES, type Span, Trace } from '../../store/card-inputs.ts'
-import type { ListedOutage } from '../../store/channel-reviews.ts'
+import type { ListedOutage } from '../../store/outages.ts'
 import type { CardKey, WatchingCard } from '../../store/review-cards.ts'
 import type { InPlace, Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
@@ -93,8 +93,8 @@ export function followWrites(store: () => Promise<Store>, asker: Asker): TurnWri
   const now = asker.now.epochMilliseconds
   let begun: Promise<{ note: CardKey; list: ListedOutage[] }> | undefined
   async function begin() {
-    const { reviewCards, channelReviews } = await store()
-    const list = await channelReviews.outages(here, now)
+    const { reviewCards, outages } = await store()
+    const list = await outages.open(here, now)
     return { list, note: await asUpkeep(() => reviewCards.addNote(here.workspace, randomUUID(), now + NOTE_MS)) }
   }
   const trace = new Trace(() => {
@@ -118,7 +118,7 @@ export function followWrites(store: () => Promise<Store>, asker: Asker): TurnWri
       const before = trace.writing === 0 ? begun : undefined
       if (before) begun = undefined
       const [opened, { note, list } = {}] = [await store(), await before]
-      if (list) trace.changed.push(...listChanges(here.place, list, await opened.channelReviews.outages(here, now)))
+      if (list) trace.changed.push(...listChanges(here.place, list, await opened.outages.open(here, now)))
       const marked = await markStale(opened, here, trace, dueAt, but)
       if (note) await opened.reviewCards.remove(note)
       return marked

@@ -27,6 +27,8 @@ export interface BotOptions {
   readonly cards?: CardOptions | undefined
   readonly prefix?: string
   readonly readsThreads?: boolean
+  /** Whether a member may open the gate on a spent budget. On by default. */
+  readonly allowsOverrides?: boolean
   readonly overhears?: boolean
   readonly readsChannels?: boolean
   readonly watcher?: Services['watcher']

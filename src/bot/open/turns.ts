@@ -12,6 +12,7 @@ import type { Thread } from '../../declarations/thread.ts'
 import { pick } from '../../english/overheard/pick.ts'
 import { statementsIn } from '../../english/review/pasted.ts'
 import { layOut } from '../../replies/layout.ts'
+import { actingAs } from '../../store/decisions.ts'
 import { readingRowsOnce } from '../../store/turn-reads.ts'
 import { followWrites, type TurnWrites } from '../deliver/stale-cards.ts'
 import { withOutageThread } from '../read/channel-talk.ts'
@@ -86,6 +87,7 @@ export function createTurn(input: Input, asker: Asker, thread: Thread, core: Cor
     readExport,
     readsThreads,
     overhears,
+    allowsOverrides: core.allowsOverrides ?? true,
     zones: lookups.zones,
     model: lookups.model,
     exchange: progress,
@@ -151,7 +153,7 @@ export function runUnasked<T>(asker: Asker, core: Core, work: (context: Context)
     written.trace
       .run(() => readingRowsOnce(async () => work((await loadTurn({ command: '' }, asker, core, model)).context)))
       .finally(() => written.markCards(asker.now.epochMilliseconds).catch(core.onStoreProblem))
-  return core.withModel ? core.withModel(asker, run) : run()
+  return actingAs(undefined, () => (core.withModel ? core.withModel(asker, run) : run()))
 }
 
 /** Prepares a loaded turn for saving its changes, and turns a typed button label, such as "undo", into that press. */
@@ -184,7 +186,8 @@ export function withTurn<T>(
         const loaded = await loadTurn(input, asker, core, hasFileText ? undefined : model)
         return work(await openTurn(loaded, written, letPass))
       })
-    return core.cards ? written.trace.run(run) : run()
+    const actor = asker.readOnly ? undefined : { person: asker.person, place: channel, at: asker.now.epochMilliseconds }
+    return actingAs(actor, () => (core.cards ? written.trace.run(run) : run()))
   }
   if (!core.withModel) return loadAndRun()
   return core.withModel(asker, (model) =>

@@ -93,15 +93,30 @@ async function withOutagesKept(reply: Reply, { call, next }: CallRequest, before
   return withParts({ ...reply, thread: { ...reply.thread, ...kept } }, ranked('last', undo))
 }
 
+async function withRowsFollowing(reply: Reply, call: Call, before: Thread, after: Context): Promise<Reply> {
+  try {
+    for (const command of after.commands) await command.followCall?.(call, before, after)
+    return reply
+  } catch (error) {
+    unlessBug(error)
+    return withParts(reply, caveat("I couldn't store all of that, so check the budget before you deploy."))
+  }
+}
+
 /**
  * Runs the commands' `afterChange` hooks if the call wrote something or changed what the thread is about. The change is
  * stored by now, so a failure here mustn't hide its reply.
  */
-async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
+async function afterChange(
+  reply: Reply,
+  { call, next }: CallRequest,
+  { context }: Turn,
+  before: Thread,
+): Promise<Reply> {
   const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
   if (!hasSubject && !findSubcommand(context.commands, call)?.changes) return reply
   const after = { ...context, thread: { ...context.thread, ...reply.thread } }
-  let whole = reply
+  let whole = await withRowsFollowing(reply, call, before, after)
   for (const command of context.commands) whole = (await command.afterChange?.(whole, after).catch(unlessBug)) ?? whole
   return whole
 }
@@ -165,7 +180,10 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
   )
   const kept = await withOutagesKept(made, request, { ...context, thread: before })
   // From here on, the reply is completed, shortened and addressed.
-  const answered = withReceiptsDrawn(asWhatIf(await afterChange(kept, request, turn), request, context), context)
+  const answered = withReceiptsDrawn(
+    asWhatIf(await afterChange(kept, request, turn, before), request, context),
+    context,
+  )
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const fitted = fitReplyToInput(answered, request, calculates, turn)

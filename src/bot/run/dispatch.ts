@@ -1,13 +1,14 @@
 // Runs a call within a time limit, and pins the values that depend on the time or the asker, such as "yesterday" and "me".
 
 import type { Call } from '../../declarations/call.ts'
-import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand, hasTrait, type Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { pinRaw, readArgs } from '../../declarations/subcommand.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import type { Attempt } from '../../store/attempt.ts'
+import { actingWith } from '../../store/decisions.ts'
 import { cleanCall } from '../turn/calls.ts'
 import { runTrackedWrite } from './writes.ts'
 
@@ -59,7 +60,10 @@ function runWithTimeout(subcommand: Subcommand, call: Call, context: Context, te
       })
     }
   }
-  const run = (): Promise<Reply> => subcommand.call(call.raw, { ...context, prometheus: watched })
+  const run = (): Promise<Reply> =>
+    actingWith({ isUndo: hasTrait(context.commands, call, 'undoes') }, () =>
+      subcommand.call(call.raw, { ...context, prometheus: watched }),
+    )
   return runTrackedWrite({ call, asker, isChange: subcommand.changes === true, run, wait, tell })
 }
 

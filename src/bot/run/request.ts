@@ -1,8 +1,9 @@
 // Checks one request, makes its call, and works out what that changes in the thread.
 
 import { type Call, isDeclined } from '../../declarations/call.ts'
-import { findSubcommand } from '../../declarations/command.ts'
+import { findCommand, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import { caveat } from '../../declarations/parts.ts'
 import { Refusal, storeIsDown, unlessBug } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
@@ -13,9 +14,10 @@ import { threadChanges } from '../thread/changes.ts'
 import { contextForCall, withoutProposed, withPendingChange } from '../thread/proposals.ts'
 import { cleanCall } from '../turn/calls.ts'
 import type { Request } from '../turn/input.ts'
-import type { CallRequest, Turn, TurnResult } from '../turn/turn.ts'
+import { addParts, type CallRequest, type Turn, type TurnResult } from '../turn/turn.ts'
 import { openNumbers, runCall, takeBack } from './call.ts'
 import { pinCall } from './dispatch.ts'
+import { NOT_STORED, withAskedBackSaved } from './told-outages.ts'
 import { keptOutages, stayingWithReview } from './unlogged-review.ts'
 import { guardWrite } from './write-guard.ts'
 
@@ -47,6 +49,8 @@ export async function runRequest(reading: Reading, turn: Turn): Promise<TurnResu
 async function runReading(reading: Reading, turn: Turn): Promise<TurnResult> {
   const { context } = turn
   const { contextIfConfirmed } = reading
+  const withToldOutage = async (result: TurnResult): Promise<TurnResult> =>
+    withAskedBackSaved(await withPendingChange(result, contextIfConfirmed), context)
   let changes: Thread = {}
   try {
     if ('error' in reading) throw reading.error
@@ -66,9 +70,9 @@ async function runReading(reading: Reading, turn: Turn): Promise<TurnResult> {
 
     const copy = callContext === context ? undefined : { ...callContext.thread, ...remembered }
     const answered = await makeCall(request, pinned, changes, { ...turn, hearing, copy })
-    return { ...(await withPendingChange(answered, contextIfConfirmed)), ...(pressed && { pressed }) }
+    return { ...(await withToldOutage(answered)), ...(pressed && { pressed }) }
   } catch (thrown) {
-    return withPendingChange(await replyToError(thrown, reading.request, changes, turn), contextIfConfirmed)
+    return withToldOutage(await replyToError(thrown, reading.request, changes, turn))
   }
 }
 
@@ -93,6 +97,8 @@ async function throwQuestionBack(
   { input, context }: Turn,
 ): Promise<void> {
   const { act, call, message, ask, wasHeld } = request
+  if (message && !request.isAnswer)
+    await findCommand(context.commands, call.command)?.checkMeant?.(call, message.text, context)
   if (ask) {
     // A plain Yes carries the pinned call, so that "yesterday" still means the same day when it's pressed.
     const isPlainYes = ask.code === 'confirm' && !ask.choices[1]
@@ -134,10 +140,14 @@ async function replyToError(
   const error = isDown ? storeIsDown(lastingProblem(thrown)) : thrown
   const read = request?.act === 'take-back' ? undefined : request
   // A sum that lacks its target has still told its outage.
-  const kept = read && !isDown ? await keptOutages(changes, read.call, turn.context).catch(unlessBug) : undefined
+  const kept = read && !isDown ? await keptOutages(changes, read.call, turn.context).catch(unlessBug) : {}
   const refused = await refuse(afterEarlierChanges(error, turn), request, { ...changes, ...kept }, turn)
   if (read) turn.progress?.results.push({ call: read.call, reply: refused.outcome.reply })
-  return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
+  return {
+    ...addParts(refused, caveat(!kept && NOT_STORED)),
+    awaits: read && withDetails(refused.awaits, read),
+    request: read,
+  }
 }
 
 /**

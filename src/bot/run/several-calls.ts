@@ -19,7 +19,7 @@ import type { Request } from '../turn/input.ts'
 import { addParts, type CallRequest, candidatesOf, type TurnResult } from '../turn/turn.ts'
 import { hasWords, isAsk, isRefused, isUnwritten, withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
-import { listMidway } from './unlogged-review.ts'
+import { withRefusedSaved } from './told-outages.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
@@ -111,9 +111,10 @@ function resumeAfter(made: TurnResult, run: Run): void {
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
 }
 
-async function record(made: TurnResult, run: Run): Promise<void> {
+async function record(result: TurnResult, run: Run): Promise<void> {
+  const made = await withRefusedSaved(result, run.context)
   resumeAfter(made, run)
-  if (run.queue.length > 0 && !isRefused(made)) await listMidway(made, run.context)
+
   run.made.push(made)
   for (const call of made.whole?.nextCalls ?? [])
     if (!run.queue.some((each) => isDeepStrictEqual(each.call, call))) run.queue.push({ call, isCommand: true })

@@ -3,10 +3,8 @@
 import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { Result } from '../../declarations/model.ts'
 import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
-import { unlessBug } from '../../declarations/refusal.ts'
 import { MOST_EARLIER, type Subject, type Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
@@ -85,41 +83,4 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
 export async function keptOutages(changes: Thread, call: Call, context: Context): Promise<Thread> {
   const keep = context.commands.find(({ keepOutages }) => keepOutages)?.keepOutages
   return (context.asker.conversation && (await keep?.(changes, call, context))) || {}
-}
-
-/**
- * Lists an outage with times of day as soon as a call has told it. The message's next call may ask for a verdict, wait minutes for the
- * model, or turn to another review.
- * @param context has the thread as it was before that call
- */
-export async function listMidway({ outcome, writes = false, request, changes }: TurnResult, context: Context) {
-  const isTimed = changes?.subject?.told.some(({ from }) => from !== undefined)
-  if (!context.model || !request || !isTimed || outcome.to !== 'place') return
-  const { form, raw } = request.call
-  const turn = { thread: { ...context.thread, ...changes }, writes, form, raw, isPublic: true, isMidway: true } as const
-  // If the store fails, the end of the turn tries again.
-  for (const command of context.commands) await command.afterSave?.(turn, context).catch(unlessBug)
-}
-
-/** Lets the channel's other threads find the review that a turn has changed. */
-export async function listInChannel(
-  { outcome, writes = false, request }: TurnResult,
-  made: readonly Result[],
-  kept: Thread,
-  context: Context,
-) {
-  const thread = { ...context.thread, ...kept }
-  const forms = made.map(({ call }) => call.form)
-  const hasDraft = made.some(({ call }) => hasTrait(context.commands, call, 'drafts'))
-  // A draft for customers makes the whole reply private, though its message has told everybody of the outage.
-  const isToldOpenly = hasDraft && made.some(({ reply }) => reply.changed && !reply.private)
-  const turn = {
-    thread,
-    writes,
-    forms,
-    form: request?.call.form,
-    raw: request?.call.raw,
-    isPublic: outcome.to === 'place' || isToldOpenly,
-  }
-  for (const command of context.commands) await command.afterSave?.(turn, context)
 }

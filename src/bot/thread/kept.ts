@@ -4,7 +4,7 @@ import { hasTrait } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { isJoinedLate } from '../../declarations/history.ts'
 import { caveat } from '../../declarations/parts.ts'
-import { isReview, type Thread } from '../../declarations/thread.ts'
+import { isReview, type Subject, type Thread } from '../../declarations/thread.ts'
 import type { Input } from '../turn/input.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 
@@ -59,6 +59,20 @@ function singledOutBy({ shown, listed }: Thread): Thread {
   return { singledOut: listed.length === 1 ? listed[0] : undefined }
 }
 
+/** A sentence that only asks about a logged incident is a look. A write or a typed command settles which review the thread is in. */
+function beforeLookAfter(
+  { changes = {}, writes, request }: TurnResult,
+  { subject, beforeLook }: Thread,
+): Subject | undefined {
+  if (writes) return undefined
+  const shown = changes.subject
+  if (!shown) return beforeLook
+  const own = beforeLook ?? subject
+  const hasOwnOutage = own?.review !== undefined && (beforeLook ?? own.incidents[0] ?? own.told[0]) !== undefined
+  const isOther = shown.review !== own?.review && shown.incidents.some((number) => !own?.incidents.includes(number))
+  return request?.message && hasOwnOutage && isOther ? { ...own, told: [], toldOfOthers: undefined } : undefined
+}
+
 /** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
 export function keptByThread(answered: TurnResult, input: Input, context: Context): Thread {
   const { asker, thread: before } = context
@@ -83,6 +97,7 @@ export function keptByThread(answered: TurnResult, input: Input, context: Contex
     shown: undefined,
     ...singledOutBy(changes),
     verdict: verdictOf(answered, context),
+    beforeLook: beforeLookAfter(answered, before),
     answered: type,
     ...(leavesDocument && { document: undefined }),
     ...(leavesAlert && { alert: undefined }),

@@ -18,9 +18,9 @@ import {
   openQuestion,
   type QuestionBack,
   type WaitingEntry,
+  waitingOutages,
 } from '../../declarations/question-back.ts'
-import type { Receipt } from '../../declarations/reply.ts'
-import { compact } from '../../declarations/reply.ts'
+import { compact, type Receipt } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { changesBudget, outline } from '../../replies/change-text.ts'
 import { isAboutSame, isSameOutage, knownAmong } from '../../values/outage/known.ts'
@@ -65,7 +65,7 @@ function logsKnown(call: Call, context: Context): boolean {
   return given > 0 && known.length === given
 }
 
-function entryFor({ proposal, unclear, leavesOut, ...asked }: QuestionBack, context: Context): WaitingEntry {
+function entryFor({ proposal, unclear, outage, leavesOut, ...asked }: QuestionBack, context: Context): WaitingEntry {
   const { asker, thread, commands } = context
   const now = asker.now.epochMilliseconds
   const question: OpenQuestion = {
@@ -81,7 +81,8 @@ function entryFor({ proposal, unclear, leavesOut, ...asked }: QuestionBack, cont
     asked.kind !== 'value' &&
     logsOnSavedSlo(call, commands) &&
     Object.keys(call.raw).every((option) => option === 'name')
-  if (answersTo(asked).slice(0, 1).some(logsReview)) return { question, calls: [], keys: questionKeys(asked, commands) }
+  if (answersTo(asked).slice(0, 1).some(logsReview))
+    return { question, calls: [], keys: questionKeys(asked, commands), ...(outage && { outage }) }
   const writes = offeredWrites(asked, commands).map(outlineOf)
   const ofBudget = (writes[0] ? writes : answersTo(asked).slice(0, 1).map(outlineOf)).filter(changesBudget)
   // A question for a value has nothing to press, so the card doesn't list it unless a figure lacks it.
@@ -96,6 +97,7 @@ function entryFor({ proposal, unclear, leavesOut, ...asked }: QuestionBack, cont
     value,
     proposal,
     unclear: at ? unclear : undefined,
+    outage,
     at,
   })
 }
@@ -218,12 +220,19 @@ function turnEffects(answered: TurnResult, turn: Turn): Effects {
   }
 }
 
-/** The thread's list after a turn, and the turn's reply with a line on what was dropped or is still open. */
-export function withWaiting(answered: TurnResult, turn: Turn): { answered: TurnResult; waiting: Thread['waiting'] } {
+interface Updated {
+  /** The turn's reply, with a line on what was dropped or is still open. */
+  readonly answered: TurnResult
+  readonly waiting: Thread['waiting']
+  /** The keys of the outages whose questions the turn has dealt with. An entry that only leaves the list keeps its row. */
+  readonly settled: readonly string[]
+}
+
+export function withWaiting(answered: TurnResult, turn: Turn): Updated {
   const { context, input } = turn
   const { asker, thread, commands } = context
   const { waiting: before = [] } = { ...thread, ...answered.changes }
-  if (before.length === 0 && !answered.asked?.length) return { answered, waiting: undefined }
+  if (before.length === 0 && !answered.asked?.length) return { answered, waiting: undefined, settled: [] }
 
   const effects = turnEffects(answered, turn)
   const leavesOpen = isAside(answered, input, asker, thread)
@@ -248,7 +257,9 @@ export function withWaiting(answered: TurnResult, turn: Turn): { answered: TurnR
     dropped.length > 0 && `My earlier question is still unanswered. ${leftOutText(dropped, commands)}`,
     reminds && reminderText(open, commands),
   ]
+  const stillOpen = waitingOutages({ waiting: [...unsettled, ...effects.asked] })
   return {
+    settled: waitingOutages({ waiting: before }).filter((key) => !stillOpen.includes(key)),
     answered: addParts(answered, question(compact(lines).join(' '))),
     waiting: waiting.length > 0 ? waiting : undefined,
   }

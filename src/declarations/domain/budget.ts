@@ -1,7 +1,7 @@
 // The state of an SLO's error budget in a period. src/features/slo/ledger.ts works it out.
 
 import type { Ratio } from '../../math/rational.ts'
-import type { Ms, SloRow } from '../../store/schema.ts'
+import type { DecisionRow, Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Clock } from '../values.ts'
 import type { Counts, Indicator, Step, TimeSpan } from './prometheus.ts'
@@ -28,6 +28,26 @@ export interface SloPeriod {
   readonly clock: Clock
   /** The percentage of the budget that its channel's policy wants left for a deploy. */
   readonly minimum?: number | undefined
+  /** A member's decision to deploy anyway, if its time isn't up. */
+  readonly override?: Override | undefined
+}
+
+export interface Override extends Pick<DecisionRow, 'person' | 'reason'> {
+  /** When it was decided, and when it runs out. */
+  readonly since: Ms
+  readonly until: Ms
+  /** The trouble that was known then. */
+  readonly known: readonly KnownTrouble[]
+}
+
+/** A stretch of an outage without a recovery in it, or something that has no times. */
+export interface KnownTrouble {
+  /** Such as "#3" or "U2", or the key of its row. */
+  readonly id: string
+  readonly from: Ms
+  /** Null while it has no end. */
+  readonly to: Ms | null
+  readonly isTimed: boolean
 }
 
 export interface Period {

@@ -1,24 +1,16 @@
 // What isn't logged but may have spent budget. src/features/slo/pending/ finds and counts it.
 
-import type { Ms, PendingKind, SloRow } from '../../store/schema.ts'
+import type { Ms, OutageKind, SloRow } from '../../store/schema.ts'
 import type { Incident, ToldPhase } from '../../store/slos.ts'
 import type { Call } from '../call.ts'
 import type { TimeSpan } from './prometheus.ts'
-
-/**
- * Besides the stored kinds, a language model's reading makes three:
- * - `update`: other figures for an outage that people have set. The likely figure counts them.
- * - `held-cost`: what an outage cost before a reading lowered it by values that no member has typed
- * - `larger-share`: a share in the talk that whoever logged the outage may have missed
- */
-export type ImpactKind = PendingKind | 'update' | 'held-cost' | 'larger-share'
 
 /** Why only the worst figure counts an outage, and not the likely one. */
 export type Doubt = 'unconfirmed' | 'no-length' | 'no-slo' | 'unknown-teller' | 'guest' | 'smaller-share'
 
 /** Anything that may have spent budget and isn't logged, such as an unconfirmed outage, a correction or a relapse. */
 export interface PendingImpact {
-  readonly kind: ImpactKind
+  readonly kind: OutageKind
   /** Without one, it may be on any. */
   readonly slo?: SloRow | undefined
   readonly startsAt: Ms

@@ -255,19 +255,14 @@ export interface Reported {
   isDenied(): boolean
 }
 
-export interface SavedTurn {
-  /** The thread after the turn. */
-  readonly thread: Thread
-  /** The subcommand that ran. */
-  readonly form: string | undefined
-  /** All that ran, if a message made several calls. */
-  readonly forms?: readonly string[]
-  /** More of the message's calls follow, so the thread isn't saved yet. */
-  readonly isMidway?: true
-  readonly raw: Raw | undefined
-  readonly writes: boolean
-  /** The whole channel sees the reply. */
-  readonly isPublic: boolean
+/** How a command stores the outages that it has been told of, but hasn't recorded. Each `save` resolves to its row's key, if it has written one. */
+export interface WaitingRows<C> {
+  /** @param isPublic the whole channel sees the question */
+  saveAskedBack(question: QuestionBack, isPublic: boolean, context: C): Promise<string | undefined>
+  /** For a language model's call that couldn't be made. */
+  saveRefused(call: Call, context: C): Promise<string | undefined>
+  /** Call it once their questions are answered. */
+  close(keys: readonly string[], context: C): Promise<void>
 }
 
 export interface Command<C> {
@@ -292,9 +287,12 @@ export interface Command<C> {
   opening?(line: string, names: readonly string[]): Opening
   /** The names of what it has stored for the asker's channel. */
   names?(context: { readonly asker: Asker; readonly store: OpenStore }): Promise<readonly string[]>
+  /** Throws a Refusal that asks which review a sentence is for, before anything else is asked about its call. */
+  checkMeant?(call: Call, message: string, context: C): Promise<void>
   /** Throws a Refusal that asks first if a sentence doesn't say enough for this write. */
   checkSentence?(call: Call, context: C): Promise<void>
   readonly proposals?: Proposals<C>
+  readonly waitingRows?: WaitingRows<C>
   readonly overhearing?: Overhearing<C>
   /** Stores the outages that a call of any command has only put into its thread, and returns what that changes there. The context has the thread as it was before. */
   keepOutages?(changes: Thread, call: Call, context: C): Promise<Thread>
@@ -302,8 +300,8 @@ export interface Command<C> {
   afterChange?(reply: Reply, context: C): Promise<Reply>
   /** The call that follows all of an input's calls, if those have reported an outage that needs one. */
   afterReport?(reported: Reported, context: C): Promise<Call | undefined>
-  /** Runs once a turn's thread is saved. The context has the thread as it was before. */
-  afterSave?(turn: SavedTurn, context: C): Promise<void>
+  /** Updates the stored outages that a thread points at, as a part of the call. The context has the thread as it is after. */
+  followCall?(call: Call, before: Thread, context: C): Promise<void>
   /** Describes what a message's writes have changed. */
   drawReceipts?(receipts: readonly Receipt[], beside: BesideReceipts, context: C): readonly Part[]
   /**
@@ -316,6 +314,6 @@ export interface Command<C> {
   /** It stands beside the team's work, as help and the quiz do. A language model neither looks it up nor puts it into words. */
   readonly isAside?: true
   readonly answer: z.ZodType<Answer>
-  /** Finds the unconfirmed outages and doubts in the asker's own thread, which a verdict has to count. */
-  findPending?(context: C, isOfLedger: boolean): Promise<PendingImpact[]>
+  /** Finds the waiting corrections and doubts of the asker's own thread, which a verdict has to count. */
+  findAmendments?(context: C, isOfLedger: boolean): Promise<PendingImpact[]>
 }

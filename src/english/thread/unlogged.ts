@@ -9,6 +9,8 @@ import { hasOwnReview, loadListed, referenceTo, referredKey } from '../../featur
 import { loadUnloggedOutages } from '../../features/slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../features/slo/pending/impact.ts'
 import { periodIn } from '../../values/period.ts'
+import { outageNumberIn, pointerIn } from '../../values/pointer.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import type { Intent } from '../intent.ts'
@@ -101,5 +103,23 @@ export const UNLOGGED_PAST: Intent = {
     const outages = asksWhy(text) ? all : all.filter(({ slo }) => !slo)
     const call = listCall(message, day ?? periodIn(text)?.period, outages)
     return call && (call.raw.name || !slos[0]) ? { call, isCertain: true } : undefined
+  },
+}
+
+const SHOWING = wordSet('it outage show me open see review look at what is about tell please')
+const LOGGING = wordSet('it outage log confirm i ok please')
+
+export const NUMBERED_OUTAGE: Intent = {
+  name: 'an unconfirmed outage by its number',
+  stage: 'plain',
+  catches: `${REVIEWED} || ^show me U1`,
+  leaves: `${REVIEWED} || ^what did U1 cost?`,
+  propose({ text }) {
+    const { incident, rest } = pointerIn(text)
+    if (!outageNumberIn(incident)) return undefined
+    const said = words(rest)
+    if (said.every((word) => SHOWING.has(word))) return { call: sloCall('review', { incident }) }
+    const isOrder = said.every((word) => LOGGING.has(word)) && (said.includes('log') || said.includes('confirm'))
+    return isOrder && !text.includes('?') ? { call: sloCall('confirm', { incident }), isCommand: true } : undefined
   },
 }

@@ -14,17 +14,19 @@ import { actionsAnswer, actionsSubcommand, myActionsPage, myActionsSubcommand } 
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
 import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'
+import { logNumbered } from './channel/by-number.ts'
 import { changeAction } from './channel/change-action.ts'
 import { continueIncident, separate } from './channel/continue.ts'
+import { countListed } from './channel/dont-count.ts'
+import { exclude, excludeForm, include, undoExclusion } from './channel/exclude.ts'
 import { afterReport } from './channel/find-same.ts'
+import { followCall } from './channel/follow-call.ts'
 import { logCorrected, logForm, logSized } from './channel/log-form.ts'
+import { answerLowered } from './channel/lowered.ts'
 import { withMissingSlo } from './channel/other-channels.ts'
-import { rememberReview } from './channel/remember.ts'
-import { countListed, logListed, updateListed } from './channel/settle.ts'
+import { logListed, updateListed } from './channel/settle.ts'
 import { withChannelReviews } from './channel/subcommands.ts'
-import { findPendingInThread } from './channel/thread-pending.ts'
 import { goAhead } from './channel/verdict-buttons.ts'
-import { listWaiting } from './channel/waiting-rows.ts'
 import { balanceSubcommand } from './cost/unsaved-budget.ts'
 import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
 import { deleteReview } from './editing/delete-review.ts'
@@ -66,6 +68,8 @@ import { catchUpAnswer, chooseQuotes, keepQuotes } from './imports/preview.ts'
 import { pickedReading } from './imports/readings.ts'
 import { addAnswer, addedMessage, addMessage } from './notes/add-message.ts'
 import { keepUnsorted, noteSubcommand } from './notes/note.ts'
+import { askAfterLook } from './offers/after-look.ts'
+import { findAmendments } from './offers/amendments.ts'
 import { cannot, cannotAnswer } from './offers/cannot.ts'
 import { dismiss } from './offers/dismiss.ts'
 import { offerAnswer, offerLine } from './offers/offer.ts'
@@ -74,6 +78,7 @@ import { askIfOldIncident } from './offers/old-incident.ts'
 import { proposals } from './offers/proposals.ts'
 import { ended } from './offers/still-down.ts'
 import { suggestion } from './offers/suggestion.ts'
+import { waitingRows } from './offers/waiting-rows.ts'
 import { workingSubcommand, writeSubcommand } from './prose/write.ts'
 import { compareIncidents } from './questions/compare-incidents.ts'
 import { measureSubcommand } from './questions/measure.ts'
@@ -100,7 +105,7 @@ import { publishReview } from './views/publish.ts'
 import { startReview } from './views/start-form.ts'
 import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 import { watchDelete } from './watch/forget.ts'
-import { openAndWatch, pastRead, watchSubcommand, withWatchOffer } from './watch/order.ts'
+import { openAndWatch, pastRead, watchFirst, watchSubcommand, withWatchOffer } from './watch/order.ts'
 import { pastClose, pastRemove, pastStop } from './watch/past/tidy.ts'
 import { watchAnswer } from './watch/status.ts'
 
@@ -118,6 +123,10 @@ export const sloWithReviews = command({
     incidents,
     list: listAll,
     report,
+    exclude,
+    include,
+    'exclude-form': excludeForm,
+    'undo-exclusion': undoExclusion,
     import: {
       ...imported,
       call: (raw, context) =>
@@ -196,7 +205,10 @@ export const sloWithReviews = command({
     suggestion,
     'log-review': logReview,
     'log-listed': logListed,
+    confirm: logNumbered,
     'log-form': logForm,
+    lowered: answerLowered,
+    'watch-first': watchFirst,
     'log-corrected': logCorrected,
     'log-sized': logSized,
     'go-ahead': goAhead,
@@ -233,7 +245,8 @@ export const sloWithReviews = command({
     withConditions: async (reply, candidate, context): Promise<Reply> =>
       withOwnLogButton(await proposals.withConditions(reply, candidate, context), candidate.call, context),
   },
-  findPending: findPendingInThread,
+  waitingRows,
+  findAmendments,
   overhearing,
   keepOutages,
   async afterChange(reply, context): Promise<Reply> {
@@ -243,10 +256,8 @@ export const sloWithReviews = command({
     return withWatchOffer(await withCard(told, context), context)
   },
   afterReport,
-  async afterSave(turn, context) {
-    await rememberReview(turn, context)
-    if (!turn.isMidway) await listWaiting(turn, context)
-  },
+  followCall,
+  checkMeant: askAfterLook,
   drawReceipts,
   aliases: ALIASES,
   groups: GROUPS,

@@ -17,6 +17,7 @@ import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName, mentionsIn, nameKey, type SloName } from '../../values/slo-names.ts'
 import { blankOut } from '../../values/values.ts'
+import { DECISION_READERS } from '../slo/decisions/typed-decisions.ts'
 import {
   COMMAND_WORDS,
   ENDED_WORDS,
@@ -31,7 +32,7 @@ import {
 import { ACTION_FIELDS } from './record/fields.ts'
 import { isPart } from './views/summary.ts'
 
-const WHICH_FIRST = /^(?:#(?<incident>\d{1,9})(?:\s+|$))?(?<rest>[\s\S]*)$/
+const WHICH_FIRST = /^(?:#?(?<incident>(?<=#)\d{1,9}|U\d{1,9})(?:\s+|$))?(?<rest>[\s\S]*)$/
 const READER_FIRST = /^(?<for>[^:,]*)[:,]?(?<wish>[\s\S]*)$/
 const LINE = /^(?<line>.+?)(?: (?<to>done|open|drop)$|(?::| to|(?<=^timeline \d+)) (?<to>[\s\S]+))/i
 
@@ -44,6 +45,7 @@ const TURNS = ['on', 'off']
 
 const READERS: Readers = {
   ...LEDGER_READERS,
+  ...DECISION_READERS,
   note({ text }) {
     const { incident, rest } = incidentFirst(text)
     return sloCall('note', { incident, text: rest })
@@ -55,6 +57,10 @@ const READERS: Readers = {
   write({ text, given }) {
     const { incident, rest } = incidentFirst(text)
     return sloCall('write', { incident, ...(given.for ? { wish: rest } : READER_FIRST.exec(rest)?.groups) })
+  },
+  confirm({ text }) {
+    const [incident, share] = firstWord(text)
+    return sloCall('confirm', { incident, share })
   },
   similar: ({ text }) => sloCall('similar', { text }),
   join: (words) => sloCall('join', whichIncident(words)),
@@ -133,10 +139,11 @@ function pickSubcommand(
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
   // A subcommand that has no reader in `READERS` can only be typed with named options.
   const isOrder = word === 'watch' && (TURNS.includes(firstWord(rest)[0].toLowerCase()) || /[#*]/.test(rest))
+  const isDecision = Object.hasOwn(DECISION_READERS, word) && /^(?:[#u]?\d{1,3}|off)(?!\S)/i.test(rest)
   const hasText = TAKE_TEXT.includes(word) && rest !== '' && !isPeriodLike(rest)
   const hasValues = leadingName(line, slos)?.text === first && (hasText || beginsWithName(rest, slos))
   const isVerb = Object.hasOwn(READERS, word) && (!isSlo || hasValues)
-  return hasOptions || isOrder || isVerb ? [word, rest] : ['show', line]
+  return hasOptions || isOrder || isDecision || isVerb ? [word, rest] : ['show', line]
 }
 
 /** Like `COMMAND_WORDS`, these keep their meaning at the start of a line. Aliases read them. */

@@ -26,6 +26,7 @@ import {
   type UnmeasuredStatus,
 } from './ledger.ts'
 import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
+import { findOverride } from './pending/override-cover.ts'
 
 const MOST_DAYS_READ = 410
 
@@ -91,20 +92,31 @@ async function loadRecordFrom(
  */
 export async function loadBudgetStatusForPeriod(
   slo: SloRow,
-  context: Pick<Context, 'store' | 'prometheus'>,
+  context: Pick<Context, 'store' | 'prometheus'> & Partial<Pick<Context, 'allowsOverrides'>>,
   clock: Clock,
   period = periodAt(slo, clock.now),
   waitMs?: number,
 ): Promise<BudgetStatus> {
-  const [incidents, policy] = await Promise.all([
+  const [incidents, policy, inForce] = await Promise.all([
     loadIncidents(slo, period, context),
     withStore(context, ({ slos }) => slos.policy(slo.workspace, slo.place)),
+    context.allowsOverrides ? withStore(context, ({ decisions }) => decisions.inForce(slo)) : [],
   ])
   const now = clock.now.epochMilliseconds
   const { target } = objectiveUntil(slo, period.to, now)
   const recordFrom = await loadRecordFrom(slo, period, clock, context)
   const minimum = policy?.minimum ?? undefined
-  const of = { slo, target, period, traffic: periodTraffic(slo, period, now), incidents, clock, minimum, recordFrom }
+  const of = {
+    slo,
+    target,
+    period,
+    traffic: periodTraffic(slo, period, now),
+    incidents,
+    clock,
+    minimum,
+    recordFrom,
+    override: findOverride(slo, inForce, now),
+  }
   const indicator = parseIndicator(slo)
   if (!indicator) return { ...of, ...computeSpending(of) }
   return loadMeasuredStatus(of, indicator, context, waitMs).catch((error: unknown) => {

@@ -4,10 +4,11 @@ import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, buttons } from '../../declarations/reply.ts'
 import { unlessSlow } from '../../store/attempt.ts'
+import { withDueTarget } from '../../store/revisions.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { turnSources } from '../../store/turn-reads.ts'
-import { findName, nameKey, placeOf, readableBy } from '../../values/slo-names.ts'
+import { findName, isCalled, placeOf, readableBy } from '../../values/slo-names.ts'
 
 /** Platforms wait three seconds for an answer. */
 const STORE_TIMEOUT_MS = 1800
@@ -25,7 +26,9 @@ export async function loadSlos(context: Pick<Context, 'asker' | 'store'>): Promi
 
 /** The SLOs that were saved in the asker's own channel, including forgotten ones. */
 export const loadChannelSlos = async ({ slos }: Store, asker: Asker): Promise<readonly SloRow[]> =>
-  (await slos.list(asker.workspace, placeOf(asker))).filter(({ place }) => place === placeOf(asker))
+  (await slos.list(asker.workspace, placeOf(asker)))
+    .filter(({ place }) => place === placeOf(asker))
+    .map((slo) => withDueTarget(slo, asker.now.epochMilliseconds))
 
 /** A row of buttons, or a menu with the label `menu` if there are more than `most`. */
 export const buttonsOrMenu = (row: readonly (Button | undefined)[], menu: string, most = 3): Block[] =>
@@ -65,7 +68,7 @@ export const sloMeant = async (name: string | undefined, context: Context): Prom
 
 /** Says which SLO a mistyped name was taken for. */
 export const correctedNameText = (name: string | undefined, slo: SloRow): string =>
-  name === undefined || nameKey(name) === slo.key ? '' : ` I read ${quoted(name)} as ${slo.name}.`
+  name === undefined || isCalled(slo, name) ? '' : ` I read ${quoted(name)} as ${slo.name}.`
 
 /** The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise. */
 export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): SloRow {
@@ -124,3 +127,14 @@ export async function channelToShareWith(slo: SloRow, asker: Asker): Promise<str
   // A private channel's name is only for its members.
   return there.isPrivate || !there.name ? `${slo.name}’s channel` : `#${there.name}`
 }
+
+export const isMember = async (asker: Asker): Promise<boolean> =>
+  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
+
+export async function checkMember({ asker }: Context): Promise<void> {
+  if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
+}
+
+/** The names and reasons of decisions stay in their channel. A private thread may have members who can't read that. */
+export const maySeeNames = ({ place }: Pick<InPlace, 'place'>, asker: Asker): boolean =>
+  place === placeOf(asker) && !asker.isPrivateThread

@@ -2,10 +2,15 @@
 
 import { z } from 'zod'
 import { command } from '../../declarations/command.ts'
+import { formerKeysOf } from '../../values/slo-names.ts'
 import { zoned } from './ask-zone.ts'
 import { burns, burnsAnswer } from './burns.ts'
 import { loadSlos } from './command-context.ts'
 import { connect, disconnect, discover, discoveredAnswer } from './connect.ts'
+import { auditAnswer, auditLog } from './decisions/audit.ts'
+import { decisionAnswer } from './decisions/decision.ts'
+import { override, overrideForm, overriding, undoOverride } from './decisions/override.ts'
+import { rename } from './decisions/rename.ts'
 import { deploy, freeze } from './deploy.ts'
 import { incidentAnswer } from './edit.ts'
 import { exportAnswer, exported } from './export.ts'
@@ -43,6 +48,12 @@ export const slo = command({
     discover,
     burns,
     tracker,
+    override,
+    rename,
+    audit: auditLog,
+    'override-form': overrideForm,
+    overriding,
+    'undo-override': undoOverride,
     gate,
     'own-budgets': ownBudgets,
     offer,
@@ -56,7 +67,7 @@ export const slo = command({
     'read-table': readingTable,
     unimport: undoImport,
   },
-  names: async (context) => (await loadSlos(context)).map(({ name }) => name),
+  names: async (context) => (await loadSlos(context)).flatMap((slo) => [slo.name, ...formerKeysOf(slo)]),
   asked: {},
   examples: ['/slo set checkout 99.9 30d'],
   answer: z.discriminatedUnion('type', [
@@ -72,5 +83,7 @@ export const slo = command({
     burnsAnswer,
     gateAnswer,
     trackerAnswer,
+    decisionAnswer,
+    auditAnswer,
   ]),
 })

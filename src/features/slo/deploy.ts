@@ -19,7 +19,7 @@ import { assessmentOf } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, loadPolicy, minimumOffers, ownText } from './policy.ts'
 import { loadAssessedStatus, overviewLead, overviewReply, sloNamesText, worstFirst } from './remaining.ts'
 import { statusLine, statusReply } from './status.ts'
-import { wordVerdict } from './verdict-text.ts'
+import { leadingVerdict, wordVerdict } from './verdict-text.ts'
 
 export const BY_LEDGER = 'goes by logged incidents alone.'
 
@@ -35,6 +35,7 @@ export async function withVerdict(
   precedesBalance = true,
 ): Promise<readonly (Span | string)[]> {
   const own = await loadPolicy(context)
+  const isOverridden = leadingVerdict(all, own)?.state === 'override'
   const policy =
     ownText(own) ?? (withFigures(all).some((each) => !assessmentOf(each).confirmed.met) ? EXAMPLE_POLICY : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
@@ -57,7 +58,7 @@ export async function withVerdict(
     ...words,
     ...(hasBalance && !precedesBalance ? [] : [' ', ...numbers, source]),
     gaps && `\n${gaps}`,
-    policy && `\n${policy}`,
+    isOverridden ? '' : policy && `\n${policy}`,
   ]
 }
 

@@ -13,6 +13,7 @@ import type { SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
+import { outageNumberIn } from '../../values/pointer.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
 import { openShareText, precisionFor } from './amounts.ts'
@@ -23,6 +24,7 @@ import { type BudgetStatus, exclusiveEnd } from './ledger.ts'
 import { impactText } from './measured-text.ts'
 import { incidentNumber, sloName } from './options.ts'
 import { likelyStatus, loadOtherOutages } from './pending/load.ts'
+import { findNumbered } from './pending/numbered.ts'
 import { sortedPhases, splitIntoPhases } from './phases.ts'
 import { isSameDay } from './same-outage.ts'
 import { promiseText } from './set.ts'
@@ -229,6 +231,12 @@ export async function findIncident(
   name: string | undefined,
   context: Context,
 ): Promise<{ incident: Incident; slo: SloRow }> {
+  const unconfirmed = outageNumberIn(which)
+  if (unconfirmed) {
+    const found = await findNumbered(unconfirmed, name, context)
+    if ('incident' in found) return found
+    throw new Refusal('no-incident', `U${unconfirmed} is unconfirmed, so log it first.`, `/slo log U${unconfirmed}`)
+  }
   // In a thread about another channel's SLO, "#3" means that channel's incident 3.
   const reviewed = name === undefined && context.thread.subject?.slo
   const guest =

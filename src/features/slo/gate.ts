@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { Context } from '../../declarations/context.ts'
 import type { SloStatus } from '../../declarations/domain/budget.ts'
-import { optional } from '../../declarations/option.ts'
+import { optional, type ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { compact, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
@@ -21,13 +21,13 @@ import { pendingText, statusForJson } from './pending/text.ts'
 import { answerOf, assessmentOf, decideDeploy, decideVerdict, type Verdict } from './pending/verdict.ts'
 import { loadPolicy } from './policy.ts'
 import { balanceInSeconds, secondsAnswer, statusLine } from './status.ts'
-import { wordVerdict } from './verdict-text.ts'
+import { endedOverrideText, wordVerdict } from './verdict-text.ts'
 
 export const gateAnswer = z.strictObject({
   type: z.literal('gate'),
   allowed: z.boolean(),
   verdict: z.enum(['yes', 'no', 'depends']),
-  reason: z.enum(['enough', 'budget', 'running', 'unconfirmed']),
+  reason: z.enum(['enough', 'budget', 'running', 'unconfirmed', 'override']),
   message: z.string(),
   name: z.string(),
   ...secondsAnswer.shape,
@@ -40,6 +40,16 @@ const EXAMPLE = '/slo deploy'
 
 /** The watcher does the waiting, before the gate runs. */
 export const waitSeconds = count('wait in seconds', 1, 120, EXAMPLE)
+
+const IGNORE: ValueKind<'ignore'> = {
+  name: 'choice',
+  expects: 'ignore',
+  example: EXAMPLE,
+  read(given) {
+    if (given === 'ignore') return given
+    throw new Refusal('bad-choice', 'The only value for override is ignore.', EXAMPLE)
+  },
+}
 
 const SETTLE_IN_CHAT = "Settle that with `/slo deploy` in the team's channel."
 const SETTLE_IN_TERMINAL = `Log or confirm what you've told me in the terminal. To drop it, say "start over" there.`
@@ -55,6 +65,7 @@ function gateMessage(status: SloStatus, verdict: Verdict, context: Context): str
     verdict.impact || assessment.reasons.some((each) => 'key' in each) ? SETTLE_IN_CHAT : SETTLE_IN_TERMINAL
   return compact([
     lead,
+    endedOverrideText(verdict),
     running && `#${running.number} on ${status.slo.name} is still running.`,
     isMeasured(status) && gapsText(unloggedGaps(status), status),
     pendingText([status], { saysWhatCounts: true, named: verdict.impact }),
@@ -78,8 +89,9 @@ export const gate = subcommand({
     // Only whole numbers, since 0.25 may well be meant as 25%.
     min: optional(count('percentage', 0, 100, EXAMPLE), 'How much of the budget has to be left'),
     wait: optional(waitSeconds, 'How long to wait for watched talk to be read'),
+    override: optional(IGNORE, "Whether to ignore a member's override"),
   },
-  async run({ slo: name, min: given }, context): Promise<Reply<GateAnswer>> {
+  async run({ slo: name, min: given, override }, context): Promise<Reply<GateAnswer>> {
     const slo = await sloMeant(name, context)
     if (correctedNameText(name, slo))
       throw new Refusal('which-slo', `There's no SLO of that name here. Do you mean ${slo.name}?`, EXAMPLE)
@@ -91,7 +103,11 @@ export const gate = subcommand({
       )
     const min = given ?? (await policyMinimum(context))
     const status = likelyStatus(
-      { ...(await loadStatus(slo, context, await clockOf(context))), minimum: min },
+      {
+        ...(await loadStatus(slo, context, await clockOf(context))),
+        minimum: min,
+        ...(override && { override: undefined }),
+      },
       await loadPendingImpacts(context),
     )
     const reason = decideDeploy(assessmentOf(status), min)
@@ -103,7 +119,7 @@ export const gate = subcommand({
       budgets: [status],
       answer: {
         type: 'gate',
-        allowed: reason === 'enough',
+        allowed: reason === 'enough' || reason === 'override',
         verdict: answerOf(verdict),
         reason,
         message,

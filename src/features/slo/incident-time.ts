@@ -54,7 +54,7 @@ export function incidentToOutage(
     ...(part !== whole && { percent: exact((100 * part) / whole) }),
     ...(part !== whole && shareOf && { of: shareOf }),
     ...(endsAt === null && { running: true }),
-    ...(planned === 1 && { planned: true }),
+    ...(planned > 0 && { planned: true }),
   }
 }
 

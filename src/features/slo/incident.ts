@@ -8,7 +8,7 @@ import type { Clock } from '../../declarations/values.ts'
 import { aboutText, plural, shareText } from '../../format/numbers.ts'
 import { div, ratio, sign, toNumber } from '../../math/rational.ts'
 import { DETAILS, type Detail, detailsOf, type Ms, type SloRow } from '../../store/schema.ts'
-import type { Incident } from '../../store/slos.ts'
+import { EXCLUDED, type Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import { roughText } from './assumptions.ts'
 import { dayText, isoText, timeText } from './incident-time.ts'
@@ -63,7 +63,7 @@ export function incidentToJson(incident: Incident, name: string, now: Ms): z.inf
     ...(clocked === 1 && endsAt !== null && { to: isoText(endsAt) }),
     seconds: incidentLength(incident, now) / 1000,
     share: toNumber(meanShare(incident, now)),
-    ...(planned === 1 && { planned: true }),
+    ...(planned > 0 && { planned: true }),
     ...(endsAt === null && { running: true }),
     note,
     ...(clocked === 1 && {
@@ -147,6 +147,7 @@ export function incidentWords(
     const details = compact([
       failed && failedEventsText(failed),
       planned === 1 && 'planned',
+      planned === EXCLUDED && 'excluded',
       size.ending !== 'over' && 'no sign of an end',
     ])
     return {
@@ -162,7 +163,7 @@ export function incidentWords(
     isShareOpen(incident) ? 'share unknown' : '',
     incident.proposed && !incident.proposed.isOfChannel ? 'not confirmed' : '',
     failed ? failedEventsText(failed) : '',
-    planned ? 'planned' : '',
+    ['', 'planned', 'excluded'][planned] ?? '',
   ].filter(Boolean)
   if (endsAt === null) return { length: `down since ${roughText(incident)}${start}${inPhases}`, start: '', details }
   return { length: `${roughText(incident)}${lengthText(incidentLength(incident, endsAt))}${inPhases}`, start, details }

@@ -5,12 +5,13 @@ import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import { SLO_COLUMNS } from '../../store/revisions.ts'
 import type { IncidentRow } from '../../store/schema.ts'
 import { loadChannelSlos, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply } from './edit.ts'
 import { auditColumns, nextRevisionColumns } from './history.ts'
 import { incidentNumber, sloName } from './options.ts'
-import { promiseText, savedReply, UNDONE } from './set.ts'
+import { promiseText, savedReply } from './set.ts'
 
 const isBack = (): Refusal => new Refusal('changed-since', "That's back already.", '/slo')
 
@@ -19,7 +20,7 @@ async function restoreSlo(name: string, context: Context): Promise<Reply> {
   const all = await withStore(context, (store) => loadChannelSlos(store, asker))
   const gone = all.find((slo) => slo.name === name && slo.removed)
   if (!gone) throw isBack()
-  const row = { ...gone, removed: 0, setBy: asker.person, ...nextRevisionColumns(gone, UNDONE) } as const
+  const row = { ...gone, removed: 0, setBy: asker.person, ...nextRevisionColumns(gone, SLO_COLUMNS) } as const
   if (!(await withStore(context, ({ slos }) => slos.put(row)))) throw isBack()
   return savedReply({ row, before: gone }, text('Restored: ', bold(name), ` is ${promiseText(row)}.`), context)
 }

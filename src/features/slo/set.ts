@@ -11,13 +11,15 @@ import { readArgs, subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../math/rational.ts'
 import { asUpkeep } from '../../store/attempt.ts'
+import { SLO_COLUMNS } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
+import { todayOf } from '../../values/day.ts'
 import { daysInMonths } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { targetAnswer } from '../../values/slo-answers.ts'
-import { LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
+import { findName, formerKeysOf, LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
 import { type Target, target } from '../../values/target.ts'
 import { eventsPerSecond, trafficText, usualTraffic } from '../../values/traffic.ts'
 import {
@@ -32,8 +34,9 @@ import {
 } from './command-context.ts'
 import { FIRST_REVISION, nextRevisionColumns, untilWritten } from './history.ts'
 import { threadAboutSlo } from './incident.ts'
+import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
 import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
-import { window as overKind, sharing, sloName } from './options.ts'
+import { window as overKind, sharing, sloName, yesOrNo } from './options.ts'
 
 export const sloAnswer = z.strictObject({
   type: z.literal('slo'),
@@ -124,19 +127,9 @@ export const readName = (given: string): string => {
 /** Writes a target in percent without trailing zeros, such as '99.9'. */
 export const targetToPercent = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
 
-type SloChange = Partial<Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed'>>
-
-export const UNDONE = [
-  'name',
-  'target',
-  'window',
-  'zone',
-  'shared',
-  'since',
-  'removed',
-  'indicator',
-  'traffic',
-] as const
+type SloChange = Partial<
+  Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled'>
+>
 
 /** The row to store after a change. `zone` is for a calendar window that is new. */
 export function nextRevision(
@@ -161,6 +154,7 @@ export function nextRevision(
       shared: 0,
       indicator: null,
       traffic: null,
+      scheduled: null,
       ...FIRST_REVISION,
     }),
     ...change,
@@ -169,7 +163,7 @@ export function nextRevision(
     zone: before && isCalendar(before.window) ? before.zone : zone,
     setBy: person,
     since: now.epochMilliseconds,
-    ...(stored && nextRevisionColumns(stored, UNDONE)),
+    ...(stored && nextRevisionColumns(stored, SLO_COLUMNS)),
   }
 }
 
@@ -248,6 +242,57 @@ async function savedTarget(name: string, context: Context, raw: Raw): Promise<Ta
   return readArgs({ target: TARGET }, saved ? { target: `${saved.target}%` } : {}, context, SET_EXAMPLE).target
 }
 
+/** Throws a Refusal that asks which is meant if the name is one that an SLO had before. */
+async function askIfRenamed(name: string, raw: Raw, context: Context): Promise<void> {
+  const slo = findName(name, await loadSlos(context))
+  if (slo?.place !== placeOf(context.asker) || !formerKeysOf(slo).includes(nameKey(name))) return
+  const question = `${name} is now called ${slo.name}. Do you mean that, or a new SLO? Pipelines that still ask for ${name} would get the new one.`
+  throw new Refusal('which', question, SET_EXAMPLE).offering([
+    { label: `Change ${slo.name}`, call: sloCall('set', { ...raw, name: slo.name }) },
+    { label: 'Save a new SLO', call: sloCall('set', { ...raw, new: 'yes' }) },
+  ])
+}
+
+/** Saves a target for a later day. Undefined if that day is today, which makes it a change like any other. */
+async function scheduleTarget(name: string, target: string, raw: Raw, context: Context): Promise<Reply | undefined> {
+  const slo = await savedHere(name, context)
+  const clock = await clockOf(context)
+  const day = readFirstDay(raw.from ?? '', clock)
+  if (day.equals(todayOf(clock))) return undefined
+  if (
+    !slo ||
+    changesMoreThanTarget({ ...raw, window: raw.window && readWindow(raw.window) !== slo.window ? raw.window : '' })
+  )
+    throw new Refusal(
+      'bad-when',
+      "Only a saved SLO's target can begin on a later day, so I've changed nothing.",
+      `/slo set ${name} ${target}`,
+    )
+  const since = day.toZonedDateTime(isCalendar(slo.window) ? slo.zone : clock.zone).epochMilliseconds
+  const saved = await saveSlo(
+    name,
+    { scheduled: target === slo.target ? null : JSON.stringify({ target, since }) },
+    context,
+  )
+  return savedReply(
+    saved,
+    text(bold(slo.name), ` stays at ${promiseText(slo)} for now.`, scheduledText(saved.row)),
+    context,
+  )
+}
+
+async function savedHeadline({ row, before }: Saved, context: Context): Promise<Block> {
+  return text(
+    before ? 'Changed: ' : 'Saved: ',
+    bold(row.name),
+    ` is ${promiseText(row)}${row.shared > 0 ? ', and other channels can read it, with the notes of its incidents' : ''}.`,
+    row.shared === OPEN ? " They can log and correct incidents too, and I'll post each change here." : '',
+    unitText(row, before),
+    scheduledText(row),
+    before ? '' : await hiddenSloText(row, context),
+  )
+}
+
 export const set = subcommand({
   about: 'Save an SLO for this channel',
   traits: { savesSlo: true },
@@ -263,6 +308,8 @@ export const set = subcommand({
     window: optional(overKind, 'Such as 30d, or "calendar month"; 30 days by default'),
     shared: { ...optional(sharing, 'Let other channels read it, or log on it too'), needsPress: true },
     traffic: optional(usualTraffic, 'To count events: 2M a day'),
+    from: optional(firstDay, 'The day on which a new target begins'),
+    new: { ...optional(yesOrNo, "Whether a renamed SLO's old name is for a new one"), needsPress: true },
   },
   example: SET_EXAMPLE,
   lacks: (raw) => (raw.target || changesMoreThanTarget(raw) ? [] : ['target']),
@@ -275,13 +322,21 @@ export const set = subcommand({
       raw,
     )
     const sharing = shared === undefined ? '' : ` Other channels ${shared ? 'will' : "won't"} see it.`
-    return { question: question + sharing, ...((traffic !== undefined || shared === OPEN) && { isSummary: true }) }
+    return {
+      question: question + sharing,
+      ...((raw.from !== undefined || traffic !== undefined || shared === OPEN) && { isSummary: true }),
+    }
   },
   async overwrites({ name }, context): Promise<Overwrite | undefined> {
     const saved = await savedHere(readName(name), context)
     return saved && { values: [saved.key, saved.revision] }
   },
-  async run({ name: given, target: newTarget, window: over, shared, traffic }, context, raw): Promise<Reply> {
+  async run(
+    { name: given, target: newTarget, window: over, shared, traffic, from, new: isNew },
+    context,
+    raw,
+  ): Promise<Reply> {
+    if (isNew !== 'yes') await askIfRenamed(given, raw, context)
     const goal = newTarget ?? (await savedTarget(given, context, raw))
     const name = readName(given)
     refuseLimits(name, raw)
@@ -293,6 +348,8 @@ export const set = subcommand({
         ['99.9', '99.99'],
         'target',
       )
+    const later = from && (await scheduleTarget(name, targetToPercent(goal), raw, context))
+    if (later) return later
     const window = over === undefined ? undefined : readWindow(over)
     const saved = await saveSlo(
       name,
@@ -304,20 +361,13 @@ export const set = subcommand({
       },
       context,
     )
-    const { row, before } = saved
+    const { row } = saved
     const calendar =
       window === '30d' && /month/i.test(over ?? '')
         ? context.button('Calendar month', sloCall('set', { name, target: row.target, window: 'calendar month' }))
         : undefined
-    const headline = text(
-      before ? 'Changed: ' : 'Saved: ',
-      bold(row.name),
-      ` is ${promiseText(row)}${row.shared > 0 ? ', and other channels can read it, with the notes of its incidents' : ''}.`,
-      row.shared === OPEN ? " They can log and correct incidents too, and I'll post each change here." : '',
-      unitText(row, before),
-      before ? '' : await hiddenSloText(row, context),
-    )
-    return savedReply(saved, headline, context, calendar)
+
+    return savedReply(saved, await savedHeadline(saved, context), context, calendar)
   },
 })
 

@@ -14,6 +14,7 @@ import { badWhen, doubtText, readReport } from '../../values/outage/report.ts'
 import { unclearNumberIn } from '../../values/outage/unclear-number.ts'
 import { unclearWordIn } from '../../values/outage/unclear-word.ts'
 import { isAllTime } from '../../values/period.ts'
+import { outageNumberIn } from '../../values/pointer.ts'
 import {
   bareSeverity,
   prioritiesIn,
@@ -172,7 +173,7 @@ function onlyName({ text, isTail, slos }: Words): { readonly name: string } {
 
 export function whichIncident(words: Words): { readonly name?: string; readonly incident?: string } {
   const [name, incident] = nameFirst(words)
-  const namesIncident = (): boolean => /^(?:last$|#?\d)/i.test(incident) || valuesIn(incident).some(namesDay)
+  const namesIncident = (): boolean => /^(?:last$|[#u]?\d)/i.test(incident) || valuesIn(incident).some(namesDay)
   if (words.isTail && incident !== '' && !namesIncident()) throw noPlaceFor(words.text)
   return defined({ name, incident })
 }
@@ -221,7 +222,7 @@ function readSet({ text: typed, given, isTail, slos }: Words): Call {
 /**
  * Matches the incident at the start of a line. A number with a unit, such as "57 minutes", isn't an incident's number.
  */
-const INCIDENT = /^(?:last|#?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
+const INCIDENT = /^(?:last|[#u]?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
 
 function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const [name, more = text] = quotedName(text) ?? savedName(text, slos) ?? []
@@ -359,6 +360,7 @@ function nameFirst({ text, given, isTail, slos }: Words): NameAndRest {
   const [first = ''] = text.split(/\s/, 1)
   const isValue =
     first === '' ||
+    outageNumberIn(first) !== undefined ||
     /^[\d~@#(-]|\(/.test(first) ||
     startsWithValue(text) ||
     PERIOD.test(text) ||

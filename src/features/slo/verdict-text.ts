@@ -1,21 +1,25 @@
 // Words the verdict on a deploy. Chat, the gate, MCP and a language model's answers all get it from here.
 
 import type { Context } from '../../declarations/context.ts'
-import type { BudgetStatus, SloStatus } from '../../declarations/domain/budget.ts'
+import type { BudgetStatus, Override, SloStatus } from '../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../declarations/domain/pending.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { bold, link, spans, type Text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { mention } from '../../format/mentions.ts'
 import { aboutShare, shareBeside } from '../../format/numbers.ts'
 import { capitalized, listText, possessive } from '../../format/text.ts'
 import { compare, div, ratio, sign } from '../../math/rational.ts'
 import { dateText } from '../../values/day.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { bareAmountText, gapText } from './amounts.ts'
+import { maySeeNames } from './command-context.ts'
 import { clockText, onDayText, shortTimeText } from './incident-time.ts'
+import type { Assessment } from './pending/assessment.ts'
 import { isUpdate, type UnloggedOutage } from './pending/impact.ts'
-import { reasonText, standingText, withFigures } from './pending/text.ts'
-import { type Assessment, aboveMinimum, assessmentOf, decideVerdict, STATES, type Verdict } from './pending/verdict.ts'
+import { hasNewTrouble } from './pending/override-cover.ts'
+import { countingText, reasonText, standingText, withFigures } from './pending/text.ts'
+import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdict } from './pending/verdict.ts'
 import type { Policy } from './policy.ts'
 import { costRange, leftRangeText, partRangeText, roughAmountText } from './range.ts'
 import { worstFirst } from './remaining.ts'
@@ -134,7 +138,8 @@ function sizeWords(
   )
   // A command outside a thread has nothing to reply below.
   const how = context.asker.conversation ? howToAnswer(hearsReplies(context)) : ''
-  const asked = (question: string): string => (isForGate || context.asker.readOnly ? '' : ` ${question}${how}`)
+  const asked = (question: string): string =>
+    isForGate || context.asker.readOnly || outage.answered === 'unknown' ? '' : ` ${question}${how}`
   if (!slo)
     return spans(
       ...lead,
@@ -181,6 +186,12 @@ function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context:
   }
 }
 
+/** Says that an override no longer opens the gate, though its time isn't up. Empty if there's none. */
+export const endedOverrideText = ({ assessment, state }: Verdict): string =>
+  state !== 'fits' && assessment.logged.override && hasNewTrouble(assessment, assessment.logged.override)
+    ? "The override has ended, because there's new trouble that it doesn't cover."
+    : ''
+
 const short = (words: string): WordedVerdict => ({ words: spans(words), hasBalance: false })
 
 function yesText(
@@ -225,6 +236,16 @@ function fitsWords(
 const goesByChat = ({ assessment }: Verdict, style: VerdictStyle): boolean =>
   assessment.counted.length > 0 && !assessment.likely.measured && !style.precedesBalance
 
+/** Who has decided, and why, stays in the SLO's own channel. */
+function overrideWords({ likely, logged }: Assessment, style: VerdictStyle, { asker }: Context): Text {
+  const { person, reason, until } = logged.override as Override
+  const isNamed = !style.isForGate && maySeeNames(logged.slo, asker) && person !== ''
+  const answer = style.isFreeze ? 'No' : 'Yes'
+  const yes = style.omitsYesOrNo ? 'You can deploy' : answer
+  const lead = `${yes}, by ${isNamed ? `${mention(person)}'s` : 'an'} override until ${shortTimeText(until, likely.clock)}`
+  return spans(bold(lead), isNamed && ` (${reason})`, `. ${standingText(likely)}${countingText(likely)}.`)
+}
+
 function noWord({ omitsYesOrNo, isFreeze }: VerdictStyle): string {
   if (omitsYesOrNo) return 'Hold releases'
   return isFreeze ? 'Yes' : 'No'
@@ -241,11 +262,12 @@ export function wordVerdict(
   context: Context,
 ): WordedVerdict {
   const verdict = leadingVerdict(all, policy)
-  if (!verdict || (verdict.state === 'fits' && all.some((each) => 'problem' in each))) return short("I can't tell.")
+  if (!verdict || (answerOf(verdict) === 'yes' && all.some((each) => 'problem' in each))) return short("I can't tell.")
   const { state, assessment, trouble } = verdict
   const no = noWord(style)
   const words = impactWords(verdict, no, style, context)
   if (words) return { words, hasBalance: true }
+  if (state === 'override') return { words: overrideWords(assessment, style, context), hasBalance: all.length === 1 }
   if (state === 'fits') return fitsWords(verdict, all, policy, style, context)
   if (state === 'running')
     return short(`${no}, unless it's the fix: ${nameOf(assessment.logged)} ${trouble?.verb} ${trouble?.what}.`)

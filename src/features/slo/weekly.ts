@@ -8,6 +8,7 @@ import { plural } from '../../format/numbers.ts'
 import { cut, listText } from '../../format/text.ts'
 import { actionText, isOverdue } from '../../replies/action-text.ts'
 import { type WeeklyPost, weeklyAnswerOf, weeklySubcommand } from '../../schedule/weekly.ts'
+import { withDueTarget } from '../../store/revisions.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readable } from '../../values/slo-names.ts'
@@ -59,7 +60,10 @@ export const weeklySlos: WeeklyPost = {
   about: 'A weekly post on the SLOs of this channel: set, show, pause or end it',
   example: '/slo weekly mon 09:00 Europe/Berlin',
   async write(store, { workspace, place, zone }, now, prometheus, hasOutsiders) {
-    const slos = usualSlos(readable(await store.slos.list(workspace, place), place), place)
+    const slos = usualSlos(
+      readable(await store.slos.list(workspace, place), place).map((slo) => withDueTarget(slo, now.epochMilliseconds)),
+      place,
+    )
     if (slos.length === 0) return 'there was no SLO here'
     if (slos.some((slo) => slo.place !== place) && (await hasOutsiders()))
       return "I only had other channels' SLOs, and another company may be reading along"

@@ -2,7 +2,7 @@
 
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { z } from 'zod'
-import type { Commands, Subcommand } from '../../declarations/command.ts'
+import { type Commands, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { SLOTS } from '../../features/review/reading.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { terms } from '../../values/scan/words.ts'
@@ -14,12 +14,12 @@ import { EXAMPLES, HINTS, RULES } from './instructions.ts'
  * about it.
  */
 const COMMON =
-  /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|remark|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
+  /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!exclude|include|override|audit|cannot|remark|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
 const isCommon = (id: string, { changes, stakes }: Subcommand): boolean =>
   COMMON.test(id) && (!changes || stakes !== undefined)
 /** This ratio holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
-const MOST_FOUND = { subcommands: 3, tokens: 320 }
+const MOST_FOUND = { subcommands: 3, tokens: 230 }
 
 /** The other options of `slo facts` hold the built-in reader's guesses, and what a button belongs to. */
 const OFFERED = [...SLOTS, 'nth', 'target', 'window', 'traffic', 'failed', 'severity']
@@ -40,6 +40,8 @@ export interface Catalogue {
   readonly tokens: number
   /** Returns the full descriptions of subcommands that match a text's words and that the instructions only name. */
   describe(text: string): readonly string[]
+  /** The descriptions of all other public /slo calls, for a context that has room for them. */
+  readonly restOfSlo: readonly string[]
 }
 
 /**
@@ -114,6 +116,9 @@ function createCatalogue(commands: Commands): Catalogue {
     subcommands,
     instructions: instructions.join('\n'),
     tokens: instructions.join('\n').length / CHARACTERS_A_TOKEN,
+    restOfSlo: brief
+      .filter(({ command, subcommand }) => command === 'slo' && isAskable(subcommand))
+      .map(({ id, subcommand }) => describeSubcommand(id, subcommand)),
     describe(text) {
       // One word in common is chance, unless it's the call's name.
       const isAbout = ({ queryTerms, match }: SearchResult): boolean =>

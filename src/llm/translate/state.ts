@@ -37,7 +37,10 @@ import type { State } from './sources.ts'
 
 /** The longest note and call in characters, and the most SLOs and incidents that are listed. */
 const MOST = { note: 60, call: 200, slos: 8, incidents: 5 }
+
 /** Tokens for the parts that could crowd out the review's lines. */
+import { outageLines } from '../../features/review/lookup.ts'
+
 const ROOM = { head: 500, question: 400, others: 200, messages: 1000 }
 const RECENT_MS = 120 * DAY_MS
 /** The open actions of other incidents get this share of the room, up to `most` tokens. */
@@ -155,6 +158,7 @@ async function loadChannel(message: string, review: Review, readerContext: Reade
   const lines = [
     `Saved SLOs: ${shown.map((slo) => `${slo.name} ${promiseText(slo)}${slo.traffic ? `, traffic ${slo.traffic}` : ''}`).join('; ') || 'none'}`,
     ...withTitle('Incidents outside this thread:', linesThatFit(others, ROOM.others)),
+    ...linesThatFit(await outageLines(readers), ROOM.others),
   ]
   return { lines, actions: await loadOtherActions(message, review, shown, readers) }
 }

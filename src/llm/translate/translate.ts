@@ -255,6 +255,21 @@ async function requestCalls(
 const roomFor = ({ context }: ReaderContext, model: Model): number =>
   model.contextTokens - REPLY_TOKENS - cachedCatalogue(context.commands).tokens - REPAIR_TOKENS
 
+/** The other /slo calls may take this share of a request's room. Otherwise only those that match the message are described. */
+const CALLS_SHARE = 0.25
+
+function callHints(message: string, room: number, { context }: ReaderContext): readonly string[] {
+  const { describe, restOfSlo } = cachedCatalogue(context.commands)
+  const all = estimateLinesTokens(restOfSlo) <= CALLS_SHARE * room ? restOfSlo : []
+  return [
+    ...withTitle('More calls:', all),
+    ...withTitle(
+      'Calls that may fit:',
+      describe(message).filter((each) => !all.includes(each)),
+    ),
+  ]
+}
+
 /**
  * Translates a message into calls. Returns undefined if the built-in reader has to answer, and throws if the store
  * fails.
@@ -272,9 +287,7 @@ export async function translate(
     const call = await pickLines(message, layout, model, readerContext.context)
     return call && { candidates: [{ call }] }
   }
-  const hints = layout
-    ? [TIMELINE_HINT]
-    : withTitle('Calls that may fit:', cachedCatalogue(readerContext.context.commands).describe(message))
+  const hints = layout ? [TIMELINE_HINT] : callHints(message, room, readerContext)
   const { text, state, review } = await loadState(message, readerContext, hints, room)
   const sources = collectSources(message, state, readerContext.context)
   const origin = { isPasted: isPasted || hasForeignText(message), isQuoted: isPasted || hasBlockQuote(message) }

@@ -138,7 +138,7 @@ async function unloggedReviews(
     const review = { ...(await loadListed(outage, context)), clock: own.clock }
     // A withdrawn outage may have left nothing to tell.
     if (!review.incidents[0] && !review.lines[0] && !review.facts) continue
-    const remark = outage.isDismissed ? ", which the team doesn't count" : ''
+    const remark = `${outage.label ? `, ${outage.label}` : ''}${outage.isDismissed ? ", which the team doesn't count" : ''}`
     const head = reviewHeader(review, `A review in another thread (incident=${referenceTo(outage)})${remark}`)
     const tokens = reviews.length < MOST.recent ? RECENT_TOKENS : RECENT_TOKENS / 4
     reviews.push({ review, text: [...head, ...linesWithin(review, tokens)].join('\n  ') })

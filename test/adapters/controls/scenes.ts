@@ -27,6 +27,7 @@ export const GOOD_VALUES: Readonly<Record<string, string>> = {
   title: 'The pool ran dry',
   text: 'cause: the pool was too small',
   lesson: 'watch the pool',
+  reason: 'shipping the fix',
 }
 
 export const VAGUE = '10:00..11:00-12:00..13:00 5%..50%'
@@ -135,6 +136,9 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   // The menu for its start has every line, even the last.
   'a pasted timeline': { play: inThread(`/slo note ${TIMELINE}`), shows: [], skips: ['12:00 checkout recovered'] },
   'a logged incident': { play: inThread('/slo log checkout 11:00-12:00', 'action: grow the pool'), shows: [] },
+  'a No': { play: inThread('/slo log checkout 10:00-12:00', '/slo deploy'), shows: ['Override…'] },
+  'an exclusion': { play: afterFinding(VAGUE, inThread('/slo exclude U1')), shows: ['Other…'] },
+  'a new name': { play: inThread('/slo rename checkout payments'), shows: [] },
   help: {
     play: (door) => door.command('/nines help'),
     shows: ['Start a review'],

@@ -54,7 +54,10 @@ describe('register', () => {
       [
         {
           ...first,
-          subcommands: { ...first.subcommands, more: { ...first.subcommands.show, about: 'More' } as never },
+          subcommands: {
+            ...first.subcommands,
+            more: { ...first.subcommands.show, about: 'More', options: {} } as never,
+          },
         },
         ...others,
       ],

@@ -2,7 +2,9 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { readEnvironment } from '../../../src/cli/open.ts'
 import { FRIDAY } from '../../support/chat.ts'
+import { freshSqlite } from '../../support/stores.ts'
 import { openApi } from './run-api.ts'
 
 /** Its budget is 100 minutes and 48 seconds. */
@@ -254,9 +256,9 @@ test("a direct chat's typed verdict doesn't pass over the outage that it has jus
 })
 
 test.each([
-  ['today 09:00-09:10', 'checkout was down on Monday from 09:00 to 14:00', "It's right as it is", false],
+  ['today 09:00-09:10', 'it was down on Monday from 09:00 to 14:00', "Don't count it", false],
   ['today 16:30-16:40', "It's not over, still down", "It's right as it is", false],
-  ['today 09:00-09:10', 'checkout was down on Monday from 09:00 to 09:30', "It's right as it is", true],
+  ['today 09:00-09:10', 'it was down on Monday from 09:00 to 09:30', "Don't count it", true],
   ['today 09:00-14:00 planned', "that wasn't planned", "Don't count it", false],
 ])(
   'a question back is no yes if its answer could spend the budget: %s, then “%s”',
@@ -442,4 +444,34 @@ test('a relapse stays open if another thread logs the first part', async () => {
   await chat.press((await chat.say('/slo deploy', OTHER)).tokenOf('Log it'), OTHER)
 
   expect([await chat.spent('checkout'), (await ask('')).status]).toEqual([10, 409])
+})
+
+describe('under an override', () => {
+  const OVERRIDDEN = '/slo log checkout yesterday 3h || /slo override checkout 2h shipping the okapi fix'
+
+  test('it opens with the same figures and without name or reason, unless the pipeline ignores that', async () => {
+    const { ask } = await gateAfter(OVERRIDDEN)
+    const [open, ignoring] = [await ask('slo=checkout'), await ask('slo=checkout&override=ignore')]
+    const message = expect.stringMatching(/^Yes, by an override until [^(@]*$/)
+    expect(open).toEqual({ ...ignoring, status: 200, allowed: true, verdict: 'yes', reason: 'override', message })
+    expect(ignoring).toEqual(await (await gateAfter('/slo log checkout yesterday 3h')).ask('slo=checkout'))
+    expect([ignoring.status, (await ask('override=yes')).status]).toEqual([409, 400])
+  })
+
+  test('it stays closed if the operator has turned overrides off, even for one that is in force', async () => {
+    const store = await freshSqlite()
+    await (await openApi({ store })).chat.say(`${SAVED} || ${OVERRIDDEN}`)
+    const { allowsOverrides } = readEnvironment({ NINES_OVERRIDES: '0' }).core
+    const api = await openApi({ store }, { allowsOverrides })
+    expect(await api.gate(await api.token(), '')).toMatchObject({ status: 409, reason: 'budget' })
+    expect((await api.chat.say('/slo override checkout 1h again')).text).toContain('turned overrides off')
+    expect((await api.chat.say('/slo deploy')).labels).not.toContain('Override…')
+  })
+
+  test("it goes on working under an SLO's old name", async () => {
+    const { ask, chat } = await gateAfter(`${OVERRIDDEN} || /slo rename checkout payments`)
+    expect(await ask('slo=checkout')).toMatchObject({ status: 200, reason: 'override', name: 'payments' })
+    await chat.say('/slo override off')
+    expect(await ask('slo=checkout')).toMatchObject({ status: 409, reason: 'budget', spentSeconds: 10_800 })
+  })
 })

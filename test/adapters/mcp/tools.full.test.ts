@@ -26,6 +26,7 @@ const OF_CHANNEL = {
   slo_status: [{}, 'Your policy: Fixes only below a quarter.'],
   list_incidents: [{ period: 'all' }, '#1'],
   get_review: [{ incident: 1 }, 'the disk filled up'],
+  get_audit_log: [{}, '#1'],
   list_actions: [{ owner: 'Mia' }, 'add a disk alert'],
 } as const
 const ALL = { ...ANYWHERE, ...OF_DOCUMENTS, ...OF_CHANNEL }

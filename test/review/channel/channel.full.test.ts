@@ -53,7 +53,10 @@ describe('a budget', () => {
       const chat = await reviewed()
       const { text, answer, tokenOf } = await chat.say(`^${question}`)
       expect(text).toMatch(/^No\..*\b7 minutes(?!.*Without)/s)
-      expect((await chat.press(tokenOf('Show the working'))).text).toContain('Without it, shop has 43 minutes left')
+      // Under a deploy's No, Override… takes the working's place in the row.
+      if (question.includes('deploy')) expect(tokenOf('Override…')).toContain('override-form')
+      else
+        expect((await chat.press(tokenOf('Show the working'))).text).toContain('Without it, shop has 43 minutes left')
       expect(answer).toMatchObject({ spentSeconds: 3000, without: { spentSeconds: 0 } })
     },
   )
@@ -163,7 +166,7 @@ describe('a budget', () => {
 
   test('leaves out a length that was dismissed before it had a line', async () => {
     const chat = await reviewed(`${SLO} || ${told('50m')}`)
-    expect((await chat.say("don't count it")).text).toContain("I won't count this review")
+    expect((await chat.say("don't count it")).text).toContain("I won't count U1")
     expect((await chat.say(`cause: a zebra || ${BUDGET}`)).answer.spentSeconds).toBe(0)
   })
 
@@ -180,7 +183,7 @@ describe('another thread', () => {
   test.each([
     ['what happened yesterday?', /Unconfirmed: shop, 50 minutes.*zebra/],
     ['/slo similar disk', /^Yes.*zebra/],
-    ['/nines search disk', /^Unconfirmed.*zebra/],
+    ['/nines search disk', /^U1 · Unconfirmed.*zebra/],
     ['[FIRING:1] DiskSpaceLow (shop critical) what do I do?', /Seen before in an unconfirmed outage.*50 minutes/],
     ['/slo similar alertname: DiskSpaceLow', /^Yes.*50 minutes/],
     ['/slo incidents about=disk', /zebra/],
@@ -227,7 +230,7 @@ describe('another thread', () => {
     await chat.say('shop || 99.9')
     expect(await chat.spent('shop')).toBe(50)
     await chat.say('undo')
-    expect((await chat.say('^/slo incidents')).text).toMatch(/^Unconfirmed: 50 minutes.*zebra$/)
+    expect((await chat.say('^/slo incidents')).text).toMatch(/^U1 · Unconfirmed: 50 minutes.*zebra$/)
   })
 
   test.each(['', `${told('10:00-10:05')} || `])('can undo Log it, also after “%s”', async (own) => {
@@ -365,7 +368,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(posts).toEqual([expect.stringContaining('still counts against shop')])
     expect(await allViews(chat, later(31))).not.toMatch(TRACE)
     await parts.tick(later(31).now)
-    expect(await direct(config, 'select review from channel_reviews')).toEqual([])
+    expect(await direct(config, 'select review from outages')).toEqual([])
   })
 
   test.each([
@@ -383,7 +386,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['a member', 3000],
   ])('a line on the sum of %s makes it spend %i seconds', async (_, seconds) => {
     const { chat, config } = await open(`${SLO} || ${told('yesterday 50m')}`)
-    if (seconds === 0) await direct(config, 'delete from channel_reviews')
+    if (seconds === 0) await direct(config, 'delete from outages')
     const before = await chat.say(BUDGET)
     await chat.say('cause: a zebra', OWN)
     const after = await chat.say(BUDGET)
@@ -399,12 +402,15 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       channel: 'C1',
       isPrivateThread: true,
     })
-    for (const table of ['channel_reviews', 'tokens', 'trackers']) await direct(old.config, `drop table ${table}`)
+    for (const table of ['outages', 'outage_numbers', 'decisions', 'tokens', 'trackers'])
+      await direct(old.config, `drop table ${table}`)
     await direct(old.config, 'alter table incidents drop column lines_from')
     for (const name of ['watches', 'watch_cursors', 'watch_stops', 'missed_talk', 'past_readings', 'forgotten_people'])
       await direct(old.config, `drop table ${name}`)
     await direct(old.config, 'alter table review_lines drop column reading')
     await direct(old.config, 'alter table unlogged_incidents drop column changed_at')
+    for (const column of ['former_keys', 'scheduled'])
+      await direct(old.config, `alter table slos drop column ${column}`)
     await direct(old.config, 'alter table policies drop column minimum')
     await direct(old.config, 'update nines_schema set version = 17')
     const { chat } = await old.start()

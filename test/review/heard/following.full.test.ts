@@ -279,7 +279,7 @@ describe("an incident's channel", () => {
     const team = await openTeam('channels', OPEN)
     team.talk('inc-7', OUTAGE)
     await team.ask('inc-7', '14:40', 'what did this cost?')
-    const rows = await (await parts.store()).channelReviews.outages(
+    const rows = await (await parts.store()).outages.open(
       { workspace: team.workspace, place: 'inc-7' },
       instant('15:00').epochMilliseconds,
     )

@@ -32,7 +32,7 @@ test('the latest outage may be unconfirmed', async () => {
   const chat = await openTeam()
   const { text } = await chat.say('mail was down yesterday from 03:05 to 03:12 || ^when was mail last down?')
 
-  expect(text).toMatch(/^The latest was unconfirmed.*7 minutes/)
+  expect(text).toMatch(/^The latest was U1 · Unconfirmed.*7 minutes/)
 })
 
 test.each([

@@ -116,14 +116,15 @@ describe('a question', () => {
     const reported = [{ day: '2026-11-20', from, seconds: 3600, percent: 100 }]
     const subject = { subject: { incidents: [], told: [], slo: 'checkout' }, reported, zone: 'Europe/Berlin' }
     const [listedAt, changedAt] = [from + 3_600_000, from + 3_600_000]
-    await (await team.parts.store()).channelReviews.put({
+    await (await team.parts.store()).outages.put({
+      audience: 'channel',
       ...{ workspace: 'W1', place: 'shop', review: 'of-1.9', thread: thread.id, subject: JSON.stringify(subject) },
       ...{ kind: 'counted', toldBy: 'members', isCounted: 1, isLasting: 1, listedAt, changedAt },
     })
     expect(await minutes(team)).toEqual([0, 60, 60])
     await thread.count('14:00-14:50 100%')
     expect(await minutes(team)).toEqual([0, 50, 50])
-    expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([{ kind: 'review' }])
+    expect(await direct(team.config, 'select kind from outages')).toEqual([{ kind: 'review' }])
   })
 })
 
@@ -184,7 +185,7 @@ describe('budget is not given back lightly', () => {
     await thread.count({ state: 'withdrawn', from: 'staging' })
     expect(await minutes(team)).toEqual([0, 0, 60])
     const other = team.thread().plain
-    await other.press(await other.say('/slo deploy'), 'Drop the old figures')
+    await other.press(await other.say('/slo deploy'), 'Yes')
     expect(await minutes(team)).toEqual([0, 0, 0])
   })
 

@@ -110,7 +110,7 @@ async function play(steps: readonly Step[], isLogged: boolean): Promise<void> {
   const ofPeople = async () => ({
     logged: await rows('select * from incidents'),
     told: await rows(`select number, outages, removed from unlogged_incidents where outages not like '%"read":%'`),
-    dismissed: await rows('select review from channel_reviews where is_counted = 0'),
+    dismissed: await rows('select review from outages where is_counted = 0'),
     lines: await rows(`${LINES} and (text like '%ours' or ticket is not null)`),
   })
   const liveActions = async () => (await rows(`${LINES} and kind = 'action' and removed = 0`)).length

@@ -38,7 +38,7 @@ const isWrite = (step: string): boolean => /\.(?:commit|attach|touch|put|swap|ke
 
 /** The same store, but each of its calls waits for `before`. */
 function watched(store: Store, before: (step: string) => unknown): Store {
-  const groups = (['threads', 'calls', 'slos', 'reviews', 'channelReviews', 'imports'] as const).map((group) => {
+  const groups = (['threads', 'calls', 'slos', 'reviews', 'outages', 'imports'] as const).map((group) => {
     const methods = Object.entries(store[group]).map(([name, method]) => [
       name,
       async (...given: unknown[]) => {

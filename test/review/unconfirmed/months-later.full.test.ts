@@ -55,16 +55,16 @@ test('logging an old guess settles it', async () => {
   expect(firstLine(await team.aside(REPORT))).toContain('within budget')
 })
 
-test.each([true, false])('what is dismissed goes 30 days after that, with a model: %s', async (hasModel) => {
+test.each([true, false])('an excluded outage stays in the history, with a model: %s', async (hasModel) => {
   const team = await openTeam({ hasModel })
   await team.thread(HOUR).count()
   await team.wait(20 * 24)
   const thread = team.thread()
   await thread.press(await thread.say('/slo deploy'), "Don't count")
   await team.wait(29 * 24)
-  expect(await direct(team.config, 'select kind from channel_reviews')).toHaveLength(1)
+  expect(await direct(team.config, 'select kind from outages')).toHaveLength(1)
   await team.wait(2 * 24)
-  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+  expect(await direct(team.config, 'select kind from outages')).toHaveLength(1)
 })
 
 test.each(['it was down 16:00 to 16:20 just now', 'checkout is down again since 16:30'])(
@@ -92,7 +92,7 @@ test('a guess is deleted once its own button has logged it', async () => {
   const thread = team.thread(HOUR)
   await thread.log(await thread.count())
   await team.wait(32 * 24)
-  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+  expect(await direct(team.config, 'select kind from outages')).toEqual([])
 })
 
 test('a guess that a command has logged stays, and counts again if that incident is removed', async () => {

@@ -158,14 +158,14 @@ test.each([`phases="${ITS_PHASES}" what-if=yes`, `phases="${ITS_PHASES}"`, 'phas
     await team
       .thread(SLIDES)
       .say('what did this cost?', calls('slo ask'), calls(`slo outage ${values}`), wrote('That much.'))
-    expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+    expect(await direct(team.config, 'select kind from outages')).toEqual([])
   },
 )
 
 test("another company's outage leaves nothing", async () => {
   const team = await openTeam()
   await team.thread(SLIDES).count({ phases: ITS_PHASES, slo: 'github' })
-  expect(await direct(team.config, 'select kind from channel_reviews')).toEqual([])
+  expect(await direct(team.config, 'select kind from outages')).toEqual([])
 })
 
 test('a guess has no size and gets no reminder', async () => {

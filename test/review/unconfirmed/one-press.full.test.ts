@@ -92,7 +92,7 @@ describe.each([true, false])('with a model: %s', (hasModel) => {
     expect(await direct(team.config, 'select 1 from incidents')).toHaveLength(1)
   })
 
-  test.each(['unlogged_incidents', 'channel_reviews', 'incidents', 'review_lines', 'threads'])(
+  test.each(['unlogged_incidents', 'outages', 'incidents', 'review_lines', 'threads'])(
     'if writing to %s fails, the gate stays shut and a second press finishes the job',
     async (table) => {
       expectFaults()

@@ -55,7 +55,7 @@ describe('the history', () => {
     const { text, answer } = await team.aside('/slo incidents')
 
     expect(text).toMatch(/^4 incidents .*counting one unconfirmed outage, 45 minutes down/)
-    expect(text).toMatch(/^(?!.*The worst).*- #1.*- Unconfirmed: .* · the okapi disk filled up\n- #2/s)
+    expect(text).toMatch(/^(?!.*The worst).*- #1.*- U1 · Unconfirmed: .* · the okapi disk filled up\n- #2/s)
     expect(answer).toMatchObject({ count: 3, totalSeconds: 900 })
   })
 
@@ -67,7 +67,7 @@ describe('the history', () => {
     await team.thread(HOUR).count()
 
     expect((await team.aside('/slo incidents')).text).toMatch(
-      /^No incidents.*\nNot counted.*\nUnconfirmed.*can't count 1/s,
+      /^No incidents.*\nU1 · Not counted.*\nU2 · Unconfirmed.*can't count 1/s,
     )
   })
 
@@ -91,7 +91,7 @@ describe('the history', () => {
     const team = await open()
     await (await tell(team, 'yesterday 09:00-09:30')).say('fix: we restarted the walrus proxy')
 
-    expect((await team.aside('/slo similar walrus proxy')).text).toMatch(/^Yes. Unconfirmed.*walrus.*okapi/)
+    expect((await team.aside('/slo similar walrus proxy')).text).toMatch(/^Yes. U1 · Unconfirmed.*walrus.*okapi/)
   })
 
   test("has another channel's lines only once they're shared", async () => {
@@ -134,7 +134,7 @@ describe('a “that depends”', () => {
     const verdict = await asker.say('/slo deploy')
 
     expect(verdict.text).toMatch(/^(?:No|That depends).*https:\/\/chat.example\/T/s)
-    expect(verdict.labels[0]).toBe('Log…')
+    expect(verdict.labels.find((label) => label !== 'Override…')).toBe('Log…')
     await asker.fill(verdict, 'Log…', { when: '2026-11-20 14:00-14:10' })
     expect([await team.logged(), await team.gate()]).toEqual([10, 'enough'])
   })

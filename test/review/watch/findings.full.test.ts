@@ -143,7 +143,7 @@ describe.each([
     await team.tickAt('05-03 16:20', '05-03 17:20')
 
     expect(await team.ask('/slo checkout')).toMatch(/^33 minutes left/)
-    expect(team.cards()).toHaveLength(1)
+    expect(team.cards().filter(({ reply }) => reply.answer.type !== 'reminder')).toHaveLength(1)
   })
 
   test('stays dismissed, even if the model finds it again', async () => {
@@ -201,11 +201,11 @@ describe.each([
   })
 })
 
-test('an action only reminds its owner once the outage is logged', async () => {
+test('an action on a card reminds its owner, whether or not the outage is logged', async () => {
   const [unlogged, logged] = [await withOutage(), await withOutage()]
   await logged.press(logged.card?.reply, 'Log', { thread: 't1' })
 
-  expect(await unlogged.tickAt('05-07 09:30', '05-07 12:00')).toEqual([])
+  expect((await unlogged.tickAt('05-07 09:30', '05-07 12:00')).map(textOf)).toEqual([expect.stringContaining(ACTION)])
   expect((await logged.tickAt('05-07 09:30', '05-07 12:00')).map(textOf)).toEqual([expect.stringContaining(ACTION)])
 })
 

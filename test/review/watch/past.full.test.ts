@@ -152,7 +152,7 @@ test('one press closes the old actions, one removes all, and it can be read agai
   expect((await team.kept()) + textOf(team.posts[0])).not.toMatch(/certificate/i)
   await team.order('90d', '05-01 12:00')
   await team.finish()
-  expect(await team.record()).toContain(`${whole}\n2 actions are open`)
+  expect(await team.record()).toContain(`${whole.replace('U1', 'U3').replace('U2', 'U4')}\n2 actions are open`)
 })
 
 test("the summary asks for the size that decides today's budget", async () => {

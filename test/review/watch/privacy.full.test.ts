@@ -15,7 +15,6 @@ const outageWith = (text: string) =>
 
 describe('the order', () => {
   test.each([
-    ['no SLO', [], '/slo watch', {}, 'has none yet'],
     ['a guest', [SET], '/slo watch', { by: GUEST }, 'member'],
     ['a short pattern', [SET], '/slo watch i*', {}, 'three characters'],
     ['an unknown channel', [SET], '/slo watch #nowhere', {}, "can't find"],

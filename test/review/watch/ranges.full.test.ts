@@ -194,7 +194,7 @@ describe('an answer', () => {
     expect(team.sent()).toMatch(/question on the times and share of o1\): quarter to 5/)
     expect(await spent(team)).toEqual([24.8, 25.2, 25.2])
     expect(labelsOf(team.card?.reply)[0]).toBe('Log')
-    expect(team.cards()).toHaveLength(1)
+    expect(team.cards().slice(1).map(textOf)).toEqual([expect.stringContaining('U1')])
   })
 
   test.each([

@@ -112,7 +112,7 @@ export async function sendExpiryNotices(
   for (const each of [...reviews.values()].flatMap((lines) => expiringLines(lines) ?? []))
     if (!(await store.actions.isMuted(each.workspace, each.privateTo ?? each.place))) due.push(each)
   // A budget changes when one of these goes, so they're announced even if reminders are off.
-  for (const key of await store.channelReviews.keptBetween(oldest, oldest + WARN_BEFORE_MS)) {
+  for (const key of await store.outages.keptBetween(oldest, oldest + WARN_BEFORE_MS)) {
     const isDue = due.some(
       (each) => each.workspace === key.workspace && each.place === key.place && each.review === key.review,
     )

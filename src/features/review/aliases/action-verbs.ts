@@ -30,7 +30,7 @@ import { DONE, NUMBER, OWN_TEXT, SETS, SLO, SMALL_NUMBER, unlessSlo, VERB } from
 
 const ACTION = ['action', 'actions', 'todo']
 /** An action's number only counts within its incident. */
-const isIncident = (text: string): boolean => /^#\d{1,9}$/.test(text)
+const isIncident = (text: string): boolean => /^[#U]\d{1,9}$/.test(text)
 const OF_INCIDENT = maybe(slot(isIncident))
 const NUMBERS = slot((text) => /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(text.replace(' and ', ' ')))
 const PERSON = slot(
@@ -50,7 +50,7 @@ function actionCall(incident: string, numbers: string, values: Arguments<'slo', 
   // A list calls the incident "#3", so that alone may mean its action.
   const isMarked = !incident && /^#\d+$/.test(numbers)
   const line = isMarked ? numbers : `action ${numbers.match(/\d+/g)?.join(', ')}`
-  return sloCall('line', { incident: incident.slice(1), line, ...values })
+  return sloCall('line', { incident: incident.replace('#', ''), line, ...values })
 }
 
 /** "action done 1", "action 1 done" and "done action 1", each also with the incident: "action #2 done 1". */

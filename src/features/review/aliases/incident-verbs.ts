@@ -18,6 +18,7 @@ import {
 import { sloCall } from '../../../declarations/call.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { usageCall } from '../../../typed/aliases.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
 import { kindOfLabel } from '../../../values/review/kinds.ts'
 import { prioritiesIn, severitiesIn } from '../../../values/review/severity.ts'
 import { valuesIn } from '../../../values/values.ts'
@@ -41,6 +42,7 @@ const mayStart = (name: string, rest = ''): Guess => ({
 const INCIDENT = ['incident', 'incidents', 'outage']
 const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
+const UNCONFIRMED = unlessSlo(slot((text) => outageNumberIn(text) !== undefined))
 const FIELD = wordOf(['severity', 'lead', 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */
@@ -57,6 +59,8 @@ const starts = (...verb: Alias['steps']): Alias[] => [
 export const INCIDENTS: readonly Alias[] = [
   alias([INCIDENT, VERB, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
   alias([START, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
+  alias([OR_INCIDENT, 'log', UNCONFIRMED, REST], (incident, share) => sloCall('confirm', { incident, share })),
+  alias([[...SHOW, ''], UNCONFIRMED], (incident) => sloCall('review', { incident })),
   // An SLO may be called "search" or "history".
   alias(['incidents', SLO, REST], (name, rest) => `/slo incidents ${name} ${rest}`),
   ...[

@@ -2,10 +2,10 @@
 
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { isMember } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { hasOwnReview } from '../record/find.ts'
-import { isMember } from './rows.ts'
 
 /** **Add** on a card makes the same call, but names its review. */
 export const addsMessage = ({ form, raw }: Call): boolean => form === 'added' && raw.review === undefined

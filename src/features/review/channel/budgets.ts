@@ -8,9 +8,11 @@ import { cut } from '../../../format/text.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
-import { placeKey, withStore } from '../../slo/command-context.ts'
+import { isMember, placeKey, withStore } from '../../slo/command-context.ts'
+import { overridePart } from '../../slo/decisions/override.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../../slo/ledger.ts'
+import type { Assessment } from '../../slo/pending/assessment.ts'
 import { hasReview, isHeldCost, isListed, isUpdate, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { assessed, loadOtherOutages } from '../../slo/pending/load.ts'
 import {
@@ -21,14 +23,13 @@ import {
   statusForJson,
   withFigures,
 } from '../../slo/pending/text.ts'
-import { type Assessment, assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
+import { assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
 import { loadPolicy } from '../../slo/policy.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
-import { leadingVerdict } from '../../slo/verdict-text.ts'
+import { endedOverrideText, leadingVerdict } from '../../slo/verdict-text.ts'
 import { dismissCall, settlingButtons } from '../record/channel.ts'
 import { hasOwnReview } from '../record/find.ts'
 import { logFormCall, mayLogByForm } from './log-form.ts'
-import { isMember } from './rows.ts'
 import { goAheadButton, verdictButtons } from './verdict-buttons.ts'
 
 /** The subcommands that start from logged incidents, so that the thread's own outage is pending for them too. */
@@ -83,6 +84,11 @@ function settlingRow(all: readonly Assessment[], call: Call, context: Context) {
 
 /** Puts **Log…** for the outage that a verdict depends on first, unless one press logs it, or it may be a duplicate. */
 function pendingButtons(all: readonly Assessment[], toLog: UnloggedOutage | undefined, call: Call, context: Context) {
+  const held = all
+    .flatMap(({ uncounted }) => uncounted)
+    .filter(isListed)
+    .find((each) => isHeldCost(each) && !each.isElsewhere)
+  if (held) return [ranked('first', ...settlingButtons(held, context))]
   const row = settlingRow(all, call, context)
   const isAsked = toLog && all.flatMap(doubtedDuplicates).some(({ key }) => key === toLog.key)
   if (!toLog || isAsked || ['Log it', 'Log…'].includes(row?.buttons[0]?.label ?? '')) return [row]
@@ -120,7 +126,7 @@ export async function guestCaveat(all: readonly Assessment[], context: Context):
     isSavedSlo(logged.slo) && (logged.incidents.some(isUnlogged) || !uncounted.every(isListed))
   if (asker.direct || !all.some((each) => decideDeploy(each) !== 'enough' && hasOwnOutage(each))) return undefined
   const key = { ...placeKey(asker), review: thread.subject?.review ?? '' }
-  const row = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  const row = await withStore(context, ({ outages }) => outages.find(key))
   return caveat((row ? row.toldBy === 'guests' : !(await isMember(asker))) && OF_A_GUEST)
 }
 
@@ -174,6 +180,8 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
     verdict?.state === 'doubt' && deciding[0] && ranked('last', goAheadButton(deciding[0], context)),
   ]
   const parts = compact([
+    verdict && overridePart(verdict, context),
+    caveat(verdict && endedOverrideText(verdict)),
     ...(isVerdict(call) ? await verdictParts(all, context) : []),
     caveat(sentence),
     ...(isPending && !isChange ? settling : []),

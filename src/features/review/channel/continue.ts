@@ -11,6 +11,7 @@ import {
   sloCall,
 } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { Facts } from '../../../declarations/domain/review.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, question, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
@@ -35,9 +36,10 @@ import { loggedCorrection } from '../editing/logged-facts.ts'
 import { editReply, linesReply } from '../editing/save-and-reply.ts'
 import { planRemoval } from '../editing/start-over.ts'
 import { editsForFacts, type ToldOutage, toldOutageOf } from '../facts/told-outage.ts'
+import { listingOf } from '../outages/review-rows.ts'
 import { findListed } from '../record/channel.ts'
 import { changedSince, type Edit } from '../record/edits.ts'
-import { type Facts, factsOfIncident, placeMoment, placeSpells } from '../record/facts.ts'
+import { factsOfIncident, placeMoment, placeSpells } from '../record/facts.ts'
 import { findReview } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -45,9 +47,9 @@ import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { findRoom } from '../record/room.ts'
 import { threadAboutReview } from '../record/thread.ts'
+import { openListed } from './open-outage.ts'
 import { takeFromOtherChannel } from './other-channels.ts'
 import { writeInOwnThread } from './other-threads.ts'
-import { listingOf, openListed } from './remember.ts'
 
 const OPTIONS = {
   name: needed(sloName, 'Its SLO'),
@@ -170,12 +172,13 @@ const digestOf = (review: Review): string =>
 /** A report that is only assumed to be the same stays on the channel's list, so that a verdict can say what a second outage would make. */
 function listAsJoined(own: Review, joined: ReviewListing['joined'], context: Context): Promise<unknown> {
   const { now, conversation } = context.asker
-  return withStore(context, ({ channelReviews }) =>
-    channelReviews.put({
+  return withStore(context, ({ outages }) =>
+    outages.put({
       ...own.key,
       thread: conversation?.id ?? '',
       ...listingColumns({ ...listingOf(own), joined }),
       isLasting: 0,
+      audience: 'channel',
       toldBy: 'members',
       isCounted: 1,
       listedAt: now.epochMilliseconds,
@@ -273,7 +276,7 @@ async function part({ review = '', lines, unlogged, subject: scope, undo, was }:
 async function partListed(review: string, context: Context): Promise<boolean> {
   const { asker } = context
   const { thread } = await findListed(review, context, true)
-  const row = await withStore(context, ({ channelReviews }) => channelReviews.find({ ...placeKey(asker), review }))
+  const row = await withStore(context, ({ outages }) => outages.find({ ...placeKey(asker), review }))
   const listed = parseReviewListing(row)
   if (!row || !listed) throw changedSince()
   const { joined, ...listing } = listed
@@ -286,8 +289,8 @@ async function partListed(review: string, context: Context): Promise<boolean> {
     joined && (await part(joined.apart, { ...context, asker: there, thread: current ? { subject: current } : {} }))
   const subject = { ...listing.subject, isApart: true }
   const back = { ...subject, review, isContinued: undefined, hasOthers: undefined, loggedElsewhere: undefined }
-  await withStore(context, async ({ channelReviews, reviews }) => {
-    await channelReviews.put({ ...row, ...listingColumns({ ...listing, kind: 'review', subject }) })
+  await withStore(context, async ({ outages, reviews }) => {
+    await outages.put({ ...row, ...listingColumns({ ...listing, kind: 'review', subject }) })
     await reviews.commit({ thread: writeInOwnThread({ review: joined?.review ?? review, thread }, back, context) })
   })
   return parted?.isClean ?? true

@@ -11,7 +11,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
-import { isOnSlo } from '../../slo/pending/impact.ts'
+import { hasReview, isOnSlo } from '../../slo/pending/impact.ts'
 import { haveSameClockTimes, isSameDay, LEEWAY_MS, type Sameness, sameness } from '../../slo/same-outage.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
@@ -38,7 +38,7 @@ export async function loadKnown(own: Review, from: Ms, context: Context, hasElse
     const slo = slos.find((one) => isOnSlo(each, one))
     const isOwn =
       review === own.key.review || (each.kind === 'counted' && each.thread === context.asker.conversation?.id)
-    const isOpen = !isOwn && !isDismissed && toldBy === 'members'
+    const isOpen = hasReview(each) && !isOwn && !isDismissed && toldBy === 'members'
     // A copy of one that is still running would never end.
     if (isElsewhere && !(incident?.clocked && incident.endsAt)) return []
     return slo && incident && isOpen && incident.startsAt >= from ? { slo, incident, review, isElsewhere } : []

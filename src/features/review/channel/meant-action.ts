@@ -14,7 +14,7 @@ import { linesToKeep } from '../../../values/review/labels.ts'
 import { readLineName } from '../../../values/review/line-name.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
-import { loadSlos, withStore } from '../../slo/command-context.ts'
+import { checkMember, isMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { actionReference, type FoundActions, findActions, idOf, noAction, whichAction } from '../actions/find-action.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { findLines } from '../editing/edit-line.ts'
@@ -23,7 +23,6 @@ import { hasOwnReview, RECENT_DAYS } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { NO_SUBJECT } from '../record/review.ts'
 import { loadChoices } from './ask.ts'
-import { checkMember, isMember } from './rows.ts'
 
 /** A call, with the context in which it finds the action's review. */
 export interface ActionTarget {

@@ -1,99 +1,37 @@
-// Handles "Log it" and "Don't count it" for an unlogged review, from any thread of its channel.
+// Handles "Log it" and "Update" for an unlogged review, from any thread of its channel.
 
-import { type Call, type Choice, callsIn, defined, homeCall, printJson, sloCall } from '../../../declarations/call.ts'
+import { type Call, type Choice, callsIn, defined, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { buttons, type Reply, text } from '../../../declarations/reply.ts'
+import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { percentText } from '../../slo/assumptions.ts'
-import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
+import { checkMember, loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
 import { meanShare } from '../../slo/ledger.ts'
-import { impact, yesOrNo } from '../../slo/options.ts'
+import { impact, WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
-import { isHeldCost, isUpdate, outageText } from '../../slo/pending/impact.ts'
 import { parseListing } from '../../slo/pending/listing.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { costsOfReview } from '../cost/cost.ts'
 import { asMeasured } from '../cost/impact.ts'
-import { logFirst, logReview } from '../editing/log-review.ts'
-import { linesReply } from '../editing/save-and-reply.ts'
+import { logFirst, logOnce, logReview } from '../editing/log-review.ts'
+import { planDoubts } from '../outages/doubt-rows.ts'
+import { commitRows } from '../outages/review-rows.ts'
 import { findListed, loadListed, updateChoices } from '../record/channel.ts'
+import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { hasOutage } from '../record/review.ts'
+import { openListed } from './open-outage.ts'
 import { tellOtherThreads, writeInOwnThread } from './other-threads.ts'
-import { noteDismissed, openListed } from './remember.ts'
-import { checkMember, findRow, putRow } from './rows.ts'
-import { updateDoubtsOf } from './waiting-rows.ts'
 
 const REVIEW = needed(freeText, 'The review')
-
-const unreadTalkText = (isCounted: boolean): string =>
-  isCounted
-    ? 'OK, that unread talk holds up deploys again.'
-    : "OK, that unread talk no longer holds up deploys. Anything later that I can't read still will."
-
-export const countListed = subcommand({
-  about: "Whether the channel's budgets count a review that isn't logged",
-  hidden: 'plumbing',
-  changes: true,
-  options: {
-    review: REVIEW,
-    counts: needed(yesOrNo, 'Whether it counts'),
-    guessed: optional(yesOrNo, 'Whether it only sounds like no real outage'),
-    of: optional(freeText, 'The review that a counted outage may have become since'),
-    until: optional(freeText, 'The time up to which the button was shown for it'),
-  },
-  async run({ review: given, of, counts, guessed, until }, context): Promise<Reply> {
-    const row = (await findRow(given, context)) ?? (of ? await findRow(of, context) : undefined)
-    const review = row?.review ?? given
-    // The thread's own review may not be listed yet. It gets its row once the turn is saved.
-    const isOwn = context.thread.subject?.review === review && !context.thread.subject.incidents[0]
-    const isOfOthers = row ? row.toldBy !== 'guests' : !isOwn
-    if (isOfOthers && !guessed && !context.asker.direct) await checkMember(context)
-    const listed = isOwn ? undefined : await findListed(review, context, true)
-    const what = listed ? `that (${outageText(listed, await clockOf(context))})` : 'this review'
-    const isCounted = counts === 'yes'
-    const key = { ...placeKey(context.asker), review }
-    // The other channel mustn't learn of this one, so its row stays as it is.
-    if (listed?.isElsewhere)
-      await putRow({ review, isLasting: 1 }, { kind: 'dismissal', zone: listed.zone }, undefined, context)
-    await withStore(context, async ({ channelReviews, reviews }) => {
-      // What is dismissed expires again, and its 30 days begin now. A review's go by its outages and lines.
-      const now = row?.isLasting ? context.asker.now.epochMilliseconds : undefined
-      if (now) await reviews.touch(key, now)
-      // A hold for unread talk covers what was written until then.
-      const changedAt = now && row?.kind === 'unread' ? Math.min(now, Number(until) || now) : now
-      await channelReviews.count(key, isCounted, row?.kind === 'review' || row?.kind === 'sum' ? undefined : changedAt)
-    })
-    if (row?.kind === 'review' && !isCounted && !guessed) await noteDismissed(row, Number(until) || Infinity, context)
-    const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
-    const message = isCounted
-      ? `OK, I'll count ${what} again.`
-      : listed && (isUpdate(listed) || isHeldCost(listed))
-        ? `OK, I won't count ${what}.`
-        : `OK, I won't count ${what} outside its own thread.${isOwn ? '' : ' It stays in the history.'}`
-    if (guessed) {
-      const doubt = "That doesn't sound like a real outage of yours, so I won't count it outside this thread."
-      return withParts(linesReply(doubt, 'none', [], {}, context), {
-        ...ranked('extra', context.answerButton('Count it', undo)),
-        isKept: true,
-      })
-    }
-    const answer = { type: 'review-lines' as const, change: 'none', lines: [] }
-    const blocks = [
-      text(listed?.unread ? unreadTalkText(isCounted) : message),
-      ...buttons([context.answerButton('Undo', undo)]),
-    ]
-    return { public: true, blocks, answer, thread: { undo }, hasOtherReviews: true }
-  },
-})
 
 /** The subject with an SLO to log on, or with all it takes to save one. Throws a Refusal that asks for what's missing. */
 async function subjectToLog(outage: UnloggedOutage, name: string, given: number | undefined, context: Context) {
@@ -135,15 +73,17 @@ export const logListed = subcommand({
     share: optional(impact, 'Share of users, such as 30%'),
     name: optional(logFirst.options.name.kind, 'The service, if the review names none'),
     target: optional(logFirst.options.target.kind, 'Its target, if it has no SLO'),
+    when: optional(freeText, 'The one outage to log, if the review has several'),
   },
-  async run({ review, name, target }, context, { share }): Promise<Reply> {
+  async run({ review, name, target, when }, context, { share }): Promise<Reply> {
     const raw = defined({ review, share: share ?? (await measuredShare(review, context)) })
-    if (context.thread.subject?.review === review && hasOutage(context.thread.subject))
-      return logReview.call(raw, context)
+    const log = (within: Context): Promise<Reply> =>
+      when ? logOnce.call(defined({ name, when, share, after: WHOLE_LEDGER }), within) : logReview.call(raw, within)
+    if (context.thread.subject?.review === review && hasOutage(context.thread.subject)) return log(context)
     const outage = await findListed(review, context)
     const subject = await subjectToLog(outage, name ?? outage.name, target && Number(targetToPercent(target)), context)
     // The usual buttons work on the thread that they're pressed in, so they're left out.
-    const { thread, changed, ...reply } = await logReview.call(raw, {
+    const { thread, changed, ...reply } = await log({
       ...context,
       thread: { subject },
       subjectWrite: (next) => writeInOwnThread(outage, next, context),
@@ -152,7 +92,7 @@ export const logListed = subcommand({
     })
     if (thread?.subject) {
       await tellOtherThreads(thread.subject, context)
-      await updateDoubtsOf(thread.subject, context)
+      await commitRows(await planDoubts(await loadReview(thread.subject, context), context), context)
     }
     const undo = thread?.undo && withoutRetelling(thread.undo)
     const logged: Reply = { ...reply, thread: { undo }, hasOtherReviews: true }
@@ -182,7 +122,7 @@ export async function undoInOwnThread(
   const { asker, thread } = context
   const key = { ...placeKey(asker), review: raw.review ?? '' }
   const mayUnlog = raw.unlogged && raw.incident && key.review !== thread.subject?.review
-  const listed = mayUnlog && (await withStore(context, ({ channelReviews }) => channelReviews.find(key)))
+  const listed = mayUnlog && (await withStore(context, ({ outages }) => outages.find(key)))
   if (!listed || (listed.thread === asker.conversation?.id && !thread.earlier)) return run(context)
   const { thread: _, ...reply } = await run({ ...context, thread: {} })
   const { subject } = parseListing(listed)

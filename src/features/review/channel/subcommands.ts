@@ -1,16 +1,19 @@
 // Lets the subcommands of /slo see and change the channel's unconfirmed outages, whether a person or a model calls them.
 
 import { type Call, type Raw, withArguments } from '../../../declarations/call.ts'
-import type { Command, Subcommand } from '../../../declarations/command.ts'
+import { type Command, hasTrait, type Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import type { UnloggedOutage } from '../../slo/pending/impact.ts'
-import { outageText } from '../../slo/pending/impact.ts'
+import { checkMember, isMember } from '../../slo/command-context.ts'
+import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { idOf } from '../actions/find-action.ts'
 import { unlessUnfit } from '../offers/proposals.ts'
+import { loadCounted } from '../outages/counted.ts'
+import { dropCounted } from '../outages/review-rows.ts'
+import { settleUpdates } from '../outages/rows.ts'
 import { findListed, referenceTo, referredKey } from '../record/channel.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
@@ -18,14 +21,13 @@ import { hasOutage, loggedIncidents } from '../record/review.ts'
 import { addsMessage, findWatchedHere } from './added-message.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
-import { dropCounted, loadCounted } from './counted.ts'
+import { withNumberResolved } from './by-number.ts'
+import { followCall } from './follow-call.ts'
 import { addToLatest, findTarget, stayingHere } from './meant-action.ts'
 import { withNamedIncident } from './named-incident.ts'
+import { openListed } from './open-outage.ts'
 import { offeringTeamSlo } from './other-channels.ts'
-import { openListed, rememberReview } from './remember.ts'
-import { checkMember, isMember, settleUpdates } from './rows.ts'
 import { undoInOwnThread } from './settle.ts'
-import { updateDoubtsOf } from './waiting-rows.ts'
 import { withWatchedTalk } from './watched-verdict.ts'
 
 /** These add to a review or correct it. */
@@ -48,9 +50,7 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
   // The usual buttons work on the thread that they're pressed in, so they're left out.
   const there = { ...before, subjectWrite: () => undefined, button: () => undefined, answerButton: () => undefined }
   const { thread, awaits, ...reply } = await run(withArguments(call, { incident: '' }), there)
-  const turn = { thread: { subject: thread?.subject ?? subject }, writes: true, ...call, isPublic: true }
-  await rememberReview(turn, { ...before, asker: { ...context.asker, conversation: { id: listed.thread } } })
-  await updateDoubtsOf(turn.thread.subject, context)
+  await followCall(call, { subject }, { ...there, thread: { subject: thread?.subject ?? subject } })
   const { undo } = thread ?? {}
   const which = `That's for the unconfirmed outage in another thread (${outageText({ ...listed, incident: undefined }, await clockOf(context))}).`
   const edited: Reply = { ...reply, thread: { undo, shown: { incident: referenceTo(listed) } }, hasOtherReviews: true }
@@ -97,6 +97,7 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
     return isVerdict(call) ? withWatchedTalk(shown, each) : shown
   }
   if (given.form === 'undo-lines') return undoInOwnThread(given, asked, (each) => run(given, each))
+  if (hasTrait(asked.commands, given, 'findsOutage')) return run(given, asked)
   const own = (await findCountedOutage(given, asked)) ?? (await findWatchedHere(given, asked))
   const context = own ? { ...asked, thread: { ...asked.thread, subject: await openListed(own, asked) } } : asked
   const target = await findTarget(given, context)
@@ -121,10 +122,11 @@ async function runOnReview(call: Call, context: Context, run: Run): Promise<Repl
 
 /** Previews a change on the review that it's for, without storing anything. A call in the result names that review too. */
 async function preview<T extends object>(
-  given: Call,
+  asked: Call,
   context: Context,
   describe: (raw: Raw, context: Context) => Promise<T | undefined> | undefined,
 ): Promise<T | undefined> {
+  const given = await withNumberResolved(asked, context)
   const counted = await findCountedOutage(given, context)
   const target = counted ? undefined : await findTarget(given, context)
   if (target) {
@@ -146,7 +148,10 @@ async function preview<T extends object>(
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
   const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
     const callOf = (raw: Raw) => ({ command: 'slo', form, raw }) as Call
-    const subcommand: Subcommand = { ...own, call: (raw, context) => runInChannel(own, callOf(raw), context) }
+    const subcommand: Subcommand = {
+      ...own,
+      call: async (raw, context) => runInChannel(own, await withNumberResolved(callOf(raw), context), context),
+    }
     if (own.effect)
       subcommand.effect = (raw, context) => preview(callOf(raw), context, (...args) => own.effect?.(...args))
     if (own.overwrites)

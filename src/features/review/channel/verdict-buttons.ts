@@ -1,6 +1,6 @@
 // The buttons below a verdict that rests on something unconfirmed, and what **Go ahead** does.
 
-import { sloCall } from '../../../declarations/call.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { ranked } from '../../../declarations/parts.ts'
@@ -10,29 +10,31 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { placeOf } from '../../../values/slo-names.ts'
+import { checkMember, withStore } from '../../slo/command-context.ts'
+import { alreadyDecided } from '../../slo/decisions/decision.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
-import { finalMostMs, goAheadKey, mostMsOf } from '../../slo/pending/go-ahead.ts'
+import { type Accepted, finalMostMs, goAheadKey, mostMsOf } from '../../slo/pending/go-ahead.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import type { Verdict } from '../../slo/pending/verdict.ts'
 import { rangesOf } from '../../slo/size.ts'
 import { outageName } from '../../slo/verdict-text.ts'
+import { auditEntryFor } from '../outages/exclusion.ts'
 import { dismissCall, settlingButtons } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
 import { backCall } from '../views/back-call.ts'
 import { logFormCall, mayLogByForm } from './log-form.ts'
-import { checkMember, putRow, removeRow } from './rows.ts'
 
 /** Each press may be for good, so only the channel that owns the budget gets them. */
 const isOwnedHere = ({ slo, isElsewhere }: UnloggedOutage, { asker }: Context): boolean =>
   slo ? slo.place === placeOf(asker) : !isElsewhere
 
+export const goAheadCall = (outage: UnloggedOutage): Call =>
+  sloCall('go-ahead', { review: outage.key, name: outage.name, was: shownSize(outage) })
+
 export function goAheadButton(outage: UnloggedOutage, context: Context): Button | undefined {
   if (!isOwnedHere(outage, context)) return undefined
   if (outage.unread) return context.answerButton('Go ahead', dismissCall(outage, context))
-  return context.answerButton(
-    'Go ahead',
-    sloCall('go-ahead', { review: outage.key, name: outage.name, was: shownSize(outage) }),
-  )
+  return context.answerButton('Go ahead', goAheadCall(outage))
 }
 
 /** What a button knows of an outage, so that a late press accepts no more than it showed. */
@@ -56,8 +58,28 @@ export function verdictButtons({ state, impact }: Verdict, context: Context): Pa
   return ranked('answer', state === 'size' ? log : backButton(impact, context), goAhead, dismiss)
 }
 
+/** False if it was like that already. */
+async function decideGoAhead(outage: UnloggedOutage, goesAhead: boolean, context: Context): Promise<boolean> {
+  if (goesAhead && outage.isWaived) return false
+  const accepted: Accepted = {
+    mostMs: mostMsOf(outage, context.asker.now.epochMilliseconds),
+    seenAt: outage.seenAt ?? outage.changedAt,
+  }
+  const entry = {
+    ...auditEntryFor(outage, goesAhead ? 'go-ahead' : 'hold', context),
+    details: { kind: outage.kind, ...accepted },
+  }
+  const governs = goAheadKey(outage)
+  return withStore(context, async ({ decisions }) => {
+    const replaces = (await decisions.inForce(entry)).find((each) => each.governs === governs)
+    if (!goesAhead && !replaces) return false
+    return (await decisions.decide(entry, { governs, replaces, isEnd: !goesAhead })) !== undefined
+  })
+}
+
 export const goAhead = subcommand({
   about: 'Keep an outage of unknown size from holding deploys',
+  traits: { undoes: ({ was }) => was === undefined },
   hidden: 'plumbing',
   changes: true,
   options: {
@@ -74,17 +96,11 @@ export const goAhead = subcommand({
     if (!outage) throw new Refusal('changed-since', 'That outage has changed since, so ask me again.', '/slo deploy')
     const which = outageName(outage, await clockOf(context))
     const answer = { type: 'review-lines' as const, change: 'none', lines: [] }
+    if (!(await decideGoAhead(outage, was !== undefined, context)))
+      return alreadyDecided('Somebody has decided that already.')
     if (was === undefined) {
-      await removeRow(goAheadKey(outage), context)
       return { public: true, blocks: [text(`OK, ${which} can hold deploys again.`)], answer, hasOtherReviews: true }
     }
-    const press = {
-      kind: 'go-ahead',
-      zone: outage.zone,
-      mostMs: mostMsOf(outage, context.asker.now.epochMilliseconds),
-      seenAt: outage.seenAt ?? outage.changedAt,
-    } as const
-    await putRow({ review: goAheadKey(outage), isLasting: 1 }, press, undefined, context)
     const undo = sloCall('go-ahead', { review, name })
     const words = `${mention(context.asker.person)} has said to go ahead, so ${which} won't hold deploys unless it grows. It stays in the budget and in reports.`
     const blocks = [text(words), ...buttons([context.answerButton('Undo', undo)])]

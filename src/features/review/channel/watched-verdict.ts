@@ -19,7 +19,7 @@ import { withFigures } from '../../slo/pending/text.ts'
 import { assessmentOf, decideDeploy, type Verdict } from '../../slo/pending/verdict.ts'
 import { loadPolicy } from '../../slo/policy.ts'
 import { leadingVerdict } from '../../slo/verdict-text.ts'
-import { originOf } from './rows.ts'
+import { originOf } from '../outages/rows.ts'
 
 /** In place of a time, it makes a finding's card due at once. */
 export const HAS_HELD_UP = 1
@@ -27,7 +27,7 @@ export const HAS_HELD_UP = 1
 /** A search for lost events that fails marks no thread, so only its hold tells of it. */
 export async function unreadSince(team: InPlace, store: Store): Promise<Ms | undefined> {
   const [oldest] = await store.watches.unread(team)
-  const hold = await store.channelReviews.find(holdKey(team))
+  const hold = await store.outages.find(holdKey(team))
   const times = compact([oldest?.unreadSince, hold && parseListing(hold).about])
   return times.length > 0 ? Math.min(...times) : undefined
 }
@@ -38,11 +38,11 @@ export const lateText = async (since: Ms, context: Context): Promise<string> =>
 async function hurryCards(team: InPlace, slos: readonly string[], store: Store, now: Ms): Promise<void> {
   for (const { key, slo, watched, isElsewhere } of await readChannelList(store, team, now)) {
     const isOfThese = watched && !isElsewhere && (!slo || slos.includes(slo.name))
-    const row = isOfThese ? await store.channelReviews.find({ ...team, review: key }) : undefined
+    const row = isOfThese ? await store.outages.find({ ...team, review: key }) : undefined
     const hasCard =
       row?.kind === 'review' &&
       (await store.reviewCards.named(team.workspace, [key])).some(({ place }) => place === team.place)
-    if (row?.remindAt && !hasCard) await store.channelReviews.moveReminder(row, row.remindAt, HAS_HELD_UP)
+    if (row?.remindAt && !hasCard) await store.outages.moveReminder(row, row.remindAt, HAS_HELD_UP)
   }
 }
 
@@ -53,15 +53,15 @@ export async function noteAsked({ state, impact }: Verdict, context: Context): P
   if (!impact?.watched || !impact.slo || (state !== 'size' && state !== 'no-end')) return
   const { asker } = context
   const key = { workspace: asker.workspace, place: impact.slo.place, review: impact.review }
-  await withStore(context, async ({ channelReviews }) => {
-    const row = await channelReviews.find(key)
+  await withStore(context, async ({ outages }) => {
+    const row = await outages.find(key)
     const listing = parseReviewListing(row)
     if (!row || !listing) return
-    if (!listing.isAsked) await channelReviews.moveReminder(row, row.remindAt ?? 0, HAS_HELD_UP)
+    if (!listing.isAsked) await outages.moveReminder(row, row.remindAt ?? 0, HAS_HELD_UP)
     const { room } = originOf(asker)
     const askedIn = [...new Set([...(listing.askedIn ?? []), `${placeOf(asker)}/${room}`])].slice(-MOST_ASKED_IN)
     if (room && !asker.direct && !asker.isPrivateThread)
-      await channelReviews.amend(row, listingColumns({ ...listing, askedIn }).subject)
+      await outages.amend(row, listingColumns({ ...listing, askedIn }).subject)
   })
 }
 

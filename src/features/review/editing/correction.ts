@@ -290,7 +290,7 @@ function movedDetection(
 /** Throws a Refusal if only a part of an incident is to be planned or unplanned. */
 function refusePlannedPhase({ phase, planned }: NewValues, incident: Incident, call: Call): void {
   const isWhole = phase === undefined || phase === ALL || (namesPhase(phase) && !incident.phases)
-  if (planned === undefined || isWhole || (planned === 'yes') === (incident.planned === 1)) return
+  if (planned === undefined || isWhole || (planned === 'yes') === incident.planned > 0) return
   throw new Refusal(
     'bad-when',
     "An incident is planned as a whole or not at all, so I've changed nothing. Shorten it, and log the other part as an incident of its own.",

@@ -16,6 +16,7 @@ import { loadSlos, requireChannelSlo, sloMeant } from '../../slo/command-context
 import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
 import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
 import { checkFailed } from '../../slo/traffic.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { findOutage, findReview, NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
@@ -32,7 +33,6 @@ import {
   type ReviewedIncident,
   type ReviewFields,
 } from '../record/review.ts'
-import { saveEdits } from '../record/save.ts'
 import { type ReviewedService, serviceNamed, whichService } from '../record/services.ts'
 import { correctionEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './correction.ts'
 import { describeEffect, describeOverwrite, editReply, linesGoingWith } from './save-and-reply.ts'

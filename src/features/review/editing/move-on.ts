@@ -1,20 +1,20 @@
-// Begins another review in a direct chat, which is one endless thread. The earlier one is kept, and the two can be joined.
+// Begins another review in a thread, such as a direct chat, which never ends. The earlier one is kept, and the two can be joined.
 
-import type { Raw } from '../../../declarations/call.ts'
-import { defined, printJson, sloCall } from '../../../declarations/call.ts'
+import { defined, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
+import { type WaitingEntry, waitingOutages } from '../../../declarations/question-back.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { MOST_EARLIER, type Subject, type Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { isUnderReview, toldOutageOf } from '../facts/told-outage.ts'
+import { removeRow } from '../outages/rows.ts'
 import { dateOf } from '../record/facts.ts'
 import { threadReview } from '../record/load.ts'
-import type { Review } from '../record/review.ts'
-import { NO_SUBJECT } from '../record/review.ts'
+import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { uncountedLabels } from '../record/waiting.ts'
 import { linesReply } from './save-and-reply.ts'
 import { clearedThread } from './start-over.ts'
@@ -25,7 +25,7 @@ export const freshSubject = ({ thread, asker }: Context): Subject => ({
   round: Math.max(asker.now.epochMilliseconds, (thread.subject?.round ?? 0) + 1),
 })
 
-function wayBackTo({ subject: { told, toldOfOthers, round, review, ...scope } }: Review): Raw {
+export function wayBackTo({ subject: { told, toldOfOthers, round, review, ...scope } }: Review): Raw {
   return defined({ review, subject: printJson(scope) })
 }
 
@@ -48,10 +48,14 @@ export const moveOn = subcommand({
     const { thread } = context
     const review = await threadReview(context)
     const isKept = isUnderReview(review, thread)
-    // A logged incident's correction can still be confirmed from the new conversation, and its budget depends on it.
-    const { waiting, dropped } = Object.groupBy(thread.waiting ?? [], ({ proposal }) =>
-      proposal?.call.raw.incident && !proposal.outages ? 'waiting' : 'dropped',
+    // A logged incident's correction can still be confirmed from the new conversation, and so can what the channel counts.
+    const staysOpen = ({ proposal, outage }: WaitingEntry) =>
+      (proposal?.call.raw.incident && !proposal.outages) ||
+      (outage && (guessed || (!context.asker.direct && (!proposal || proposal.outages))))
+    const { waiting, dropped } = Object.groupBy(thread.waiting ?? [], (entry) =>
+      staysOpen(entry) ? 'waiting' : 'dropped',
     )
+    for (const key of waitingOutages({ waiting: dropped })) await removeRow(key, context)
     const lost = listText(uncountedLabels({ ...thread, waiting: dropped }, context.asker.now))
     const changes = {
       ...clearedThread(thread),

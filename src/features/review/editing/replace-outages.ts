@@ -16,12 +16,13 @@ import { outagesFingerprint, withoutEach } from '../../../values/review/unlogged
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { sloName } from '../../slo/options.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
+import type { Revision } from '../outages/review-rows.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { changedSince } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { type OutageUpdate, planEdits } from '../record/planner.ts'
 import { type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
-import { saveEdits } from '../record/save.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
 import { undoCall } from '../record/undo-call.ts'
 import { editReply } from './save-and-reply.ts'
@@ -61,6 +62,7 @@ export async function saveOutages(
   subject: Subject,
   before: readonly Outage[],
   context: Context,
+  act: Revision['act'] = 'tells',
 ): Promise<{ readonly subject: Subject; readonly undo?: Call | undefined }> {
   const review = await loadReview(subject, context)
   const stored = unloggedIncidents(review).filter(({ service }) => !service)
@@ -70,7 +72,7 @@ export async function saveOutages(
   const added = unmatchedIncidents(unmatchedIncidents(next, old), unmatchedIncidents(stored, old))
   const edits = review.isUnsaved ? [] : planEdits(review, ...replacements(gone, added))
   if (!edits[0] && !review.isUnsaved) return { subject: review.subject }
-  const saved = await saveEdits(review, edits, context)
+  const saved = await saveEdits(review, edits, context, { act })
   return { subject: saved.review.subject, undo: edits[0] && undoCall(saved, context) }
 }
 
@@ -89,7 +91,11 @@ export async function keepOutages(changes: Thread, call: Call, context: Context)
   // A write has made its own edits, except for the Undo of a release whose logged outages left no rows behind.
   const hasEdited = findSubcommand(context.commands, call)?.changes && call.form !== 'undo'
   if (hasEdited && isSameReview) return {}
-  return omitUndefined(await saveOutages(subject, isSameReview ? told : subject.told, context))
+  // "Checkout was down 14:00 to 14:30" gets its budget without a write, but it's told as a fact. With a target of its own, it's a sum.
+  const isTold = hasEdited || (subject.slo !== undefined && call.raw.target === undefined)
+  return omitUndefined(
+    await saveOutages(subject, isSameReview ? told : subject.told, context, isTold ? 'tells' : 'calculates'),
+  )
 }
 
 /** The incidents of `all` that have no equal among `others`. */

@@ -18,6 +18,7 @@ import { type LoggedIncident, ledgerChange, undoCallFor } from '../../slo/edit.t
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength, isLogged } from '../../slo/ledger.ts'
 import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { changesBetween, differenceText, lineTitle, pairedIncidents, questionAbout } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
@@ -31,7 +32,7 @@ import {
   type Review,
   type ReviewedIncident,
 } from '../record/review.ts'
-import { type SavedReview, saveEdits } from '../record/save.ts'
+import type { SavedReview } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo-call.ts'
 import { balancesAndButtons, type ReplyWithBalances } from './balances.ts'
@@ -66,7 +67,7 @@ export async function editReply(
   context: Context,
   extras: Extras = {},
 ): Promise<Reply> {
-  const saved = await saveEdits(review, edits, context, extras.check)
+  const saved = await saveEdits(review, edits, context, { check: extras.check })
   const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
   const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)

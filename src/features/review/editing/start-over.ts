@@ -3,18 +3,23 @@
 import { type Call, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject, Thread } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
+import type { OutageKey } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import { revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { nextRevisionColumns, untilWritten } from '../../slo/history.ts'
+import { loadPrivateRows } from '../../slo/pending/channel-list.ts'
+import { doubtsKey } from '../outages/doubt-rows.ts'
+import { threadRow } from '../outages/rows.ts'
 import { isShown, readUnlogged, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
@@ -104,6 +109,16 @@ export function lossText(review: Review): string {
 
 const questionFor = (review: Review): string => `Should I start over? ${lossText(review)}`.trim()
 
+/** The rows of whatever waits in the thread, which go when it starts over. */
+async function waitingRowsOf(context: Context, reach: Reach = {}): Promise<OutageKey[]> {
+  const { asker, thread } = context
+  const here = placeKey(asker)
+  const own = (await loadPrivateRows(context)).filter(({ kind }) => kind === 'report').map(({ key }) => key)
+  const keys = compact([...waitingOutages(thread), ...own, thread.wasHeard && threadRow('later', context)])
+  const review = reach.isForAll || !(await isShared(context)) ? thread.subject?.review : undefined
+  return compact([...keys.map((key) => ({ ...here, review: key })), review && doubtsKey({ ...here, review })])
+}
+
 export async function clearThread(context: Context, reach?: Reach): Promise<Reply> {
   const { thread, asker, model } = context
   const { review, round = 0 } = thread.subject ?? {}
@@ -112,8 +127,9 @@ export async function clearThread(context: Context, reach?: Reach): Promise<Repl
   const subject = review === undefined && round === 0 ? undefined : next
   const { said, undo, lines } = await untilWritten(async () => {
     const removal = await planRemoval(context, reach)
-    if (review === undefined) return removal
-    const writes = { ...removal, thread: context.subjectWrite(next) }
+    const unlisted = await waitingRowsOf(context, reach)
+    if (review === undefined && unlisted.length === 0) return removal
+    const writes = { ...removal, unlisted, thread: subject && context.subjectWrite(subject) }
     return (await withStore(context, ({ reviews }) => reviews.commit(writes))) ? removal : undefined
   })
   const message = compact([

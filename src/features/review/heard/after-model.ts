@@ -13,6 +13,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import { statusWithIncidents } from '../../slo/cost.ts'
+import { overridePart } from '../../slo/decisions/override.ts'
 import { loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { isOnSlo } from '../../slo/pending/impact.ts'
 import { assessed, loadPendingImpacts } from '../../slo/pending/load.ts'
@@ -21,13 +22,13 @@ import { loadPolicy } from '../../slo/policy.ts'
 import { leadingVerdict, wordVerdict } from '../../slo/verdict-text.ts'
 import { guestCaveat, isVerdict } from '../channel/budgets.ts'
 import { missingSloParts, teamSloChoice } from '../channel/other-channels.ts'
-import { isDismissedHere } from '../channel/rows.ts'
 import { verdictButtons } from '../channel/verdict-buttons.ts'
 import { noteAsked } from '../channel/watched-verdict.ts'
 import { budgetToday, costsOfReview } from '../cost/cost.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { pendingFacts } from '../facts/told-outage.ts'
+import { isDismissedHere } from '../outages/rows.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { byService, loggedIncidents, type Review } from '../record/review.ts'
 import { POSTMORTEM } from '../views/draft-calls.ts'
@@ -98,7 +99,7 @@ export async function ownVerdict(reading: ThreadReading | undefined, context: Co
   const all = compact([...(await Promise.all(statuses)), ofCall, ofTarget])
   const policy = await loadPolicy(context)
   const held = leadingVerdict(all, policy)
-  if (!held || held.state === 'fits') {
+  if (!held || held.state === 'fits' || (held.state === 'override' && all.some((each) => 'problem' in each))) {
     const unknown = all.find((each) => 'problem' in each)
     return unknown
       ? { lead: text(bold("I can't clear a deploy"), `, because I have no numbers for ${unknown.slo.name}.`) }
@@ -110,7 +111,11 @@ export async function ownVerdict(reading: ThreadReading | undefined, context: Co
   const { words, hasBalance } = wordVerdict([status], policy, { omitsYesOrNo: true }, context)
   return {
     lead: text(...words, !hasBalance && ` ${standingText(status)}${countingText(status)}.`),
-    parts: [await guestCaveat([held.assessment], context), await verdictButtons(held, context)],
+    parts: [
+      overridePart(held, context),
+      await guestCaveat([held.assessment], context),
+      await verdictButtons(held, context),
+    ],
   }
 }
 

@@ -7,13 +7,14 @@ import { loadTalk } from '../../../declarations/team-thread.ts'
 import { cut } from '../../../format/text.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
+import { withStore } from '../../slo/command-context.ts'
 import { loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import { type ListingOf, parseListing } from '../../slo/pending/listing.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
-import { findRow, keepEarlierGuess, mayList, putRow, removeRow, threadRow } from '../channel/rows.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { mayBeOutage } from '../imports/picked.ts'
+import { findRow, mayList, movedGuess, putRow, removeRow, threadRow } from '../outages/rows.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loggedAround } from '../record/load.ts'
 import { affectedService, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
@@ -66,7 +67,7 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
   }
   const listed = await findRow(record.key.review, context)
   // Undo leaves the row of a review behind, with nothing in it.
-  if (listed && hasReview(listed) && record.lines[0]) return
+  if (listed && hasReview(listed) && listed.audience !== 'thread' && record.lines[0]) return
   const during = { from: roundedDown(from), to: roundedDown(spells.at(-1)?.to ?? from) + ROUGHLY_MS }
   const slo = await namedSlo(review.slo, context)
   // Every question at the top level begins a conversation, and they all read the same talk.
@@ -89,7 +90,8 @@ export async function listGuess({ record, review, items, heard }: Copy, context:
   const again = heard.downAgain &&
     heard.downAgain.at >= during.to && { from: heard.downAgain.at - 60_000, to: heard.downAgain.at + 60_000 }
   const parts = again ? [{}, { during: again }] : undefined
-  await keepEarlierGuess(listed, record, context)
+  const moved = movedGuess(listed, record)
+  if (moved) await withStore(context, ({ outages }) => outages.put(moved))
   await putRow(
     { review: record.key.review, isLasting: 1 },
     { kind: 'guess', ...listing, parts },

@@ -13,7 +13,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import { channelToShareWith, loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
+import { channelToShareWith, checkMember, loadSlos, mayLog, usualSlos } from '../../slo/command-context.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
@@ -21,12 +21,10 @@ import { hasReview } from '../../slo/pending/impact.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
 import { overlap } from '../../slo/same-outage.ts'
-import { dropCounted } from '../channel/counted.ts'
-import { listReview } from '../channel/remember.ts'
-import { checkMember } from '../channel/rows.ts'
 import { confirmLogged, logIncidents } from '../editing/log-incidents.ts'
 import { describeOverwrite, editReply } from '../editing/save-and-reply.ts'
 import { reviewHere } from '../imports/preview.ts'
+import { dropCounted, refreshRows } from '../outages/review-rows.ts'
 import { changesBetween } from '../record/changes.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { withMovedIncidents } from '../record/move.ts'
@@ -183,7 +181,8 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
     const reply = lacksEnd ? withEndQuestion(saved) : withParts(saved, !review.incidents[0] && caveat(NO_END))
     return { ...reply, nextCalls: compact([lines]) }
   }
-  if (incidents[0] && !context.asker.isPrivateThread) await listReview(review, context, { kind: 'review' })
+  if (incidents[0] && !context.asker.isPrivateThread)
+    await refreshRows(review, { act: 'tells', columns: { toldBy: 'members' }, listing: { kind: 'review' } }, context)
   // `log-review` asks for the SLO, or says why this channel can't log on it.
   if (!slo || !mayLog(slo, context.asker))
     return { ...saved, nextCalls: compact([lines, sloCall('log-review', { review: review.key.review })]) }

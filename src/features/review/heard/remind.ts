@@ -4,14 +4,13 @@ import { mayHaveOutsiders, type Poster } from '../../../declarations/adapter.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import type { ChannelReviewRow } from '../../../store/schema.ts'
+import type { OutageRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { OPEN } from '../../slo/command-context.ts'
 import { incidentToOutages, timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
-import type { UnloggedOutage } from '../../slo/pending/impact.ts'
-import { outageText } from '../../slo/pending/impact.ts'
+import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { parseListing } from '../../slo/pending/listing.ts'
 import { KEPT_MS, postInThread, tokenFor } from '../actions/post.ts'
 import { withoutLogged } from '../record/channel.ts'
@@ -21,7 +20,7 @@ import { logCalls, logLabel, needsSizeForm, startToLoggable, toLoggable } from '
 const OLDEST_MS = 7 * DAY_MS
 
 /** What is still worth asking about of a row. */
-async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Promise<UnloggedOutage[]> {
+async function loadOpen(row: OutageRow, store: Store, clock: Clock): Promise<UnloggedOutage[]> {
   const now = clock.now.epochMilliseconds
   if (await store.actions.isMuted(row.workspace, row.place)) return []
   const open = (await readChannelList(store, row, now)).filter(
@@ -43,7 +42,7 @@ async function loadOpen(row: ChannelReviewRow, store: Store, clock: Clock): Prom
 }
 
 async function buildReminder(
-  row: ChannelReviewRow,
+  row: OutageRow,
   outages: readonly UnloggedOutage[],
   store: Store,
   clock: Clock,
@@ -88,16 +87,16 @@ async function buildReminder(
   }
 }
 
-async function remind(row: ChannelReviewRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
+async function remind(row: OutageRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
   const { zone, origin = { room: '', thread: row.thread }, watched } = parseListing(row)
   if (watched) return postFinding(row, store, poster, now)
   const dueAt = row.remindAt ?? 0
   const outages = await loadOpen(row, store, { now, zone })
   const isHidden = outages.some(({ slo }) => slo?.place !== row.place) && (await mayHaveOutsiders(poster, row))
   const reply = !isHidden && outages[0] && (await buildReminder(row, outages, store, { now, zone }))
-  if (!(await store.channelReviews.moveReminder(row, dueAt, 0)) || !reply) return
+  if (!(await store.outages.moveReminder(row, dueAt, 0)) || !reply) return
   const posted = await postInThread(row, { ...origin, zone, at: 0 }, reply, `unconfirmed-${row.review}`, poster)
-  if (posted.outcome === 'later') await store.channelReviews.moveReminder(row, 0, dueAt)
+  if (posted.outcome === 'later') await store.outages.moveReminder(row, 0, dueAt)
 }
 
 /** Sends the reminders that are due. Each is claimed in the store first, so it goes out at most once. */
@@ -107,6 +106,6 @@ export async function askAboutUnconfirmed(
   now: Temporal.Instant,
   onProblem: (error: unknown) => void,
 ): Promise<void> {
-  for (const row of await store.channelReviews.toRemind(now.epochMilliseconds))
+  for (const row of await store.outages.toRemind(now.epochMilliseconds))
     await remind(row, store, poster, now).catch(onProblem)
 }

@@ -14,13 +14,13 @@ import { plural } from '../../../format/numbers.ts'
 import { shortened } from '../../../format/text.ts'
 import { partsOfReply } from '../../../replies/layout.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { checkMember } from '../channel/rows.ts'
+import { checkMember } from '../../slo/command-context.ts'
 import { addedReply, linesReply } from '../editing/save-and-reply.ts'
-import type { ImportPreview } from '../imports/preview.ts'
 import {
   askAbout,
   buildOfferAnswer,
   byAuthor,
+  type ImportPreview,
   inScope,
   MOST_TICKS,
   newProposals,
@@ -28,9 +28,10 @@ import {
   previewBlocks,
   reviewHere,
 } from '../imports/preview.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { changesBetween } from '../record/changes.ts'
 import type { Review } from '../record/review.ts'
-import { loadSaved, saveEdits } from '../record/save.ts'
+import { loadSaved } from '../record/save.ts'
 import { readForPreview, toProposal } from '../talk/for-preview.ts'
 import { toSaid } from '../talk/read.ts'
 import { withinLimit } from './copy.ts'
@@ -110,7 +111,7 @@ async function addPickedLines(context: Context): Promise<Reply> {
   }
   const thread = { caughtUp: offer.until ?? context.thread.caughtUp, settledAt: context.thread.settledAt ?? 0 }
   const reply = edits[0]
-    ? addedReply(await saveEdits(review, edits, context, checkNobodyWasFaster), context, { thread })
+    ? addedReply(await saveEdits(review, edits, context, { check: checkNobodyWasFaster }), context, { thread })
     : nothing(others[0] ? '' : `${read}, and found no new lines for the review.`, context)
   return withParts(reply, ...(await askAbout(others, review, context)))
 }

@@ -15,14 +15,14 @@ import { cachePerObject } from '../../../runtime/recent.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
-import { findRow, mayList, threadRow } from '../channel/rows.ts'
 import { copiedLines } from '../editing/bring-back.ts'
+import { findRow, mayList, threadRow } from '../outages/rows.ts'
 import { addLine, type Edit } from '../record/edits.ts'
 import { affectedService, type Review } from '../record/review.ts'
 import { findRoom } from '../record/room.ts'
 import type { SavePlan } from '../record/save.ts'
 import { type Findings, lastSourceAt, type Said, type TalkLine } from '../talk/findings.ts'
-import { loadRecord } from '../talk/load-record.ts'
+import { loadRecord, loadRecordForModel } from '../talk/load-record.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan, withUpdates } from '../talk/plan.ts'
 import { planLines } from '../talk/plan-lines.ts'
 import { planOutages } from '../talk/plan-outages.ts'
@@ -62,9 +62,7 @@ const findingsOf = cachePerObject((_: Model) => new Map<string, Promise<Findings
 
 async function askModel(talk: readonly ThreadMessage[], wanted: Wanted, model: Model, context: Context) {
   const { asker, exchange } = context
-  // Its lines may repeat what it was shown, so it only gets what everybody here may read.
-  const isOutsider = asker.isOutsider || (await asker.hasOutsiders().catch(() => true))
-  const record = await loadRecord({ ...context, asker: { ...asker, isOutsider } }, compact([talk[0]?.at]))
+  const record = await loadRecordForModel(context, compact([talk[0]?.at]))
   const toNines = (person: string, text: string, at: number): Said => ({
     author: mention(person),
     text,
@@ -214,9 +212,7 @@ export async function readThread(
 
 /** Gives a copy the lines that another channel's watch has taken from this one, as far as they may be read here. */
 async function sharedLineEdits({ review }: UnloggedOutage, context: Context): Promise<Edit[]> {
-  const lines = await withStore(context, ({ channelReviews }) =>
-    channelReviews.lines(placeKey(context.asker), [review]),
-  )
+  const lines = await withStore(context, ({ outages }) => outages.lines(placeKey(context.asker), [review]))
   return lines.map(({ kind, text, happenedAt, owner, due, ticket, done, author, isWorded }) =>
     addLine({ kind, text, happenedAt, owner, due, ticket, done, author, isWorded }),
   )

@@ -5,6 +5,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText, uncapitalized } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
+import { EXCLUDED } from '../../../store/slos.ts'
 import { soFarText } from '../../../values/period-before.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { correctedNameText } from '../../slo/command-context.ts'
@@ -101,7 +102,8 @@ function totalsText({ figures: { downtime, downtimeRange, began }, before, filte
     filtered && `, of ${countText(among.length)}${among.every(isLogged) ? ' logged' : ''}`,
     countingText({ incidents: began }),
     downtime > 0 && `, ${lengthRangeText(...downtimeRange)} down in total`,
-    planned > 0 && `, not counting ${planned} planned`,
+    planned > 0 &&
+      `, not counting ${planned} ${rows.some((each) => each.planned === EXCLUDED) ? 'excluded' : 'planned'}`,
     before && againstText(before),
     '.',
   ]).join('')

@@ -25,7 +25,7 @@ interface Span {
 type Unread = Pick<MissedTalkRow, 'place' | 'source' | 'startsAt'> & Partial<Pick<MissedTalkRow, 'reason'>>
 
 async function loadOverdue(team: InPlace, { from, to }: Span, store: Store, now: Ms): Promise<Unread[]> {
-  const isHeld = (await store.channelReviews.find(holdKey(team))) !== undefined
+  const isHeld = (await store.outages.find(holdKey(team))) !== undefined
   const threads = (await store.watches.unread(team))
     .map((cursor) => ({ ...cursor, startsAt: cursor.unreadSince ?? now }))
     .filter(({ startsAt }) => isHeld || now - startsAt >= OVERDUE_MS)

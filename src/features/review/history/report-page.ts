@@ -336,6 +336,14 @@ function unreviewedBlocks(report: ReliabilityReport, named: Named): Maybe<Block>
   ]
 }
 
+const MOST_DECISIONS = 100
+
+function decisionBlocks({ decisions: { lines } }: ReliabilityReport, named: Named): Block[] {
+  if (lines.length === 0) return []
+  const shown = list(lines.slice(0, MOST_DECISIONS).map((each) => spans(named(each))))
+  return compact([heading('Decisions'), shown, more(lines.length, MOST_DECISIONS, 'See them with /slo audit.')])
+}
+
 export function reportPage(
   report: ReliabilityReport,
   charts: ReadonlyMap<SloRow, readonly Block[]>,
@@ -349,7 +357,7 @@ export function reportPage(
   const blocks = [
     heading(`Reliability report: ${periodName(figures)}`),
     text(`Written on ${longDate(reportTime(report), clock.zone)} · ${zoneLabel(clock.zone)}`),
-    text(bold(headline(report))),
+    text(bold(named(headline(report)))),
     list(compact([...summaryLines(report), unlogged]).map((each) => spans(named(each)))),
     ...section('Error budgets', budgetBlocks(report, charts)),
     ...(questions.length > 0 ? section('Open questions', [list(questions.map((each) => spans(named(each))))]) : []),
@@ -359,6 +367,7 @@ export function reportPage(
       ? section('Time to detect and repair', timeBlocks(report))
       : []),
     ...(hasIncidents ? section('Causes that came back', causeBlocks(report, named)) : []),
+    ...decisionBlocks(report, named),
     ...section('Actions', actionBlocks(report, named)),
     ...(report.unreviewed.length > 0 || figures.began.some(isLogged)
       ? section('Incidents without a review', unreviewedBlocks(report, named))

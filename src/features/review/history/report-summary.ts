@@ -21,6 +21,13 @@ export interface ReportMonth {
   readonly figures: PeriodStats
 }
 
+export interface ReportDecisions {
+  /** One for each decision. */
+  readonly lines: readonly string[]
+  /** For each SLO that is only met because of one. */
+  readonly admissions: readonly string[]
+}
+
 export interface ReliabilityReport {
   /** The period's name, such as "2026-11", "2026-Q4" or "2026". */
   readonly id: string
@@ -33,6 +40,7 @@ export interface ReliabilityReport {
   /** Empty for a month or a quarter. */
   readonly months: readonly ReportMonth[]
   readonly planned: number
+  readonly decisions: ReportDecisions
   /** The unconfirmed outages that no figure counts. */
   readonly uncounted: readonly PastOutage[]
   readonly recurring: readonly RecurringCause[]
@@ -69,7 +77,8 @@ export function headline(report: ReliabilityReport): string {
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
     untracked.length > 0 && `nothing is logged for ${names(untracked)}, which you only saved later`,
   ])
-  return `${periodName(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
+  const result = `${periodName(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
+  return [result, ...report.decisions.admissions].join(' ')
 }
 
 /** Says once where the figures come from, with a space before it. */

@@ -36,6 +36,7 @@ import { lacks } from './filter.ts'
 import { asLogged, loadHistory, type PastIncident, touches } from './load-period.ts'
 import { missedTalkText } from './missed-talk.ts'
 import { recurringCauses } from './recurring.ts'
+import { loadReportDecisions } from './report-decisions.ts'
 import { bySeverity, reportPage } from './report-page.ts'
 import { headline, periodName, type ReliabilityReport, type ReportMonth, summaryLines } from './report-summary.ts'
 import { uncountedAmong } from './unlogged-rows.ts'
@@ -125,17 +126,19 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const allBefore = await loadHistory(slos, earlier, context)
   const open = await openHere(name, context)
   const unlogged = await loadUnloggedHistory(context, name, true)
+  const decisions = await loadReportDecisions(budgetStatuses, pending, context)
   const reportOn = async (incidents: PastIncident[], incidentsBefore: PastIncident[]): Promise<ReliabilityReport> => {
     const [figures, before] = [periodFigures(incidents, period, now), periodFigures(incidentsBefore, earlier, now)]
     return {
       id,
       unit,
       clock,
+      decisions,
       budgetStatuses: worstFirst(budgetStatuses),
       figures,
       before,
       months: unit === 'half' || unit === 'year' ? monthsOf(period, incidents, clock) : [],
-      planned: incidents.filter(({ planned }) => planned).length,
+      planned: incidents.filter(({ planned }) => planned === 1).length,
       uncounted: uncountedAmong(unlogged, all, period).filter((each) => !each.isDismissed && !each.isUnrelated),
       recurring: await recurringCauses(figures.began, before.began, context),
       open,
@@ -204,6 +207,7 @@ export const report = subcommand({
     const causes = gathered.recurring.slice(0, MOST_RECURRING).map((each) => each.name)
     const named = await loadMentionReplacer(context.asker, [
       ...causes,
+      ...gathered.decisions.lines,
       ...gathered.open.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
     const slos = budgetStatuses.map(({ slo }) => slo)

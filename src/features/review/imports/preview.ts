@@ -35,12 +35,12 @@ import { clockText, isoText } from '../../slo/incident-time.ts'
 import { addedReply, editReply, linesReply } from '../editing/save-and-reply.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { guessTitle } from '../record/cause-and-fix.ts'
 import { addLine, applyEdits, type Edit, type LineDraft } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
-import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
 import type { SuggestedLine } from './message-quotes.ts'
@@ -355,7 +355,7 @@ async function saveAndReply(
       throw new Refusal('changed-since', 'Somebody has just added those lines.')
   }
   if (edits.some(({ op }) => !op.endsWith('-line'))) return editReply(review, edits, context, { check })
-  const saved = await saveEdits(review, edits, context, check)
+  const saved = await saveEdits(review, edits, context, { check })
   if (review.incidents.length > 0 || !saved.lines.some(({ kind }) => kind === 'timeline'))
     return addedReply(saved, context)
   const times = context.answerButton('Work them out', timesCall(review))

@@ -38,13 +38,14 @@ import {
 } from '../editing/timed-line.ts'
 import { type ChosenZone, clockForOptions } from '../editing/zones.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
+import { saveEdits } from '../outages/save-edits.ts'
 import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../record/options.ts'
 import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
-import { type SavedReview, saveEdits } from '../record/save.ts'
+import type { SavedReview } from '../record/save.ts'
 import { entryFor } from '../search/failures.ts'
 
 /** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */

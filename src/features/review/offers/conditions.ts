@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
-import { type Candidate, isCalculation } from '../../../declarations/command.ts'
+import { type Candidate, hasTrait, isCalculation } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
-import { answersTo, type WaitingEntry } from '../../../declarations/question-back.ts'
+import { answersTo, type CallOutline, type WaitingEntry } from '../../../declarations/question-back.ts'
 import { compact, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
 import { UNSAID } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
@@ -30,6 +30,7 @@ import {
 import { conditionText } from '../../slo/condition.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
+import { hasGuessHere } from '../../slo/pending/channel-list.ts'
 import { isShareOpen } from '../../slo/phases.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
@@ -189,6 +190,16 @@ function stillWaiting(thread: Thread, call: Call, { incidents }: Basis, clock: C
   return { ...thread, waiting: thread.waiting?.filter((entry) => !isTakenUp(entry)) }
 }
 
+/** The thread without the offer to record its guessed outage. A budget names that by its row, and it mustn't show twice. */
+async function withoutGuessed(thread: Thread, context: Context): Promise<Thread> {
+  const recordsOutage = ({ form }: CallOutline): boolean =>
+    hasTrait(context.commands, { command: 'slo', form, raw: {} }, 'reportsOutage')
+  const isOffer = ({ outage, proposal, calls }: WaitingEntry): boolean =>
+    !outage && !proposal && calls.some(recordsOutage)
+  if (!thread.waiting?.some(isOffer) || !(await hasGuessHere(undefined, context))) return thread
+  return { ...thread, waiting: thread.waiting.filter((entry) => !isOffer(entry)) }
+}
+
 async function withAssumed(reply: Reply, candidate: Candidate, context: Context, asksForShare = false): Promise<Reply> {
   const { thread, asker, commands } = context
   const { call } = candidate
@@ -201,8 +212,8 @@ async function withAssumed(reply: Reply, candidate: Candidate, context: Context,
   const isCalculated = isCalculation(commands, call) && thread.subject?.review === undefined
   const [proposal, share] = [proposalDoubt(basis, call, context, clock), shareDoubt(basis, isCalculated, asksForShare)]
   const isDocument = ['postmortem', 'write'].includes(call.form)
-  const uncounted =
-    call.raw.unsure || isDocument ? [] : uncountedLabels(stillWaiting(thread, call, basis, clock), asker.now, status)
+  const open = await withoutGuessed(stillWaiting(thread, call, basis, clock), context)
+  const uncounted = call.raw.unsure || isDocument ? [] : uncountedLabels(open, asker.now, status)
   const dismiss = (proposal && !call.raw.unsure) || uncounted[0]
   if (!proposal && !share && !dismiss) return reply
   // How many more outages fit sounds like a promise, so it says first what it leaves out.

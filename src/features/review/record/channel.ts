@@ -3,13 +3,14 @@
 import { type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
+import { waitingOutages } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import type { Button } from '../../../declarations/reply.ts'
-import { compact } from '../../../declarations/reply.ts'
+import { type Button, compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut, shortened } from '../../../format/text.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
+import type { ReviewLine, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
@@ -21,7 +22,7 @@ import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { computeSpending, periodAt, periodTraffic } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER } from '../../slo/options.ts'
-import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
+import { loadChannelList, loadPrivateRows, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import {
   hasReview,
@@ -29,6 +30,7 @@ import {
   isHeldCost,
   isOnSlo,
   isUpdate,
+  mayBeChanged,
   outageText,
   referenceTo,
   referredKey,
@@ -36,6 +38,7 @@ import {
   type UnloggedOutage,
 } from '../../slo/pending/impact.ts'
 import { amountRangeText, costRange } from '../../slo/range.ts'
+import { isAlike } from '../../slo/read-incidents.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
@@ -76,7 +79,7 @@ export async function loadUnloggedHistory(
   }
   const wanted = name && nameKey(findName(name, slos)?.name ?? name)
   const keys = all.map(({ review }) => review)
-  const rows = await withStore(context, ({ channelReviews }) => channelReviews.lines(placeKey(context.asker), keys))
+  const rows = await withStore(context, ({ outages }) => outages.lines(placeKey(context.asker), keys))
   const lines = Map.groupBy(
     rows.filter(({ kind }) => kind !== 'zone' && kind !== 'facts'),
     ({ review }) => review,
@@ -94,7 +97,7 @@ export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =
 /** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
 export async function findListed(key: string, context: Context, isAnyRow = false): Promise<UnloggedOutage> {
   const all = await loadChannelList(context)
-  const reviews = all.filter((each) => hasReview(each) && !each.isJoined && !each.isElsewhere)
+  const reviews = all.filter(mayBeChanged)
   const found =
     (isAnyRow ? all : reviews).find((each) => each.key === key) ?? reviews.find(({ review }) => review === key)
   if (found) return found
@@ -113,7 +116,7 @@ const isTitle = ({ kind }: ReviewLine): boolean => kind === 'title'
 export const reasonsText = (all: readonly (string | undefined)[]): string =>
   [...new Set(compact(all))].map((each, at) => `${at ? ';' : ' –'} ${shortened(each.replace(/\.$/, ''), 140)}`).join('')
 
-/** Such as "Unconfirmed: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
+/** Such as "U3 · Unconfirmed: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
 export const pastOutageLine = (outage: PastOutage, clock: Clock, quote?: string): string =>
   pastOutageParts(outage, clock, quote).join('')
 
@@ -138,7 +141,7 @@ export function pastOutageParts(outage: PastOutage, clock: Clock, quote?: string
   const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
   const what = outage.update ? `${outageText(outage.update, clock)} (unconfirmed update)` : outageText(outage, clock)
   return [
-    `${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${what}${cost && !what.includes(` ${cost},`) ? `, cost ${cost} of budget` : ''}`,
+    `${outage.label ? `${outage.label} · ` : ''}${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${what}${cost && !what.includes(` ${cost},`) ? `, cost ${cost} of budget` : ''}`,
     why,
   ]
 }
@@ -168,17 +171,19 @@ export function updateChoices(offer: UnloggedOutage, clock: Clock): Choice[] {
   return [{ label: cut(`Update to ${incidentText({ ...incident, proposed: undefined }, clock)}`, 75), call }, keep]
 }
 
+/** **Yes** and **No** under "Chat says that U2 was planned. Is that right?" */
+export const heldCostChoices = ({ key }: UnloggedOutage): Choice[] => [
+  { label: 'Yes', call: sloCall('lowered', { review: key, right: 'yes' }) },
+  { label: 'No', call: sloCall('lowered', { review: key, right: 'no' }) },
+]
+
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
   if (isUpdate(outage))
     return updateChoices(outage, { now: context.asker.now, zone: outage.zone }).map(({ label, call }) =>
       context.answerButton(label, call),
     )
-  if (isHeldCost(outage))
-    return [
-      undefined,
-      context.answerButton('Drop the old figures', sloCall('count-listed', { review: outage.key, counts: 'no' })),
-    ]
+  if (isHeldCost(outage)) return heldCostChoices(outage).map(({ label, call }) => context.answerButton(label, call))
   const { key, review, name, incident, isDismissed, isElsewhere, zone } = outage
   if (isDismissed && !incident && !outage.ranges) return []
   const when = incident && printOutages(incidentToOutages(incident, { now: context.asker.now, zone }))
@@ -222,4 +227,25 @@ export async function withoutLogged(
     return (outage.incident ? incident : !isAccountedFor(outage, logged, clock)) && { ...outage, incident }
   })
   return compact(await Promise.all(parts))
+}
+
+/** The key of the asker's own thread's report that turns out to be this incident. One without a size fits any on its SLO. */
+export async function findWaitingReport(
+  incident: Incident,
+  slo: SloRow | undefined,
+  clock: Clock,
+  context: Context,
+): Promise<string | undefined> {
+  const { asker, thread } = context
+  const isOwn = (row: UnloggedOutage): boolean =>
+    row.thread === asker.conversation?.id || waitingOutages(thread).includes(row.key)
+  const rows = asker.conversation ? [...(await loadChannelList(context)), ...(await loadPrivateRows(context))] : []
+  const reports = Map.groupBy(
+    rows.filter((row) => row.kind === 'report' && row.part === 0 && isOwn(row)),
+    ({ key }) => key,
+  )
+  const fits = (row: UnloggedOutage): boolean =>
+    (!row.slo || (slo !== undefined && isOnSlo(row, slo))) &&
+    (!row.incident || isAlike(row.incident, incident, clock.zone))
+  return [...reports.values()].find((outages) => outages.length === 1 && outages.every(fits))?.[0]?.key
 }

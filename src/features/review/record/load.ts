@@ -233,10 +233,10 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
 
 /** Gives a review's lines to the logged incident that has turned out to be its outage. */
 function moveToTwin(key: ReviewKey, twin: IncidentKey, isWhole: boolean, context: Context): Promise<void> {
-  return withStore(context, async ({ reviews, channelReviews }) => {
+  return withStore(context, async ({ reviews, outages }) => {
     await reviews.attach(key, twin)
     // The logged incident stands for it from now on, so it mustn't count again if that is removed.
-    if (isWhole) await channelReviews.remove(key)
+    if (isWhole && (await outages.find(key))) await reviews.commit({ confirmed: [{ ...key, as: twin }] })
   })
 }
 

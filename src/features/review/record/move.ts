@@ -1,19 +1,22 @@
 // Logs incidents in one transaction. An unlogged incident of a review moves to the ledger, with its lines, their sharing and its thread.
 
 import type { Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
+import type { LoggedOutage } from '../../../store/outage-writes.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { forgetReads } from '../../../store/turn-reads.ts'
 import { revisedUnlogged, type UnloggedIncident, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
 import type { LoggedIncident } from '../../slo/edit.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
+import { findWaitingReport } from './channel.ts'
 import { loadReview, loadUnplannedIncidents, readRows, readUnlogged } from './load.ts'
 import { affectedService, hasSeveralServices, incidentKeys, loggedIncidents, type Review } from './review.ts'
 import { asShared, isShareable } from './sharing.ts'
@@ -113,6 +116,21 @@ async function sharing({ review, sharesWith: slo }: Plan, logged: readonly Ledge
   return { link, shared: asShared(lines, rows, slo) }
 }
 
+/** The unconfirmed outages that these incidents are: the review's own, or reports that waited in the thread. */
+async function confirmedOutages(
+  { review, zone }: Plan,
+  logged: readonly LedgerEntry[],
+  context: Context,
+): Promise<LoggedOutage[]> {
+  const { asker } = context
+  const found = logged.map(async ({ slo, incident, was }) => {
+    const as = { place: slo.place, number: incident.number }
+    const report = await findWaitingReport(incident, slo, { now: asker.now, zone }, context)
+    return [review && { ...review.key, part: was ?? 0, as }, report && { ...placeKey(asker), review: report, as }]
+  })
+  return compact((await Promise.all(found)).flat())
+}
+
 /** Logs the plan's incidents and moves the review's lines to them. Retries if somebody else writes first. */
 export async function addToLedger(plan: Plan, context: Context): Promise<LoggingResult> {
   const { review } = plan
@@ -127,6 +145,7 @@ export async function addToLedger(plan: Plan, context: Context): Promise<Logging
       const { link, shared } = await sharing(plan, logged, store)
       const writes = {
         logged: added,
+        confirmed: await confirmedOutages(plan, logged, context),
         unlogged: unloggedWrites(next, context.asker.now),
         attach: review && { review: review.key, to: { place: slo.place, number: incident.number } },
         link: [...(review && hasSeveralServices(review) ? links(review, logged, context) : []), ...link],

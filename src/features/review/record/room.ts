@@ -8,7 +8,7 @@ import { incidentKeys, type Review } from './review.ts'
 
 /** The platform's id of that thread. */
 export async function findRoom(review: Review, context: Context): Promise<string | undefined> {
-  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(review.key))
+  const listed = await withStore(context, ({ outages }) => outages.find(review.key))
   const origin = listed && parseListing(listed).origin
   // A logged outage has no row, but its card is in its thread.
   const names = cardNames({ review: review.key.review, incidents: incidentKeys(review) })

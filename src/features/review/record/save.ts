@@ -1,13 +1,9 @@
-// Saves edits: applies them to the review as it's stored by now, and writes the rows that differ in one transaction.
-//
-// If somebody else saves first, the edits are applied again to their result. So edits of different fields never
-// overwrite each other, even across replicas.
+// Works out the rows that edits to a review write, and loads the review once they're written.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { createQueue } from '../../../runtime/queue.ts'
-import { asUpkeep } from '../../../store/attempt.ts'
 import { audienceOf, mayRead, privateTo } from '../../../store/audience.ts'
 import { LINE_COLUMNS } from '../../../store/reviews.ts'
 import type { IncidentRow, ReviewLine, SloRow } from '../../../store/schema.ts'
@@ -19,24 +15,13 @@ import {
   type UnloggedIncident,
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
-import { channelToShareWith, loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
+import { channelToShareWith, writableSlo } from '../../slo/command-context.ts'
 import { auditColumns, INCIDENT_COLUMNS, nextRevisionColumns } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
 import { changesBetween, type ReviewChange } from './changes.ts'
 import { applyEdits, type Edit, type LineDraft, newLine } from './edits.ts'
-import {
-  detectionRow,
-  fieldRow,
-  incidentId,
-  isShown,
-  loadReview,
-  type Rows,
-  readableRecord,
-  readRows,
-  UNKNOWN,
-} from './load.ts'
+import { detectionRow, fieldRow, incidentId, isShown, loadReview, type Rows, UNKNOWN } from './load.ts'
 import {
   affectedService,
   hasSeveralServices,
@@ -47,7 +32,7 @@ import {
   unloggedIncidents,
   withNextService,
 } from './review.ts'
-import { asCorrected, channelForCorrections, isLoggedShared } from './sharing.ts'
+import { asCorrected, isLoggedShared } from './sharing.ts'
 
 export interface SavedReview {
   readonly before: Review
@@ -69,43 +54,6 @@ const isNewLine = ({ id }: ReviewLine): boolean => id < 0
 
 // Of n people who save at once, one wins each round. Without a queue that's n² / 2 rounds, and the last ones time out.
 export const inTurn = createQueue()
-
-/**
- * Saves all of the edits, or throws a Refusal and saves none.
- * @param check gets the stored review just before the edits are applied, and may throw a Refusal
- */
-export async function saveEdits(
-  review: Review,
-  edits: readonly Edit[],
-  context: Context,
-  check?: (stored: Review) => void,
-): Promise<SavedReview> {
-  const { asker } = context
-  const slos = await loadSlos(context)
-  const sharedWith = (await sharesLinesWith(review, asker)) && review.slo?.place
-  const mayBeShared = review.slo?.place !== review.key.place || asker.isPrivateThread
-  const correctedIn = mayBeShared ? await channelForCorrections(review, asker) : undefined
-  const planned = await withStore(context, async (store) => {
-    await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
-    return inTurn(asker.workspace, async () => {
-      // The commit fails if somebody else has written since these reads, and then we start again.
-      for (;;) {
-        const lastId = await store.reviews.lastId(asker.workspace)
-        const rows = await readRows(store, review, slos)
-        const before = { ...review, ...readableRecord(rows, review, asker) }
-        check?.(before)
-        const plan = planSave(rows, before, withoutRepeats(edits, review, before), {
-          asker,
-          lastId,
-          sharedWith,
-          correctedIn,
-        })
-        if (await store.reviews.commit(plan.written)) return plan
-      }
-    })
-  })
-  return loadSaved(planned, context)
-}
 
 interface Saving {
   readonly asker: Asker
@@ -162,18 +110,6 @@ export async function loadSaved(plan: SavePlan, context: Context): Promise<Saved
   }
 }
 
-/** Drops an edit that adds an outage which somebody else has added since the review was read. */
-function withoutRepeats(edits: readonly Edit[], seen: Review, stored: Review): readonly Edit[] {
-  const fresh = stored.incidents.filter(({ id }) => !seen.incidents.some((each) => each.id === id))
-  const isRepeat = (added: Omit<ReviewedIncident, 'id'>): boolean =>
-    fresh.some(
-      (each) =>
-        each.service?.name === added.service?.name &&
-        (added.clocked ? each.startsAt === added.startsAt : isAlike(each, added, stored.clock.zone)),
-    )
-  return edits.filter((edit) => edit.op !== 'add-incident' || !isRepeat(edit.incident))
-}
-
 /** Throws a Refusal if edits give an incident impossible times, such as in the future. `applyEdits` allows those, for what-ifs. */
 export function checkTimes(before: Review, { incidents, clock }: Review): void {
   for (const incident of incidents) {
@@ -192,7 +128,9 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
     const incident = after.incidents.find(({ id }) => id === incidentId(row, rows, after.slo))
     // The ledger has no assumptions, so an unknown share is logged as a full outage.
     const { id, detected, reported, service, openShare, proposed, read, ranges, size, ...columns } = incident ?? {}
-    const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
+    const next: IncidentRow = incident
+      ? { ...row, ...columns, planned: incident.planned && (row.planned || 1) }
+      : { ...row, removed: 1 }
     if (changedColumns(row, next, INCIDENT_COLUMNS).length === 0) return []
     writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
     return { ...next, ...auditColumns(asker), ...nextRevisionColumns(row, INCIDENT_COLUMNS) }

@@ -8,7 +8,7 @@ import { dueDayIn } from '../../../values/due-day.ts'
 import { CAUSES, LINE_KINDS } from '../../../values/review/kinds.ts'
 import { clausesAt, findExactly, mayMislead } from '../../../values/review/quoting.ts'
 import { itemToProposal, saidAt } from '../imports/message-quotes.ts'
-import type { Findings, TalkLine } from './findings.ts'
+import { type Findings, REPLY_KINDS, type ReadReply, type TalkLine } from './findings.ts'
 import {
   acceptWording,
   hasWhole,
@@ -85,6 +85,15 @@ function withoutRepeats(lines: readonly TalkLine[]): TalkLine[] {
   })
 }
 
+/** Only a member's own words below a card or a question are a reply. */
+function readReplies({ replies = [] }: Written, { items }: Shown): ReadReply[] {
+  return replies.flatMap(({ from, says: given }) => {
+    const says = REPLY_KINDS.find((each) => each === given)
+    const message = items[(from.at(-1) ?? 0) - 1]
+    return says && message?.answers && message.ownWords?.trim() ? { message, says } : []
+  })
+}
+
 export interface Decoded {
   readonly findings: Findings
   readonly problems: readonly Problem[]
@@ -112,6 +121,7 @@ export function decodeReply(
   const findings: Findings = {
     about,
     outages,
+    replies: readReplies(written, shown),
     lines: lines.sort((a, b) => Number(b.kind === 'cause') - Number(a.kind === 'cause') || a.at - b.at),
   }
   return { findings, problems: material.problems }

@@ -24,7 +24,8 @@ export interface Said extends Item {
   readonly room?: string
   /** It's from a thread that has nothing new. */
   readonly isContext?: boolean
-  /** The id of the outage whose size Nines has asked for above it. */
+  /** The id of the outage whose card or question it stands below, and what Nines last asked there. */
+  readonly question?: string | undefined
   readonly answers?: string | undefined
 }
 
@@ -78,6 +79,25 @@ export interface TalkLine extends SuggestedLine {
   readonly sources: readonly Said[]
 }
 
+/** What a reply below a card or a question can say, besides figures. */
+export const REPLY_KINDS = [
+  'planned',
+  'nothing-failed',
+  'exclude',
+  'include',
+  'not-us',
+  'count',
+  'unknown',
+  'override',
+  'yes',
+  'no',
+] as const
+
+export interface ReadReply {
+  readonly message: Said
+  readonly says: (typeof REPLY_KINDS)[number]
+}
+
 /** A team's record as the model sees it, or the items of it that a reading has changed. */
 export interface Findings {
   /** The id of the outage that the asker's thread is about. */
@@ -85,6 +105,7 @@ export interface Findings {
   /** The oldest first. */
   readonly outages: readonly TalkOutage[]
   readonly lines: readonly TalkLine[]
+  readonly replies?: readonly ReadReply[]
 }
 
 /** Replaces the items that have changed, and adds the new ones. */
@@ -93,7 +114,14 @@ export function withFindings<T extends Findings>(all: T, changed: Findings): T {
     ...new Map([...a, ...b].map((each) => [each.id, each])).values(),
   ]
   const about = changed.about ?? all.about
-  return { ...all, about, outages: merge(all.outages, changed.outages), lines: merge(all.lines, changed.lines) }
+  const replies = [...(all.replies ?? []), ...(changed.replies ?? [])]
+  return {
+    ...all,
+    about,
+    replies,
+    outages: merge(all.outages, changed.outages),
+    lines: merge(all.lines, changed.lines),
+  }
 }
 
 export const lastSourceAt = ({ sources }: Pick<TalkOutage, 'sources'>): Ms =>
@@ -112,7 +140,7 @@ export function figuresOfIncident(incident: Incident, clock: Clock): Figures {
   }))
   return {
     phases: ranges ? withDays(ranges, incident.startsAt, clock) : phases,
-    isPlanned: incident.planned === 1,
+    isPlanned: incident.planned > 0,
     failed: incident.failed ?? undefined,
   }
 }

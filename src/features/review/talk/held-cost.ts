@@ -10,7 +10,7 @@ import { lacksEnd, needsRanges, sizeOutage, withSize } from '../../slo/size.ts'
 import { weightedMs } from '../facts/doubts.ts'
 import { areTypedByMembers, isNarrowedByMembers } from './backing.ts'
 import { type Figures, figuresOfIncident, placeFigures, type TalkOutage } from './findings.ts'
-import type { Draft, Plan } from './plan.ts'
+import { type Draft, markOf, type Plan } from './plan.ts'
 import type { RecordOutage } from './record.ts'
 
 const mostMs = (incident: Incident, clock: Clock): Ms =>
@@ -18,7 +18,7 @@ const mostMs = (incident: Incident, clock: Clock): Ms =>
 
 export const isLower = (next: Incident | undefined, old: Incident, clock: Clock): boolean =>
   !next?.endsAt ||
-  next.planned === 1 ||
+  next.planned > 0 ||
   mostMs(next, clock) < mostMs(old, clock) ||
   Number(next.failed) < Number(old.failed)
 
@@ -73,6 +73,6 @@ export function holdOldCost(
     review: draft.review.key.review,
     slo,
     incident: old,
-    listing: { kind: 'held-cost', of },
+    listing: { kind: 'held-cost', of, link: markOf(finding, plan.scope).links.at(-1) },
   })
 }

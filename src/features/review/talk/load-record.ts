@@ -87,7 +87,7 @@ async function subjectsWithOpenActions(channel: Channel): Promise<Subject[]> {
   const { listed, slos, asker, store } = channel
   const keys = listed.map(({ review }) => review)
   const ofLogged = slos.length > 0 ? await store.reviews.openActions({ ...audienceOf(asker), slos }) : []
-  const ofListed = keys.length > 0 ? await store.channelReviews.lines(placeKey(asker), keys) : []
+  const ofListed = keys.length > 0 ? await store.outages.lines(placeKey(asker), keys) : []
   const open = [...ofLogged, ...ofListed].filter(({ kind, done }) => kind === 'action' && !done)
   return compact(await Promise.all(open.slice(-MOST.withActions).map((line) => subjectOfLine(line, channel))))
 }
@@ -108,6 +108,13 @@ const isLoaded = ({ review: key, slo, incidents }: Subject, { review }: Entry): 
   key === undefined
     ? review.incidents.some((each) => each.number === incidents[0] && affectedService(review, each).slo?.name === slo)
     : key === review.key.review
+
+/** A model's lines may repeat what it was shown, so it only gets what everybody here may read. */
+export async function loadRecordForModel(context: Context, near?: readonly Ms[]): Promise<TalkRecord> {
+  const { asker } = context
+  const isOutsider = asker.isOutsider || (await asker.hasOutsiders().catch(() => true))
+  return loadRecord({ ...context, asker: { ...asker, isOutsider } }, near)
+}
 
 /** @param near times that the talk is about, however long ago they are */
 export async function loadRecord(asked: Context, near: readonly Ms[] = []): Promise<TalkRecord> {

@@ -70,9 +70,15 @@ async function readPart(shown: Shown, { model, wanted, clock, context }: Reader)
   const request = [...people, text].join('\n')
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   const decode = (written: Written): Decoded => decodeReply(written, shown, clock, wanted === 'worded', people)
+  const hasReplies = shown.items.some(({ answers }) => answers)
   async function ask(turns: string[]): Promise<Written | undefined> {
-    const written = await model.ask({ system: systemPrompt(wanted), turns, schema: schemaFor(wanted), limits })
-    return written && withDistinctIds(written)
+    const written = await model.ask({
+      system: systemPrompt(wanted, hasReplies),
+      turns,
+      schema: schemaFor(wanted, hasReplies),
+      limits,
+    })
+    return written && { ...written, ...withDistinctIds(written) }
   }
 
   const first = await ask([request])
@@ -81,7 +87,7 @@ async function readPart(shown: Shown, { model, wanted, clock, context }: Reader)
   if (problems.length === 0) return findings
   for (const problem of problems) model.explain(`one more try: ${problemText(problem)}`)
   const second = await ask(secondTurns(request, first, problems, shown, clock))
-  return second ? decode(mergeReplies(first, second, problems, decode)).findings : findings
+  return second ? decode({ ...first, ...mergeReplies(first, second, problems, decode) }).findings : findings
 }
 
 /** A later part's outage mustn't replace another one that an earlier part has found under that id. */

@@ -186,5 +186,10 @@ export function withDismissal(outage: RecordOutage, listed: readonly UnloggedOut
   const { told, incident, mark, since } = outage
   const isDismissed = listed.some((each) => each.isDismissed && each.review === told?.review.key.review)
   if (!isDismissed || incident?.number) return outage
-  return { ...outage, holder: 'gone', since: mark?.at ?? since, remark: 'people say that it was no outage' }
+  return {
+    ...outage,
+    holder: 'gone',
+    since: mark?.at ?? since,
+    remark: "people don't count it, so only give it if there's new trouble",
+  }
 }

@@ -2,19 +2,27 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { actingAs, currentActor } from '../../../store/decisions.ts'
 import type { Writes } from '../../../store/reviews.ts'
-import type { ChannelReviewRow, Ms } from '../../../store/schema.ts'
+import type { Ms, OutageRow } from '../../../store/schema.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { untilWritten } from '../../slo/history.ts'
-import { type Listing, listingColumns, parseReviewListing, type ReviewListing } from '../../slo/pending/listing.ts'
+import {
+  gatheredIn,
+  type Listing,
+  listingColumns,
+  parseReviewListing,
+  type ReviewListing,
+} from '../../slo/pending/listing.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
-import { listingOf } from '../channel/remember.ts'
-import { findOwner, findRow, nextWeekdayMorning, originOf } from '../channel/rows.ts'
+import { listingOf } from '../outages/review-rows.ts'
+import { findOwner, findRow, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
 import { loadRecord } from './load-record.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
 import type { TalkRecord } from './record.ts'
+import { reviveExcluded } from './revive.ts'
 
 /** The starts of these outages, for `loadRecord`. */
 export const startsOf = ({ outages }: Findings): Ms[] =>
@@ -23,7 +31,16 @@ export const startsOf = ({ outages }: Findings): Ms[] =>
 function newRow(review: string, { asker }: Context) {
   const now = asker.now.epochMilliseconds
   const thread = asker.conversation?.id ?? ''
-  return { ...placeKey(asker), review, thread, isCounted: 1, isLasting: 1, listedAt: now, changedAt: now } as const
+  return {
+    ...placeKey(asker),
+    review,
+    thread,
+    audience: 'channel',
+    isCounted: 1,
+    isLasting: 1,
+    listedAt: now,
+    changedAt: now,
+  } as const
 }
 
 /** The review's row on the channel's list, which is all that lets other threads count it. */
@@ -31,7 +48,7 @@ async function reviewRow(
   { review, finding }: Draft,
   { clock }: TalkRecord,
   context: Context,
-): Promise<ChannelReviewRow | undefined> {
+): Promise<OutageRow | undefined> {
   if (!finding) return undefined
   const found = await findRow(review.key.review, context)
   const listed = found?.kind === 'guess' ? undefined : found
@@ -41,6 +58,7 @@ async function reviewRow(
   const from = !review.incidents[0] && finding.phases[0]?.from
   const listing: Listing = {
     ...listingOf(review),
+    ...gatheredIn(old),
     ...(isWithdrawn && { isWithdrawn, about: startsOf({ outages: [finding], lines: [] })[0] }),
     // Without this, any other outage of that day would pass for one that has no end.
     ...(from && { during: { from, to: Math.max(from + WITHOUT_END_MS, lastSourceAt(finding)) } }),
@@ -48,14 +66,12 @@ async function reviewRow(
     link: old.link ?? finding.sources.find(({ link, isContext }) => link && !isContext)?.link,
     seenAt: Math.max(lastSourceAt(finding), old.seenAt ?? 0),
     namesake,
-    watched: old.watched,
     hasLostSlo: finding.hasLostSlo ?? old.hasLostSlo,
-    isAsked: old.isAsked,
-    askedIn: old.askedIn,
   }
   return {
     ...newRow(review.key.review, context),
     toldBy: listed?.toldBy ?? 'members',
+    ...(listed?.toldBy === 'guests' && { audience: 'thread' }),
     countsIn,
     remindAt: nextWeekdayMorning(clock),
     ...(listed && { thread: listed.thread }),
@@ -63,7 +79,7 @@ async function reviewRow(
   }
 }
 
-async function correctionRow(correction: Correction, record: TalkRecord, context: Context): Promise<ChannelReviewRow> {
+async function correctionRow(correction: Correction, record: TalkRecord, context: Context): Promise<OutageRow> {
   const { countsIn } = await findOwner(correction.slo, context)
   return {
     ...newRow(correction.key, context),
@@ -94,7 +110,7 @@ export interface Saved<T> {
  * @param makePlan also returns what else the transaction has to write, a last change to all its writes, and anything that the caller needs of that plan
  * @param near times of older outages that its lines may be about
  */
-export function saveFindings<T>(
+export async function saveFindings<T>(
   findings: Findings,
   context: Context,
   makePlan: (record: TalkRecord) => {
@@ -144,5 +160,8 @@ export function saveFindings<T>(
     }
     return { plan, reviews, result }
   }
-  return inTurn(asker.workspace, () => untilWritten(attempt))
+  await reviveExcluded(findings, context)
+  // What a model has read is no act of whoever asked. Without findings, the plan is that of their press.
+  const actor = findings.outages.length > 0 ? undefined : currentActor()
+  return inTurn(asker.workspace, () => actingAs(actor, () => untilWritten(attempt)))
 }

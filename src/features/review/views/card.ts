@@ -24,6 +24,7 @@ import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
 import { actionText } from '../../../replies/action-text.ts'
+import { ACTIONS_ON_CARD } from '../../../store/actions.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
@@ -110,7 +111,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   return (
     [
       ...(clocked ? milestones.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
-      `${length}${share === '1/1' || phases ? '' : `, ${extentText(incident)}`}${isShareOpen(incident) ? ', share unknown' : ''}${planned ? ', planned' : ''}`,
+      `${length}${share === '1/1' || phases ? '' : `, ${extentText(incident)}`}${isShareOpen(incident) ? ', share unknown' : ''}${['', ', planned', ', excluded'][planned]}`,
       ...detailTexts(isOfSeveral ? { ...incident, severity: null, lead: null } : incident),
     ].join(' · ') + (phases ? `\nPhases: ${phasesText(incident, first, zone)}` : '')
   )
@@ -149,8 +150,6 @@ const paragraph = (...lines: readonly Maybe<string>[]): Block[] =>
 const smallPrint = (...sentences: readonly Maybe<string>[]): Block[] => smallText(compact(sentences).join(' '))
 
 const MOST_INCIDENTS = 4
-const MOST_ACTIONS = 3
-
 function incidentLines(review: Review, costs: Costs, precision: Precision): (string | false)[] {
   const more = review.incidents.length - MOST_INCIDENTS
   return [
@@ -195,12 +194,11 @@ function headerFacts(review: Review): string[] {
 }
 
 const isDismissedReading = async (review: Review, context: Context): Promise<boolean> =>
-  marksOf(review).length > 0 &&
-  (await withStore(context, ({ channelReviews }) => channelReviews.find(review.key)))?.isCounted === 0
+  marksOf(review).length > 0 && (await withStore(context, ({ outages }) => outages.find(review.key)))?.isCounted === 0
 
 /** No thread keeps track of such a review, so its card has to follow it when it's logged, and when that's undone. */
 async function isFoundByWatch({ key }: Review, context: Context): Promise<boolean> {
-  const row = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  const row = await withStore(context, ({ outages }) => outages.find(key))
   return parseReviewListing(row)?.watched !== undefined
 }
 
@@ -297,7 +295,7 @@ export const card = subcommand({
       ? doubtsOf(toldOutageOf(review)).flatMap(({ choice, text }) => (choice ? text : []))
       : []
     const open = openActions(review)
-    const items = open.slice(0, MOST_ACTIONS).map((action) => {
+    const items = open.slice(0, ACTIONS_ON_CARD).map((action) => {
       const short = { ...action, text: shortened(action.text, 100) }
       // A card isn't redrawn when a day passes, so it never says that an action is late.
       const line = spans(`Action ${action.number}: ${actionText(short, review.clock, 'due')}`)

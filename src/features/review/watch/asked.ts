@@ -7,13 +7,12 @@ import type { CursorRow, Ms } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
-import { originOf } from '../channel/rows.ts'
+import { originOf } from '../outages/rows.ts'
 import type { Findings } from '../talk/findings.ts'
 import { loadRecord } from '../talk/load-record.ts'
 import type { RecordOutage } from '../talk/record.ts'
 import { startsOf } from '../talk/save-findings.ts'
-import type { About } from './watched-writes.ts'
-import { ABOUT_NONE } from './watched-writes.ts'
+import { ABOUT_NONE, type About } from './watched-writes.ts'
 
 const NO_OUTAGE: Findings = { outages: [], lines: [] }
 

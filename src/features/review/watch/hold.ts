@@ -4,7 +4,7 @@
 
 import { hash } from 'node:crypto'
 import type { ReviewKey } from '../../../store/reviews.ts'
-import type { ChannelReviewRow, InPlace, MissedTalkRow, Ms, WatchRow } from '../../../store/schema.ts'
+import type { InPlace, MissedTalkRow, Ms, OutageRow, WatchRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { holdKey } from '../../../store/watches.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -16,11 +16,12 @@ import { type Team, tell } from './channels.ts'
 
 type HoldFields = Pick<ListingOf<'unread'>, 'zone' | 'about' | 'unread' | 'posted'>
 
-function holdRow(key: ReviewKey, fields: HoldFields, now: Ms): ChannelReviewRow {
+function holdRow(key: ReviewKey, fields: HoldFields, now: Ms): OutageRow {
   return {
     ...key,
     ...listingColumns({ kind: 'unread', subject: NO_SUBJECT, watched: [], ...fields }),
     thread: '',
+    audience: 'channel',
     toldBy: 'overheard',
     isLasting: 0,
     isCounted: 1,
@@ -30,7 +31,7 @@ function holdRow(key: ReviewKey, fields: HoldFields, now: Ms): ChannelReviewRow 
 }
 
 /** The hold for talk that will never be read. Only a press or the end of its day lifts it. */
-export function holdForMissed({ startsAt, reason }: MissedTalkRow, watch: WatchRow, now: Ms): ChannelReviewRow {
+export function holdForMissed({ startsAt, reason }: MissedTalkRow, watch: WatchRow, now: Ms): OutageRow {
   const { workspace, place, source, zone } = watch
   const unread = { where: channelsText([watch]), because: BECAUSE[reason] }
   const key = { workspace, place, review: `unread/watch/${startsAt}/${hash('sha256', source).slice(0, 6)}` }
@@ -39,7 +40,7 @@ export function holdForMissed({ startsAt, reason }: MissedTalkRow, watch: WatchR
 
 /** The team's one hold for all the talk that may still be read. */
 async function findHold(team: InPlace, store: Store) {
-  const row = await store.channelReviews.find(holdKey(team))
+  const row = await store.outages.find(holdKey(team))
   const listing = row && parseListing(row)
   if (!row || listing?.kind !== 'unread') return undefined
   // Version 1.10 stored no reason, and had the first unread message in `changedAt`.
@@ -53,7 +54,7 @@ export async function holdVerdicts(team: InPlace, delay: Delay, store: Store, no
   const watches = await store.watches.ofTeam(team)
   const since = Math.min(now, (await unreadSince(team, store)) ?? now)
   const lastTalkAt = Math.max(since, ...cursors.map(({ notedAt, lastAt }) => notedAt ?? lastAt))
-  if (hold && lastTalkAt > hold.coversUntil) await store.channelReviews.count(holdKey(team), true)
+  if (hold && lastTalkAt > hold.coversUntil) await store.outages.count(holdKey(team), true)
 
   const where = channelsText(watches.filter((watch) => cursors.some(({ source }) => source === watch.source)))
   const fields = {
@@ -64,7 +65,7 @@ export async function holdVerdicts(team: InPlace, delay: Delay, store: Store, no
   }
   const changedAt = Math.max(lastTalkAt, hold?.coversUntil ?? 0)
   // As a lasting row, it gets the time of a pressed button as its `changedAt`.
-  await store.channelReviews.put({ ...holdRow(holdKey(team), fields, now), isLasting: 1, changedAt })
+  await store.outages.put({ ...holdRow(holdKey(team), fields, now), isLasting: 1, changedAt })
 }
 
 /** Lifts the hold once all its talk is read. If some is left, the hold moves up to that, so an earlier check doesn't wait for it. */
@@ -75,8 +76,8 @@ export async function releaseVerdicts(team: InPlace, store: Store): Promise<void
   const about = oldest?.unreadSince ?? Infinity
   // Another check may just have renewed it.
   const unchanged = { ...holdKey(team), changedAt: hold.row.changedAt }
-  if (about > hold.coversUntil) await store.channelReviews.remove(unchanged)
-  else await store.channelReviews.amend(hold.row, listingColumns({ ...hold.listing, about }).subject)
+  if (about > hold.coversUntil) await store.outages.remove(unchanged)
+  else await store.outages.amend(hold.row, listingColumns({ ...hold.listing, about }).subject)
 }
 
 /** Tells the channel once that its talk has been unread for a day. */
@@ -87,9 +88,9 @@ export async function tellIfLate(delay: Delay, team: Team): Promise<void> {
   await holdVerdicts(team, delay, store, now)
   const hold = await findHold(team, store)
   if (!hold || hold.listing.posted) return
-  const isFirst = await store.channelReviews.amend(hold.row, listingColumns({ ...hold.listing, posted: 'yes' }).subject)
+  const isFirst = await store.outages.amend(hold.row, listingColumns({ ...hold.listing, posted: 'yes' }).subject)
   if (!isFirst) return
   const words = `${await lateText(since, context)} That's because ${BECAUSE[delay]}. Please tell whoever runs me.`
   const sent = await tell(watcher.poster, team, `watch-late-${since}`, words)
-  if (sent.outcome === 'later') await store.channelReviews.put(hold.row)
+  if (sent.outcome === 'later') await store.outages.put(hold.row)
 }

@@ -9,13 +9,13 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { goAhead, subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import { isStoreDown } from '../../../store/errors.ts'
 import type { SloRow, WatchRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { OPEN, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
-import { saveSlo } from '../../slo/set.ts'
-import { checkMember, isMember } from '../channel/rows.ts'
+import { checkMember, isMember, OPEN, withStore } from '../../slo/command-context.ts'
+import { saveSlo, set } from '../../slo/set.ts'
 import { BECAUSE } from '../history/unread-text.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import { begin } from './begin-watch.ts'
@@ -35,6 +35,24 @@ interface Order {
   readonly since?: string | undefined
   /** The asker has agreed to open the team's SLOs. */
   readonly opens?: boolean
+}
+
+/** Watching finds the outages of SLOs, so a team without one begins with a usual target. */
+function firstSloForm({ channel, since }: Order, context: Context): Reply {
+  const fields = [
+    { name: 'name', label: 'What should I keep track of?', placeholder: 'site' },
+    { name: 'target', label: 'Its target in percent', value: '99.9' },
+    { name: 'window', label: 'Over', value: '30d' },
+  ]
+  const about = `This channel has no SLO yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.`
+  const form = context.form(
+    'Start watching',
+    about,
+    fields,
+    sloCall('watch-first', { channel, since }),
+    sloCall('watch', { turn: 'on', channel, since }),
+  )
+  return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
 const cannot = (why: string): Refusal => new Refusal('not-here', why, EXAMPLE)
@@ -125,8 +143,7 @@ async function watchSource(given: Order, team: Team): Promise<Reply> {
   const slos = await ownSlos(team)
   if (!context.model?.mayWrite)
     throw cannot('Watching needs a language model with NINES_MODEL_WRITING on, and I have none here.')
-  if (slos.length === 0)
-    throw new Refusal('no-slo', 'Watching finds the outages of your SLOs, and this channel has none yet.', SET_EXAMPLE)
+  if (slos.length === 0) return firstSloForm(given, context)
 
   const { source, name, isIn } = await findSource(channel, team)
   if (await watchesAlready(source, team)) return since ? orderPast(since, undefined, team) : statusReply('', team)
@@ -187,12 +204,30 @@ export const watchSubcommand = subcommand({
   example: EXAMPLE,
   effect: ({ turn, channel = 'this channel' }): Effect | undefined =>
     turn === 'off'
-      ? undefined
+      ? { question: `Should I stop watching ${channel}?` }
       : goAhead(`That sends what people write in ${channel} to a language model, without anybody asking.`),
   run({ turn, channel, since }, context) {
     if (turn === 'off') return order(context, async (team) => turnOff(await findStopped(channel, team), team), true)
     if (since && !turn && !channel) return order(context, (team) => orderPast(since, undefined, team))
     return order(context, (team) => turnOn({ channel, since }, team))
+  },
+})
+
+export const watchFirst = subcommand({
+  about: "Save the form's SLO, and go on to watch",
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    name: set.options.name,
+    target: set.options.target,
+    window: set.options.window,
+    channel: CHANNEL,
+    since: SINCE,
+  },
+  async run({ channel, since }, context, { name, target, window }): Promise<Reply> {
+    await checkMember(context)
+    const saved = await delegateTo(sloCall('set', { name, target, window }), context)
+    return { ...saved, nextCalls: [sloCall('watch', { turn: 'on', channel, since })] }
   },
 })
 

@@ -3,7 +3,7 @@
 import type { Poster } from '../../../declarations/adapter.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import { bold, buttons, compact, link, type Reply, text } from '../../../declarations/reply.ts'
-import type { ChannelReviewRow, Ms, ReviewCard } from '../../../store/schema.ts'
+import type { Ms, OutageRow, ReviewCard } from '../../../store/schema.ts'
 import type { Size } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
@@ -20,7 +20,7 @@ import { isReading } from './channels.ts'
 export const QUIET_MS = 30 * 60_000
 
 /** When people last wrote where they've told of it. The top level of a channel that is about many things doesn't count. */
-async function lastTalk(row: ChannelReviewRow, { seenAt = 0 }: Listing, store: Store): Promise<Ms> {
+async function lastTalk(row: OutageRow, { seenAt = 0 }: Listing, store: Store): Promise<Ms> {
   const found = new Set((await store.watches.ofTeam(row)).flatMap(({ pattern, source }) => (pattern ? source : [])))
   const own = (await store.watches.cursors(row)).filter(
     ({ about, source, thread }) =>
@@ -31,7 +31,7 @@ async function lastTalk(row: ChannelReviewRow, { seenAt = 0 }: Listing, store: S
 
 /** Whoever updates the cards posts it. Its id is the review's, so it's only there once. */
 async function addCard(
-  { workspace, place, review }: ChannelReviewRow,
+  { workspace, place, review }: OutageRow,
   { origin, zone, subject }: Listing,
   store: Store,
   now: Ms,
@@ -55,10 +55,10 @@ async function addCard(
 }
 
 /** True for whoever is the first to ask for the outage's size. */
-async function claimQuestion(row: ChannelReviewRow, store: Store): Promise<boolean> {
+async function claimQuestion(row: OutageRow, store: Store): Promise<boolean> {
   const listing = parseReviewListing(row)
   if (!listing || listing.isAsked) return false
-  return store.channelReviews.amend(row, listingColumns({ ...listing, isAsked: true }).subject)
+  return store.outages.amend(row, listingColumns({ ...listing, isAsked: true }).subject)
 }
 
 /** An edit notifies nobody, so a question that decides a verdict is asked below the card too. */
@@ -87,7 +87,7 @@ async function askBelow(
 
 /** Posts an outage's card, or has it redrawn. A card asks nothing while its outage runs, so it's due again once that has gone quiet. */
 async function showOutage(
-  row: ChannelReviewRow,
+  row: OutageRow,
   outages: readonly UnloggedOutage[],
   store: Store,
   poster: Poster,
@@ -103,17 +103,11 @@ async function showOutage(
   const isAskedNow = hasQuestion && (!card || row.remindAt === HAS_HELD_UP) && (await claimQuestion(row, store))
   if (isAskedNow && card) await askBelow(card, outageName(outages[0] as UnloggedOutage, card), sizes, store, poster)
   const nextAt = lastSigns.length > 0 ? Math.max(...lastSigns) + RUNNING_MS : 0
-  await store.channelReviews.moveReminder(row, row.remindAt ?? 0, nextAt)
+  await store.outages.moveReminder(row, row.remindAt ?? 0, nextAt)
 }
 
 /** A later offer for the same outage takes the place of the earlier one's message. Resolves to whether to try again. */
-async function offerUpdate(
-  row: ChannelReviewRow,
-  offer: UnloggedOutage,
-  store: Store,
-  poster: Poster,
-  now: Temporal.Instant,
-) {
+async function offerUpdate(row: OutageRow, offer: UnloggedOutage, store: Store, poster: Poster, now: Temporal.Instant) {
   const listing = parseListing(row)
   const { zone, origin = { room: '', thread: '' } } = listing
   const earlier = offer.posted
@@ -147,26 +141,18 @@ async function offerUpdate(
         poster,
       ))
   if (sent.outcome === 'posted')
-    await store.channelReviews.amend(
-      row,
-      listingColumns({ ...listing, kind: 'update', posted: sent.reference }).subject,
-    )
+    await store.outages.amend(row, listingColumns({ ...listing, kind: 'update', posted: sent.reference }).subject)
   return sent.outcome === 'later'
 }
 
 /** Does nothing if it has been logged, dismissed or withdrawn by now. */
-export async function postFinding(
-  row: ChannelReviewRow,
-  store: Store,
-  poster: Poster,
-  now: Temporal.Instant,
-): Promise<void> {
+export async function postFinding(row: OutageRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
   const listing = parseListing(row)
   const at = now.epochMilliseconds
   const dueAt = row.remindAt ?? 0
   const quietAt = dueAt === HAS_HELD_UP ? at : (await lastTalk(row, listing, store)) + QUIET_MS
   if (quietAt > at) {
-    await store.channelReviews.moveReminder(row, dueAt, quietAt)
+    await store.outages.moveReminder(row, dueAt, quietAt)
     return
   }
   const { workspace, place } = row
@@ -186,6 +172,6 @@ export async function postFinding(
   const unlogged = open.filter(({ name }) => outages.some((each) => each.name === name))
   if (unlogged.length > 0) return showOutage(row, unlogged, store, poster, at)
   // An offer is claimed before it's posted, so it goes out at most once.
-  if (!(await store.channelReviews.moveReminder(row, dueAt, 0)) || !offer) return
-  if (await offerUpdate(row, offer, store, poster, now)) await store.channelReviews.moveReminder(row, 0, dueAt)
+  if (!(await store.outages.moveReminder(row, dueAt, 0)) || !offer) return
+  if (await offerUpdate(row, offer, store, poster, now)) await store.outages.moveReminder(row, 0, dueAt)
 }

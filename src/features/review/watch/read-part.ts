@@ -12,12 +12,14 @@ import { planLines } from '../talk/plan-lines.ts'
 import { planOutages } from '../talk/plan-outages.ts'
 import { readTalk } from '../talk/read.ts'
 import type { TalkRecord } from '../talk/record.ts'
-import { saveFindings } from '../talk/save-findings.ts'
+import { type Saved, saveFindings } from '../talk/save-findings.ts'
+import { answerMember } from './answer-member.ts'
 import type { Team } from './channels.ts'
 import { checkWatches } from './check-watch.ts'
 import { changedAt, type Fetched, type Heard, isIn } from './fetch-unread.ts'
 import { deletedKey, loadLeftOut } from './left-out.ts'
-import { withAnswersMarked } from './open-questions.ts'
+import { findAskedThreads, withAnswersMarked } from './open-questions.ts'
+import { actorsOf, collectReplies, type MemberReply, withRepliesApplied } from './replies.ts'
 import { aboutIn, asWatchedWrites, withCheckedOwner } from './watched-writes.ts'
 
 const REMARK =
@@ -104,11 +106,18 @@ export async function readForTeam(
   return found && { ...found, lines: found.lines.map((line) => withCheckedOwner(line, lines)) }
 }
 
-async function findIn(messages: readonly Heard[], part: Part, reading: Reading): Promise<Findings | undefined> {
+async function findIn(messages: readonly Heard[], part: Part, reading: Reading) {
   const { team } = reading
   const record = await loadRecord(team.context, compact([part.earlier[0]?.at, part.fresh[0]?.at]))
-  const marked = await withAnswersMarked(messages, part.threads, record, team)
-  return readForTeam(record, part.earlier, marked, checkedModel(part, reading), team)
+  const asked = await findAskedThreads(part.threads, record, team)
+  const findings = await readForTeam(
+    record,
+    part.earlier,
+    withAnswersMarked(messages, asked),
+    checkedModel(part, reading),
+    team,
+  )
+  return findings && { findings, asked }
 }
 
 function moveOf({ cursor, cutAt }: Fetched, part: Part, about: string | null, now: Ms): CursorMove {
@@ -124,7 +133,12 @@ function moveOf({ cursor, cutAt }: Fetched, part: Part, about: string | null, no
   }
 }
 
-async function savePart(findings: Findings, part: Part, team: Team): Promise<void> {
+async function savePart(
+  findings: Findings,
+  replies: readonly MemberReply[],
+  part: Part,
+  team: Team,
+): Promise<Saved<undefined>> {
   const move = (thread: Fetched, plan: Plan): CursorMove =>
     moveOf(thread, part, aboutIn(thread.cursor, findings, plan, part.threads.length === 1), team.now)
   const saved = await saveFindings(findings, team.context, (record) => {
@@ -133,7 +147,11 @@ async function savePart(findings: Findings, part: Part, team: Team): Promise<voi
     async function amend(writes: Writes): Promise<Writes> {
       await checkThreads(part, team)
       const cursors = part.threads.map((thread) => move(thread, plan))
-      return { ...asWatchedWrites(writes, findings, plan, [...part.earlier, ...part.fresh], team), cursors }
+      return {
+        ...asWatchedWrites(writes, findings, plan, [...part.earlier, ...part.fresh], team),
+        cursors,
+        actors: actorsOf(replies, team),
+      }
     }
     return { plan, amend, result: undefined }
   })
@@ -141,14 +159,19 @@ async function savePart(findings: Findings, part: Part, team: Team): Promise<voi
     const { readUntil, about } = move(thread, saved.plan)
     thread.cursor = { ...thread.cursor, readUntil, about }
   }
+  return saved
 }
 
 /** Throws an Overtaken if the part may no longer be read or saved. */
 export async function readPart(part: Part, reading: Reading): Promise<'read' | 'failed'> {
-  const findings = await findIn(part.fresh, part, reading)
-  if (!findings) return 'failed'
+  const found = await findIn(part.fresh, part, reading)
+  if (!found) return 'failed'
+  const replies = await collectReplies(found.findings, found.asked, part, reading.team)
+  const findings = withRepliesApplied(found.findings, replies)
   if (findings.outages.length > 0 || findings.lines.length > 0) await checkAudiences(part, reading.team)
-  await savePart(findings, part, reading.team)
+  const saved = await savePart(findings, replies, part, reading.team)
+  // The cursors have moved on, so no other replica answers these too.
+  for (const reply of replies) await answerMember(reply, saved, reading.team)
   return 'read'
 }
 

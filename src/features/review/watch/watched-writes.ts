@@ -1,11 +1,10 @@
 // What a watch adds to a reading's findings before they're saved: where each was talked about, when its card is due, and who may see it.
 
 import type { Writes } from '../../../store/reviews.ts'
-import type { ChannelReviewRow, CursorRow, Ms } from '../../../store/schema.ts'
+import type { CursorRow, Ms, OutageRow } from '../../../store/schema.ts'
 import { listingColumns, parseListing } from '../../slo/pending/listing.ts'
 import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../talk/findings.ts'
-import type { Plan } from '../talk/plan.ts'
-import { homeOf } from '../talk/plan.ts'
+import { homeOf, type Plan } from '../talk/plan.ts'
 import { startsOf } from '../talk/save-findings.ts'
 import type { Team } from './channels.ts'
 import { type Heard, isIn } from './fetch-unread.ts'
@@ -26,11 +25,11 @@ const placesOf = ({ sources }: Pick<TalkOutage, 'sources'>): Heard['in'][] =>
 
 /** A row of the list, with where its outage was talked about, and the time for its card in place of a reminder's. */
 function asWatched(
-  row: ChannelReviewRow,
+  row: OutageRow,
   findings: Findings,
   { homes, record, unlisted }: Plan,
   { place, channels }: Team,
-): ChannelReviewRow {
+): OutageRow {
   const listing = parseListing(row)
   const own = findings.outages.filter(({ id }) => homes.get(id)?.review.key.review === (row.ofReview ?? row.review))
   const places = own.flatMap(placesOf)

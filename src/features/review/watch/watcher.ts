@@ -20,7 +20,7 @@ import { checkWatches } from './check-watch.ts'
 import { forgetDeleted, forgetEdited } from './forget.ts'
 import { holdVerdicts } from './hold.ts'
 import { createKnownWatches } from './known-watches.ts'
-import { findAskedReview } from './open-questions.ts'
+import { findAskedOutage } from './open-questions.ts'
 import { type AsPastReader, createPastJob } from './past/job.ts'
 import { adopt } from './patterns.ts'
 import { createSchedule } from './schedule.ts'
@@ -105,8 +105,8 @@ export function createWatcher({
   async function markUnread(watch: WatchRow, { thread, at, change }: TalkEvent, now: Ms): Promise<void> {
     try {
       await (await store()).watches.mark({ ...watch, thread }, at, change === 'edited', now)
-      const asked = await findAskedReview({ ...watch, thread }, await store(), now)
-      if (asked) schedule.noteAnswer(watch, asked, now)
+      const asked = await findAskedOutage({ ...watch, thread }, await store(), now)
+      if (asked) schedule.noteAnswer(watch, asked.review, now)
     } catch (error) {
       schedule.noteLostEvent(now)
       failed('noting a message')(error)

@@ -126,7 +126,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
     const { startsAt, endsAt, clocked, planned } = incident
     const size = vagueSizeOf(incident, now.epochMilliseconds)
     if (size) return `for ${sizeLengthText(size)}`
-    const took = `${minutesText(incidentLength(incident, now.epochMilliseconds), endsAt === null)}${planned ? ', as planned' : ''}`
+    const took = `${minutesText(incidentLength(incident, now.epochMilliseconds), endsAt === null)}${['', ', as planned', ', excluded from the budget'][planned]}`
     if (endsAt === null)
       return `since ${clockText(startsAt, zone)}${label} on ${longDate(startsAt, zone)} (${took} so far)`
     return clocked ? `from ${fromToText(startsAt, endsAt, zone)}${label} (${took})` : `for ${took}`

@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
+import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { InPlace, Ms } from '../../../store/schema.ts'
@@ -10,8 +11,8 @@ import { placeOf, readable } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
 import { isAlike } from '../read-incidents.ts'
 import { withGoAhead } from './go-ahead.ts'
-import { hasReview, isAccountedFor, isOnSlo, type UnloggedOutage } from './impact.ts'
-import { type Listing, parseListing } from './listing.ts'
+import { hasReview, isAccountedFor, isHeldCost, isOnSlo, type UnloggedOutage } from './impact.ts'
+import { parseListing } from './listing.ts'
 import { impactsOfRow } from './row-impacts.ts'
 
 /** Only a team's own people learn which channels it watches. */
@@ -19,7 +20,7 @@ const withoutChannelNames = (impact: UnloggedOutage): UnloggedOutage =>
   impact.unread ? { ...impact, unread: { ...impact.unread, where: 'a watched channel' } } : impact
 
 /** Nothing but an outage's times and shares leaves its channel. Its key changes with them, so that a dismissal covers no others. */
-function withoutWords({ incident, link, origin, posted, title, ...outage }: UnloggedOutage): UnloggedOutage {
+function withoutWords({ incident, link, origin, posted, title, lowered, ...outage }: UnloggedOutage): UnloggedOutage {
   const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
   const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
   const identity = [outage.name, incident ? figures : [outage.key, outage.startsAt, outage.seenAt]]
@@ -33,15 +34,26 @@ function withoutWords({ incident, link, origin, posted, title, ...outage }: Unlo
   }
 }
 
+function withLowered(held: UnloggedOutage, all: readonly UnloggedOutage[]): UnloggedOutage {
+  if (!isHeldCost(held) || held.isElsewhere) return held
+  const ofReview = all.filter(({ key }) => key === held.review)
+  return { ...held, lowered: ofReview.find(({ name }) => name === held.name) ?? ofReview[0] }
+}
+
+/** One that a reading has withdrawn isn't counted either, but has no figures left. */
+const isExcluded = (outage: UnloggedOutage | undefined): boolean =>
+  outage?.isDismissed === true && outage.incident !== undefined
+
 /** Leaves out what another row has made needless: a guess or a report whose outage is known by now, and a dismissed review's doubts. */
 function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOutage[] {
-  const dismissals = new Set(
-    all.flatMap(({ kind, key, isDismissed }) => (kind === 'dismissal' && isDismissed ? key : [])),
-  )
   function isSuperseded(outage: UnloggedOutage): boolean {
     const { kind, review, name, incident, zone } = outage
-    if (kind === 'dismissal') return true
-    if (incident && (hasReview(outage) || outage.open)) return kind === 'doubt' && isOfDismissed(review)
+
+    if (incident && (hasReview(outage) || outage.open))
+      return (
+        (kind === 'doubt' && isOfDismissed(review)) ||
+        (isHeldCost(outage) && isExcluded(withLowered(outage, all).lowered))
+      )
     if (hasReview(outage) && kind !== 'counted') return all.some((it) => it.kind === 'counted' && it.review === review)
     if (kind === 'doubt' && isOfDismissed(review)) return true
     const isOfSame = (each: UnloggedOutage): boolean => each.name === name || (!name && each.thread === outage.thread)
@@ -49,10 +61,11 @@ function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOut
     if (incident) return known.some((each) => isAlike(each, incident, zone))
     return isAccountedFor(outage, known, { now: Temporal.Instant.fromEpochMilliseconds(now), zone })
   }
-  const isOfDismissed = (review: string): boolean => all.some(({ key, isDismissed }) => isDismissed && key === review)
-  return all
-    .filter((each) => !isSuperseded(each))
-    .map((each) => (dismissals.has(each.key) ? { ...each, isDismissed: true } : each))
+  const isOfDismissed = (review: string): boolean => {
+    const outages = all.filter(({ key }) => key === review)
+    return outages.length > 0 && outages.every(({ isDismissed }) => isDismissed)
+  }
+  return all.filter((each) => !isSuperseded(each))
 }
 
 /**
@@ -66,21 +79,25 @@ export async function readChannelList(
   earlier?: readonly string[],
 ): Promise<UnloggedOutage[]> {
   const { workspace, place } = channel
-  const rows = await store.channelReviews.outages(channel, now)
+  const rows = await store.outages.open(channel, now)
   if (rows.length === 0) return []
   const slos = readable(await store.slos.list(workspace, place), place)
-  const own = new Map<string, Listing>()
+  const decisions = new Map((await store.decisions.inForce(channel)).map((each) => [each.governs, each]))
   const all = rows.flatMap((row) => {
     const listing = parseListing(row)
-    if (row.place === place && row.isCounted) own.set(row.review, listing)
-    const isShown = earlier ? earlier.includes(row.ofReview ?? row.review) : !listing.isDirect
+
+    const isShown = earlier ? earlier.includes(row.ofReview ?? row.review) : row.audience === 'channel'
     const impacts = isShown ? impactsOfRow(row, listing, { place, slos, now }) : []
     if (row.place === place) return impacts
-    return impacts
-      .filter((each) => each.slo && !each.isJoined)
-      .map((each) => ({ ...withoutWords(each), link: each.link }))
+    return (
+      impacts
+        .filter((each) => each.slo && !each.isJoined)
+        .map((each) => ({ ...withoutWords(each), link: each.link }))
+        // The other channel mustn't learn of this one, so an exclusion leaves its row as it is.
+        .map((each) => (decisions.has(each.key) ? { ...each, isDismissed: true } : each))
+    )
   })
-  return withoutSuperseded(all, now).map((each) => withGoAhead(each, own))
+  return withoutSuperseded(all, now).map((each) => withGoAhead(withLowered(each, all), decisions))
 }
 
 /** The figures that other channels have on the SLOs that are open to the asker's. A private owner's only reach an incident's channel. */
@@ -128,6 +145,17 @@ export async function loadChannelList(context: Context): Promise<UnloggedOutage[
   return all.filter(({ review }) => !barred.some((each) => each.review === review))
 }
 
+/** The rows that only the asker's thread may see, such as a private thread's or a guest's. */
+export async function loadPrivateRows(context: Context): Promise<UnloggedOutage[]> {
+  const { asker, thread, store } = context
+  if (!asker.conversation || store.isEmpty?.()) return []
+  const [channel, now] = [placeKey(asker), asker.now.epochMilliseconds]
+  const own = { id: asker.conversation.id, keys: compact([thread.subject?.review, ...waitingOutages(thread)]) }
+  const rows = await withStore(context, ({ outages }) => outages.open(channel, now, own))
+  const slos = rows.length > 0 ? await loadSlos(context) : []
+  return rows.flatMap((row) => impactsOfRow(row, parseListing(row), { place: channel.place, slos, now }))
+}
+
 /**
  * Only the outages, as lists and searches show them.
  * @param hasElsewhere adds those that other channels have on this channel's SLOs
@@ -136,10 +164,18 @@ export async function loadUnloggedOutages(context: Context, hasElsewhere = false
   const { asker, thread, isInWords } = context
   return (await loadChannelList(context)).filter((each) => {
     const { kind, review, slo, isJoined, isElsewhere } = each
-    if (isJoined || each.unread || !(hasReview(each) || kind === 'guess' || kind === 'unread')) return false
+    if (isJoined || each.unread || !(hasReview(each) || each.label || kind === 'guess' || kind === 'unread'))
+      return false
     if (isElsewhere) return hasElsewhere && slo?.place === placeOf(asker)
     if (asker.direct && !hasElsewhere && review === thread.subject?.review) return false
     // A thread's own answers come from reading it.
     return !(isInWords && kind !== 'review' && kind !== 'sum' && each.thread === asker.conversation?.id)
   })
 }
+
+/** Whether the channel counts an outage that was guessed from the asker's own thread, on this SLO if one is given. */
+export const hasGuessHere = async (slo: string | undefined, context: Context): Promise<boolean> =>
+  (await loadChannelList(context)).some(
+    ({ kind, thread, name, isDismissed }) =>
+      kind === 'guess' && !isDismissed && thread === context.asker.conversation?.id && name === (slo || name),
+  )

@@ -1,15 +1,13 @@
 // **Go ahead**: a member accepts that an outage's size is unknown. Its most then holds no deploys, until it grows.
 
 import { toNumber } from '../../../math/rational.ts'
-import type { Ms } from '../../../store/schema.ts'
+import type { DecisionRow, Ms } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 import { incidentLength, meanShare } from '../ledger.ts'
 import { lacksEnd, sizeOutage } from '../size.ts'
-import type { UnloggedOutage } from './impact.ts'
-import { sizedIncident } from './impact.ts'
-import type { Listing, ListingOf } from './listing.ts'
+import { sizedIncident, type UnloggedOutage } from './impact.ts'
 
-/** The key of the row that holds the press. */
+/** What the decision governs. */
 export const goAheadKey = ({ kind, review, name }: UnloggedOutage): string => `go-ahead/${kind}/${review}/${name}`
 
 const phasesOf = (outage: UnloggedOutage): readonly ToldPhase[] | undefined =>
@@ -26,15 +24,24 @@ export function mostMsOf(outage: UnloggedOutage, now: Ms): Ms | undefined {
 export const finalMostMs = (outage: UnloggedOutage): Ms | undefined =>
   phasesOf(outage)?.some(lacksEnd) ? undefined : mostMsOf(outage, Infinity)
 
+/** What the outage was when the button was pressed. */
+export interface Accepted {
+  readonly mostMs?: Ms | undefined
+  readonly seenAt?: Ms | undefined
+}
+
 /** One without an end has grown if there's any news of it. */
-function hasGrown(outage: UnloggedOutage, { mostMs, seenAt = 0 }: ListingOf<'go-ahead'>): boolean {
+function hasGrown(outage: UnloggedOutage, { mostMs, seenAt = 0 }: Accepted): boolean {
   const final = finalMostMs(outage)
   if (mostMs === undefined || final === undefined) return (outage.seenAt ?? outage.changedAt) > seenAt
   return final > mostMs
 }
 
-/** @param listings the channel's own rows by their keys */
-export function withGoAhead(outage: UnloggedOutage, listings: ReadonlyMap<string, Listing>): UnloggedOutage {
-  const press = listings.get(goAheadKey(outage))
-  return press?.kind === 'go-ahead' && !hasGrown(outage, press) ? { ...outage, isWaived: true } : outage
+/** @param decisions those in force, by what they govern */
+export function withGoAhead(
+  outage: UnloggedOutage,
+  decisions: ReadonlyMap<string | null, DecisionRow>,
+): UnloggedOutage {
+  const press = decisions.get(goAheadKey(outage))
+  return press && !hasGrown(outage, JSON.parse(press.details)) ? { ...outage, isWaived: true } : outage
 }

@@ -3,7 +3,7 @@
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
+import type { Ms, OutageRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -13,7 +13,7 @@ import { exclusiveEnd, isLogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { isSameDay, overlap } from '../same-outage.ts'
 import { rangesOf, type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
-import type { Listing } from './listing.ts'
+import type { Listing, ReviewListing } from './listing.ts'
 
 export type { PendingImpact } from '../../../declarations/domain/pending.ts'
 
@@ -25,12 +25,22 @@ export interface UnloggedOutage
   readonly key: string
   readonly review: string
   readonly thread: string
+  /** Which of its review's outages it is. */
+  readonly part: number
+  /** Such as "U3". Amendments and private rows have none, and only those who may read its SLO see it. */
+  readonly label?: string | undefined
+  /** The channel that has given out that number. */
+  readonly numberedIn: string | null
   /** Empty if nobody has named the service. */
   readonly name: string
   /** It's of a service or a target that has no saved SLO, so it spends no budget here. */
   readonly isUnrelated: boolean
   /** The threads in which a verdict has asked for its size, each behind its channel and a slash. */
   readonly askedIn?: readonly string[] | undefined
+  readonly answered?: ReviewListing['answered']
+  readonly toExclude?: ReviewListing['toExclude']
+  /** For a held cost: its outage as that is now, if it's still listed. */
+  readonly lowered?: UnloggedOutage | undefined
   /** Only its own channel gets this. */
   readonly title?: string | undefined
   /** Its share, if it only has a start. */
@@ -40,7 +50,7 @@ export interface UnloggedOutage
   readonly changedAt: Ms
   /** Somebody has pressed "Don't count it", or has removed its outage. */
   readonly isDismissed: boolean
-  readonly toldBy: ChannelReviewRow['toldBy']
+  readonly toldBy: OutageRow['toldBy']
   /** It's of another channel, so only its figures are known here. */
   readonly isElsewhere?: true
   /** That channel's watch has found it in this one, so to people here it's their own. */
@@ -52,6 +62,10 @@ export const isListed = (impact: PendingImpact): impact is UnloggedOutage => 'ke
 /** Whether it has a review to open, correct and log. */
 export const hasReview = ({ kind }: Pick<PendingImpact, 'kind'>): boolean =>
   kind === 'review' || kind === 'sum' || kind === 'counted'
+
+/** Whether a change can name it. One that has no review yet gets one then. */
+export const mayBeChanged = (outage: UnloggedOutage): boolean =>
+  (hasReview(outage) || outage.label !== undefined) && !outage.isJoined && !outage.isElsewhere
 
 const PREFIX = 'review:'
 

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { Raw } from '../../../declarations/call.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { ChannelReviewRow, Phase } from '../../../store/schema.ts'
+import type { OutageRow, Phase } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 
 /** Every budget of a channel reads all its rows, so a damaged field is left out and fails none of them. */
@@ -24,7 +24,7 @@ const common = z.object({
   about: maybe(instant),
   /** The last sign of it. A dismissal doesn't cover a later one. */
   seenAt: maybe(instant),
-  isDirect: maybe(z.boolean()),
+
   /** The address of a message in its thread. */
   link: maybe(z.string()),
   /** The thread that first told of it, as the platform's id and as a conversation. */
@@ -84,6 +84,8 @@ const review = common.extend({
   isPartial: maybe(z.literal(true)),
   /** The phases that "Don't count it" was pressed for. Without them, it holds for all. */
   dismissed: maybe(z.array(objectOf<Phase>()).readonly()),
+  /** It was excluded at this time while it was running, so later trouble makes it count again. 0 once that has happened. */
+  revivesAfter: maybe(instant),
   /** What a reading knows of an outage that lacks a start or an end. */
   ranges: maybe(z.array(objectOf<ToldPhase>()).min(1).readonly()),
   /** A model gave it an SLO that couldn't be used, so it keeps holding deploys until it has one. */
@@ -91,8 +93,14 @@ const review = common.extend({
   /** Its card has asked for its size in a way that notifies people. */
   isAsked: maybe(z.literal(true)),
   askedIn: maybe(z.array(z.string()).readonly()),
+  /** A reply below its card has changed nothing, and has had its answer. With `unknown`, nobody is asked for its size again. */
+  answered: maybe(z.enum(['noted', 'unknown'])),
+  /** A member's reply has asked to exclude it, and that waits for a yes. `at` is the time of that message, whose words aren't kept. */
+  toExclude: maybe(z.object({ says: z.string(), at: instant })),
   /** Only from 1.10: for each SLO whose outage has no end, that outage up to its last sign of trouble. */
   lastSigns: maybe(z.record(z.string(), outages)),
+  /** Somebody has said that a sum's length really happened, so the worst case counts it. */
+  isReported: maybe(z.literal(true)),
   /** Its outage was removed, and only its lines are left. */
   isWithdrawn: maybe(z.boolean()),
 })
@@ -109,7 +117,7 @@ const update = common.extend({
   posted: maybe(z.string()),
 })
 
-/** `PendingKind` and `ImpactKind` say what each kind means. */
+/** `OutageKind` says what each kind means. */
 const LISTING = z.discriminatedUnion('kind', [
   review,
   update,
@@ -120,8 +128,6 @@ const LISTING = z.discriminatedUnion('kind', [
   common.extend({ kind: z.literal('talk'), corrects: maybe(span), parts }),
   common.extend({ kind: z.enum(['correction', 'doubt']), parts }),
   common.extend({ kind: z.literal('unread'), besides, unread, posted: maybe(z.string()) }),
-  common.extend({ kind: z.literal('dismissal') }),
-  common.extend({ kind: z.literal('go-ahead'), mostMs: maybe(z.number()) }),
 ])
 
 export type Listing = z.infer<typeof LISTING>
@@ -132,20 +138,9 @@ export type ListingPart = z.infer<typeof part>
 /** A listing without the fields that its writer fills in. */
 export type ListingWithout<Field extends string, Each = Listing> = Each extends unknown ? Omit<Each, Field> : never
 
-type Columns = Pick<ChannelReviewRow, 'kind' | 'subject'>
+type Columns = Pick<OutageRow, 'kind' | 'subject'>
 
-/** A reading's three kinds are all stored as a `correction`, and differ by their flags. */
-function kindOf({ kind }: Columns, json: Record<string, unknown>): Listing['kind'] {
-  if (kind !== 'correction') return kind
-  if (json.isUpdate) return 'update'
-  if (json.holdsOld) return 'held-cost'
-  return json.of ? 'larger-share' : kind
-}
-
-export function parseListing(row: Columns): Listing {
-  const json = JSON.parse(row.subject)
-  return LISTING.parse({ ...json, kind: kindOf(row, json) })
-}
+export const parseListing = ({ kind, subject }: Columns): Listing => LISTING.parse({ ...JSON.parse(subject), kind })
 
 /** Undefined if there's no row, or one of another kind. */
 export function parseReviewListing(row: Columns | undefined): ReviewListing | undefined {
@@ -153,13 +148,10 @@ export function parseReviewListing(row: Columns | undefined): ReviewListing | un
   return listing?.kind === 'review' || listing?.kind === 'sum' ? listing : undefined
 }
 
-export function listingColumns({ kind, ...fields }: Listing): Columns {
-  const asCorrection = (flags: object): Columns => ({
-    kind: 'correction',
-    subject: JSON.stringify({ ...fields, ...flags, open: 'correction' }),
-  })
-  if (kind === 'update') return asCorrection({ isUpdate: true })
-  if (kind === 'held-cost') return asCorrection({ holdsOld: true })
-  if (kind === 'larger-share') return asCorrection({})
-  return { kind, subject: JSON.stringify(fields) }
+export const listingColumns = ({ kind, ...fields }: Listing): Columns => ({ kind, subject: JSON.stringify(fields) })
+
+/** What a review's row has gathered besides its figures, and keeps when those change. */
+export function gatheredIn(old: Partial<ReviewListing>): Partial<ReviewListing> {
+  const { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, hasLostSlo } = old
+  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, hasLostSlo }
 }

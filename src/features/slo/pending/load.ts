@@ -1,12 +1,14 @@
 // Loads all that is pending for an asker, and gives a budget its assessment.
 
 import type { Context } from '../../../declarations/context.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { BudgetStatus } from '../ledger.ts'
 import { sortedPhases, splitIntoPhases } from '../phases.ts'
 import { FULLY_COVERED, isSameDay, overlap, uncoveredPart } from '../same-outage.ts'
-import { loadChannelList } from './channel-list.ts'
+import { loadChannelList, loadPrivateRows } from './channel-list.ts'
 import type { AssessOptions } from './groups.ts'
 import { hasReview, type PendingImpact, type UnloggedOutage } from './impact.ts'
 import { assessBudget } from './verdict.ts'
@@ -24,29 +26,69 @@ function withoutRecounted(old: Incident, counted: readonly Incident[], clock: Cl
   return replaced[0] ? (old.phases ? uncoveredPart(old, replaced, clock, FULLY_COVERED) : undefined) : old
 }
 
+/** Whether the thread's answers count a waiting report or correction as if it were confirmed. */
+const isApplied = ({ key }: UnloggedOutage, { thread }: Context): boolean =>
+  thread.waiting?.some(({ outage, calls }) => outage === key && calls.length === 0) === true
+
+/** Whether the budget that is being weighed has this row's figures already, or this turn has a fresher version of the row. */
+function isInHand(row: UnloggedOutage, context: Context, isOfLedger: boolean): boolean {
+  const { asker, thread, isInWords, talkDoubt } = context
+  const isOfOwnReview = row.review === thread.subject?.review
+  switch (row.kind) {
+    case 'review':
+    case 'sum':
+    case 'report':
+      return !isOfLedger && (isOfOwnReview || isApplied(row, context)) && isOfOwnService(row, thread)
+    case 'correction':
+      return isApplied(row, context)
+    case 'doubt':
+      return isOfOwnReview && (isInWords === true || asker.direct)
+    case 'talk':
+      return row.thread === asker.conversation?.id && talkDoubt !== undefined
+    default:
+      return false
+  }
+}
+
+/** A budget of another service than the thread's doesn't start from the thread's outages. */
+const isOfOwnService = ({ kind, name }: UnloggedOutage, { subject }: Thread): boolean =>
+  kind !== 'report' || name === (subject?.slo ?? name) || subject?.hasOthers === true
+
+/** What is left of a row once this turn has counted its thread's talk again. */
+function afterRecount(row: UnloggedOutage, { asker, heardReview }: Context): UnloggedOutage | [] {
+  const isOwnCount = row.kind === 'counted' && row.thread === asker.conversation?.id
+  if (!isOwnCount || !row.incident || !heardReview || heardReview.hasGuessedTimes) return row
+  const incident = withoutRecounted(row.incident, heardReview.incidents, heardReview.clock)
+  return incident ? { ...row, incident } : []
+}
+
+/** In a public thread, a member's review is only private if it's a calculation. */
+function countsPrivately({ kind, toldBy, slo, incident, isDismissed }: UnloggedOutage, { asker }: Context): boolean {
+  if (isDismissed) return false
+  if (!hasReview({ kind })) return kind === 'report'
+  return slo !== undefined && incident !== undefined && (asker.direct || asker.isPrivateThread || toldBy === 'guests')
+}
+
+/** A private row only counts in the worst case, and gets no buttons. */
+function asPrivateImpact({ part, slo, incident, startsAt, besides }: UnloggedOutage): PendingImpact {
+  const what = part === 0 ? 'an outage that nobody has confirmed' : "what you've told me, which isn't logged"
+  return { kind: 'report', what, slo, incident, startsAt, besides }
+}
+
 /**
- * Loads all that may have spent budget but isn't logged, from the asker's thread and the channel's list, as far as they
- * may see it.
+ * Loads all that may have spent budget but isn't logged, as far as the asker may see it.
  * @param isOfLedger the budget only has logged incidents, so the thread's own review is pending too
  */
 export async function loadPendingImpacts(context: Context, isOfLedger = true): Promise<PendingImpact[]> {
-  const { asker, thread, commands, heardReview, isInWords } = context
-  const inThread = (await commands.find((each) => each.findPending)?.findPending?.(context, isOfLedger)) ?? []
-  const listed = (await loadChannelList(context)).flatMap((each): UnloggedOutage | [] => {
-    const isAlreadyInBudget = !isOfLedger && hasReview(each) && each.key === thread.subject?.review
-    if (isAlreadyInBudget) return []
-    if (each.thread !== asker.conversation?.id) return each
-    // The remaining rows are about this thread. Drop whatever this turn has a fresher version of.
-    const isOfThread =
-      (each.kind === 'correction' && each.replaces) || each.kind === 'doubt' || (each.kind === 'report' && !isOfLedger)
-    if (isInWords && thread.subject && isOfThread) return []
-    if (each.kind === 'report' && thread.waiting?.some(({ unclear }) => unclear)) return []
-    if (each.kind === 'talk' && context.talkDoubt !== undefined) return []
-    if (each.kind !== 'counted' || !each.incident || !heardReview || heardReview.hasGuessedTimes) return each
-    const incident = withoutRecounted(each.incident, heardReview.incidents, heardReview.clock)
-    return incident ? { ...each, incident } : []
-  })
-  return [...listed, ...inThread]
+  const isMissing = (row: UnloggedOutage): boolean => !isInHand(row, context, isOfLedger)
+  const listed = (await loadChannelList(context)).filter(isMissing).flatMap((row) => afterRecount(row, context))
+  const own = (await loadPrivateRows(context)).filter((row) => isMissing(row) && countsPrivately(row, context))
+  // The thread's own question has its own sentence and button.
+  const isAskedHere = ({ key, isDismissed, isWaived }: UnloggedOutage) =>
+    !isDismissed && !isWaived && context.thread.waiting?.some(({ outage, unclear }) => unclear && outage === key)
+  const shown = listed.map((row) => (isAskedHere(row) ? asPrivateImpact(row) : row))
+  const amendments = await context.commands.find((each) => each.findAmendments)?.findAmendments?.(context, isOfLedger)
+  return compact([...shown, ...own.map(asPrivateImpact), ...(amendments ?? []), context.talkDoubt])
 }
 
 /** Attaches the best, likely and worst case to a budget's status, whose own figures stay as they are. */

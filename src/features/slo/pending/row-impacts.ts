@@ -4,7 +4,7 @@ import type { Doubt } from '../../../declarations/domain/pending.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { ListedOutage } from '../../../store/channel-reviews.ts'
+import type { ListedOutage } from '../../../store/outages.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 import { isOfSubject } from '../../../values/review/unlogged.ts'
@@ -50,9 +50,13 @@ function bareImpact(row: ListedOutage, listing: Listing, reader: ListReader, str
   const { kind, subject, zone, about, seenAt, link, origin, watched } = listing
   const slo = findSlo(row, listing, stranger, reader)
   const name = slo?.name ?? stranger ?? row.service ?? subject.slo ?? subject.service ?? ''
+  const maySeeNumber = row.numberedIn === reader.place || row.numberedIn === slo?.place
   return {
     kind,
     key: row.review,
+    part: row.part,
+    numberedIn: row.numberedIn,
+    label: maySeeNumber ? `U${row.number}` : undefined,
     review: row.ofReview ?? row.review,
     thread: row.thread,
     changedAt: row.changedAt,
@@ -109,6 +113,8 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
   const impact = {
     ...told,
     askedIn: listing.askedIn,
+    answered: listing.answered,
+    toExclude: listing.toExclude,
     title: row.title ?? undefined,
     during,
     percent,
@@ -116,9 +122,18 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
     isOnlyMentioned: isQuiet && !told.slo && !listing.hasLostSlo,
     isPartial: rangesOf(told.incident)?.some(lacksEnd) ? undefined : isPartial,
     isJoined: joined !== undefined,
-    isDismissed: bare.isDismissed || isWithdrawn === true,
+    isDismissed: bare.isDismissed || (isWithdrawn === true && !told.incident),
   }
   return seenAt === undefined || ranges ? impact : upgradedFinding(impact, listing, isQuiet)
+}
+
+/** Without a line, a length that nobody has confirmed is only a report, and a calculation's is nothing. */
+function reviewImpacts(row: ListedOutage, listing: ReviewListing, reader: ListReader): UnloggedOutage[] {
+  if (!row.hasLines && row.outages === null && (row.isCounted || !listing.ranges)) return []
+  const impact = reviewImpact(row, listing, reader)
+  if (row.hasLines || row.kind === 'review' || row.audience === 'thread') return [impact]
+  const isReport = listing.isReported && !impact.isUnrelated && !impact.incident?.planned
+  return isReport || row.audience === 'direct' ? [{ ...impact, kind: 'report' }] : []
 }
 
 function impactsByKind(row: ListedOutage, listing: Listing, reader: ListReader): UnloggedOutage[] {
@@ -133,7 +148,7 @@ function impactsByKind(row: ListedOutage, listing: Listing, reader: ListReader):
   switch (listing.kind) {
     case 'review':
     case 'sum':
-      return [reviewImpact(row, listing, reader)]
+      return reviewImpacts(row, listing, reader)
     case 'counted': {
       const { subject, reported = [], during, percent } = listing
       return impacts({ subject: { ...subject, told: reported }, during, percent }, [{ reported }])
@@ -154,15 +169,15 @@ function impactsByKind(row: ListedOutage, listing: Listing, reader: ListReader):
       return impacts({}, listing.parts)
     // A report without a length, or unread talk without a sign of trouble, only holds things up for a day.
     case 'report':
-      return isOld && !listing.reported ? [] : impacts({ besides: listing.besides }, [{ reported: listing.reported }])
+      return isOld && !listing.reported
+        ? []
+        : impacts({ besides: listing.besides, subject: { ...listing.subject, told: listing.reported ?? [] } }, [
+            { reported: listing.reported },
+          ])
     case 'unread':
       // A check that has waited for a reading isn't held by what people wrote meanwhile.
       if (listing.unread && (listing.about ?? 0) > reader.now) return []
       return isOld && !listing.seenAt ? [] : impacts({ besides: listing.besides, unread: listing.unread })
-    case 'dismissal':
-      return impacts({})
-    case 'go-ahead':
-      return []
   }
 }
 

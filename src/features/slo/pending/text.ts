@@ -12,8 +12,9 @@ import { leftText } from '../amounts.ts'
 import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
 import { lengthRangeText } from '../size-text.ts'
+import type { Assessment } from './assessment.ts'
 import { hasReview, isHeldCost, isListed, outageText, sizedIncident, type UnloggedOutage } from './impact.ts'
-import { type Assessed, type Assessment, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
+import { type Assessed, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
 /** Such as "a correction that nobody has confirmed". */
 export function reasonText({ reasons: [reason], logged }: Assessment): string {
@@ -121,13 +122,22 @@ const BECAUSE: Readonly<Record<Doubt, string>> = {
   'smaller-share': 'another account of that time has a smaller share',
 }
 
+/** What has lowered an outage, as in "Chat says that U2 was planned." */
+function claimText({ lowered, name, isElsewhere }: UnloggedOutage, clock: Clock): string {
+  const lead = `${lowered?.toldBy === 'both' ? 'A guest' : 'Chat'} says that ${lowered?.label ?? 'an outage'}`
+  if (isElsewhere) return `${lead} cost less.`
+  if (!lowered || lowered.isDismissed) return `${lead} didn't happen.`
+  if (lowered.incident?.planned) return `${lead} was planned.`
+  return `${lead} ${lowered.name === name ? 'cost less' : 'hit another service'} (${outageText(lowered, clock)}).`
+}
+
 function uncountedText(outage: UnloggedOutage, clock: Clock, thread: string | undefined): string {
   const { kind, open, doubt, isElsewhere } = outage
   const which = `(${outageText(outage, clock)})`
   const channel = outage.isFoundHere ? 'this channel' : 'another channel'
   const where = isElsewhere ? channel : outage.thread === thread ? 'this thread' : 'another thread'
   if (isHeldCost(outage))
-    return `An outage has become cheaper by words that I can't check, so the worst case keeps its old figures ${which}.`
+    return `${claimText(outage, clock)} Is that right? Until a member says so, the worst case keeps its old figures ${which}.`
   if (open === 'correction') return `I haven't counted a correction ${which}, because nobody has confirmed it.`
   if (open) return `I haven't counted a part of an outage ${which}, because nobody has given its times.`
   if (kind === 'talk') return `People have written more in ${where} about its outage ${which}, which I haven't counted.`

@@ -12,40 +12,11 @@ import { haveSamePhases } from '../phases.ts'
 import { atBound, costRange, rangeOf } from '../range.ts'
 import { overlap } from '../same-outage.ts'
 import { isEndless } from '../size.ts'
+import type { Assessment, Reason } from './assessment.ts'
 import { withoutUpdated } from './corrections.ts'
 import { type AssessOptions, concernsBudget, groupImpacts, isMeasuredInstead } from './groups.ts'
 import { hasReview, isListed, isUpdate, type PendingImpact, sizedIncident, type UnloggedOutage } from './impact.ts'
-
-/** What a verdict may depend on: a share that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
-export type Reason = { readonly kind: 'share' | 'size' | 'proposal' } | PendingImpact
-
-export interface Assessment {
-  /** The status that was assessed, without anything pending. */
-  readonly logged: SloStatus
-  /** If nothing that is pending counts, and every doubt ends well. */
-  readonly confirmed: SloStatus
-  /** Like `best`, but without the shares that are only a language model's estimate. A No needs this to fail. */
-  readonly certain: SloStatus
-  /** With each outage at its least, if every doubt ends well. */
-  readonly best: SloStatus
-  /** With the unconfirmed outages in `counted`. */
-  readonly likely: SloStatus
-  /** If every doubt ends badly. Undefined if one of them has no bound. */
-  readonly worst: SloStatus | undefined
-  /** Like `worst`, but what a member has pressed **Go ahead** for only counts as far as it's certain. */
-  readonly forDeploy: SloStatus | undefined
-  /** An outage that chat says is running, in a time that Prometheus has data for. */
-  readonly disputed: PendingImpact | undefined
-  readonly counted: readonly PendingImpact[]
-  /** The outages that were taken for another incident. */
-  readonly duplicates: readonly PendingImpact[]
-  /** The rest of what only `worst` counts. */
-  readonly uncounted: readonly PendingImpact[]
-  /** Why `best` and `worst` may differ, the weightiest first. */
-  readonly reasons: readonly Reason[]
-  /** It's for a typed command, whose JSON has the logged figures while its text has the likely ones. */
-  readonly isTyped?: boolean
-}
+import { findNewUnread, hasNewTrouble } from './override-cover.ts'
 
 /** Every status that gets a verdict has its assessment. */
 export type Assessed = SloStatus & { readonly assessment?: Assessment | undefined }
@@ -217,6 +188,7 @@ export function currentTrouble(status: BudgetStatus): Trouble | undefined {
  * - `no-end`: an outage has no end, and no bound yet
  * - `size`: an outage's most doesn't fit
  * - `doubt`: something else is open, such as a correction
+ * - `override`: one of those holds, but a member has decided to deploy anyway
  */
 export const STATES = [
   'failing',
@@ -228,6 +200,7 @@ export const STATES = [
   'no-end',
   'size',
   'doubt',
+  'override',
   'fits',
 ] as const
 
@@ -274,11 +247,7 @@ function findHold(assessment: Assessment, minimum: number | undefined): Pick<Ver
   return widest ? { state: 'size', impact: widest } : { state: 'doubt' }
 }
 
-/**
- * Decides whether one SLO allows a deploy.
- * @param minimum the percentage of the budget that has to be left, even in the worst case. By default it's the policy's.
- */
-export function decideVerdict(assessment: Assessment, minimum = assessment.logged.minimum): Verdict {
+function verdictByBudget(assessment: Assessment, minimum: number | undefined): Verdict {
   const { logged, counted, certain } = assessment
   const trouble = currentTrouble({ ...logged, incidents: withoutUpdated(logged.incidents, counted) })
   const known = { assessment, minimum, trouble }
@@ -289,16 +258,30 @@ export function decideVerdict(assessment: Assessment, minimum = assessment.logge
   return { ...known, ...findHold(assessment, minimum) }
 }
 
+/**
+ * Decides whether one SLO allows a deploy.
+ * @param minimum the percentage of the budget that has to be left, even in the worst case. By default it's the policy's.
+ */
+export function decideVerdict(assessment: Assessment, minimum = assessment.logged.minimum): Verdict {
+  const verdict = verdictByBudget(assessment, minimum)
+  const { override } = assessment.logged
+  if (verdict.state === 'fits' || !override || hasNewTrouble(assessment, override)) return verdict
+  const unread = findNewUnread(assessment, override)
+  if (unread) return unread.unread ? { ...verdict, state: 'unread', impact: unread } : verdict
+  return { assessment, minimum, state: 'override' }
+}
+
 export function answerOf({ state }: Verdict): 'yes' | 'no' | 'depends' {
-  if (state === 'fits') return 'yes'
+  if (state === 'fits' || state === 'override') return 'yes'
   return state === 'failing' || state === 'spent' || state === 'running' ? 'no' : 'depends'
 }
 
-export type Decision = 'enough' | 'budget' | 'running' | 'unconfirmed'
+export type Decision = 'enough' | 'budget' | 'running' | 'unconfirmed' | 'override'
 
 /** The gate's `reason`. A No that only rests on chat is `unconfirmed`, like a verdict that depends on something. */
 export function decideDeploy(assessment: Assessment, minimum?: number): Decision {
   const { state, trouble } = decideVerdict(assessment, minimum)
+  if (state === 'override') return state
   if (trouble) return 'running'
   if (state === 'fits') return 'enough'
   return hasEnough(assessment.confirmed, minimum) ? 'unconfirmed' : 'budget'

@@ -3,7 +3,7 @@
 import { sourcesOf } from '../../../../store/line-sources.ts'
 import type { PastStep } from '../../../../store/past-readings.ts'
 import type { Writes } from '../../../../store/reviews.ts'
-import type { ChannelReviewRow, Ms, ReviewLine } from '../../../../store/schema.ts'
+import type { Ms, OutageRow, ReviewLine } from '../../../../store/schema.ts'
 import { listingColumns, parseListing } from '../../../slo/pending/listing.ts'
 import { areAtOnce, type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../talk/findings.ts'
 import { planLines } from '../../talk/plan-lines.ts'
@@ -54,7 +54,7 @@ function markLine(line: ReviewLine, { entries, list }: TalkRecord): ReviewLine {
 }
 
 /** Without a reminder, it gets no card until new talk changes it. */
-function markRow(row: ChannelReviewRow, { list }: TalkRecord): ChannelReviewRow {
+function markRow(row: OutageRow, { list }: TalkRecord): OutageRow {
   const isPast = list.every((each) => each.key !== row.review || each.isPast) || undefined
   return { ...row, ...listingColumns({ ...parseListing(row), isPast }), remindAt: undefined }
 }

@@ -5,12 +5,13 @@
 import { randomUUID } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { mayBeOfIncident, namesWhole } from '../../../declarations/history.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
 import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import type { ChannelReviewRow, Ms, SloRow } from '../../../store/schema.ts'
+import type { OutageWrite } from '../../../store/outage-writes.ts'
+import type { Writes } from '../../../store/reviews.ts'
+import type { Ms, OutageRow, SloRow, StoredOutage } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { isMember, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { type Listing, type ListingWithout, listingColumns, parseListing } from '../../slo/pending/listing.ts'
 import { figuresKey } from '../../slo/phases.ts'
@@ -18,8 +19,18 @@ import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
 import type { Review, Snapshot } from '../record/review.ts'
 
-export const isMember = async (asker: Asker): Promise<boolean> =>
-  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
+export type OutageWrites = Pick<Writes, 'listed' | 'unlisted'>
+
+export const joinWrites = (...all: readonly OutageWrites[]): Required<OutageWrites> => ({
+  listed: all.flatMap(({ listed = [] }) => listed),
+  unlisted: all.flatMap(({ unlisted = [] }) => unlisted),
+})
+
+/** Who may see what a member says here. */
+export function audienceHere(asker: Asker): OutageRow['audience'] {
+  if (!asker.conversation || asker.isPrivateThread) return 'thread'
+  return isOutsideChannels(asker) ? 'direct' : 'channel'
+}
 
 /** @param isDirect the row is marked so that only its own direct chat sees it */
 export const mayList = async ({ asker }: Context, isDirect = false): Promise<boolean> =>
@@ -29,17 +40,16 @@ export const mayList = async ({ asker }: Context, isDirect = false): Promise<boo
   isMember(asker)
 
 /** The key of the one row of a kind that a thread may have. Old buttons hold these prefixes. */
-export const threadRow = (prefix: 'later' | 'reported' | 'corrected' | 'unread', { asker }: Context): string =>
+export const threadRow = (prefix: 'later' | 'unread', { asker }: Context): string =>
   `${prefix}/${asker.conversation?.id}`
 
-export const findRow = (review: string, context: Context): Promise<ChannelReviewRow | undefined> =>
-  withStore(context, ({ channelReviews }) => channelReviews.find({ ...placeKey(context.asker), review }))
+export const findRow = (review: string, context: Context): Promise<StoredOutage | undefined> =>
+  withStore(context, ({ outages }) => outages.find({ ...placeKey(context.asker), review }))
 
 /** Most calls find none, and then write nothing. */
 export async function removeRow(review: string, context: Context): Promise<void> {
   const row = await findRow(review, context)
-  if (row)
-    await withStore(context, ({ channelReviews }) => channelReviews.remove({ ...placeKey(context.asker), review }))
+  if (row) await withStore(context, ({ outages }) => outages.remove({ ...placeKey(context.asker), review }))
 }
 
 /**
@@ -80,22 +90,22 @@ export function nextWeekdayMorning({ now, zone }: Clock): Ms {
   return today.add({ days: today.dayOfWeek < 5 ? 1 : 8 - today.dayOfWeek }).withPlainTime('09:00').epochMilliseconds
 }
 
-function figuresOfRow(row: Pick<ChannelReviewRow, 'kind' | 'subject'>): string {
+function figuresOfRow(row: Pick<OutageRow, 'kind' | 'subject'>): string {
   const listing = parseListing(row)
   return JSON.stringify(['parts' in listing && listing.parts, 'reported' in listing && listing.reported])
 }
 
 /**
- * Adds or updates a row. A dismissed one counts again if it has a newer sign or other figures.
+ * Builds the write that adds or updates a row. A dismissed one counts again if it has a newer sign or other figures.
  * @param report the words that may name its service. They aren't stored.
  */
-export async function putRow(
-  columns: Pick<ChannelReviewRow, 'review'> & Partial<ChannelReviewRow>,
+export async function buildRow(
+  columns: Pick<OutageRow, 'review'> & Partial<OutageWrite>,
   values: ListingWithout<'subject'>,
   slo: SloRow | undefined,
   context: Context,
   report?: string,
-): Promise<void> {
+): Promise<OutageWrite> {
   const { asker } = context
   const key = { ...placeKey(asker), review: columns.review }
   const listed = await findRow(key.review, context)
@@ -107,22 +117,23 @@ export async function putRow(
   const row = { ...key, ...listingColumns(listing), thread: asker.conversation?.id ?? '', countsIn }
   const hasNewSign = (values.seenAt ?? 0) > (old?.seenAt ?? listed?.changedAt ?? 0)
   const countsAgain = listed?.isCounted === 0 && (hasNewSign || figuresOfRow(listed) !== figuresOfRow(row))
-  await withStore(context, async ({ channelReviews }) => {
-    await channelReviews.put({
-      ...row,
-      toldBy: 'overheard',
-      isCounted: 1,
-      isLasting: 0,
-      listedAt: at,
-      changedAt: at,
-      ...columns,
-    })
-    if (countsAgain) await channelReviews.count(key, true)
-  })
+  return {
+    ...row,
+    audience: 'channel',
+    toldBy: 'overheard',
+    isCounted: 1,
+    setsCounted: countsAgain,
+    isLasting: 0,
+    listedAt: at,
+    changedAt: at,
+    ...columns,
+  }
 }
 
-export async function checkMember({ asker }: Context): Promise<void> {
-  if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
+export async function putRow(...given: Parameters<typeof buildRow>): Promise<void> {
+  const [, , , context] = given
+  const row = await buildRow(...given)
+  await withStore(context, ({ outages }) => outages.put(row))
 }
 
 /** Whether somebody has pressed "Don't count it" for this review, or for the guess at its outage. */
@@ -137,26 +148,22 @@ export async function moveRowsTo(slo: SloRow, context: Context): Promise<void> {
     if (!row) continue
     const listing = parseListing(row)
     const moved: Listing = { ...listing, subject: { ...listing.subject, slo: slo.name }, namesake: undefined }
-    await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, ...listingColumns(moved), countsIn }))
+    await withStore(context, ({ outages }) => outages.put({ ...row, ...listingColumns(moved), countsIn }))
   }
 }
 
 /**
  * A thread's review takes over the row of the guess at its outage. If the review's outage began after all that the guess rests on, it's
- * another one, so the guess gets a row of its own.
+ * another one, and this is the write that moves the guess to a key of its own.
  */
-export async function keepEarlierGuess(
-  row: ChannelReviewRow | undefined,
-  review: Review,
-  context: Context,
-): Promise<void> {
+export function movedGuess(row: OutageRow | undefined, review: Review): OutageWrite | undefined {
   const guess = row && parseListing(row)
-  if (!row || guess?.kind !== 'guess') return
+  if (!row || guess?.kind !== 'guess') return undefined
   const startsAt =
     review.incidents.find(({ clocked }) => clocked)?.startsAt ?? placeSpells(toldOutageOf(review).facts)[0].from
   const { during, seenAt = 0 } = guess
-  if (!during || !startsAt || startsAt <= Math.max(seenAt, during.to)) return
-  await withStore(context, ({ channelReviews }) => channelReviews.put({ ...row, review: randomUUID() }))
+  if (!during || !startsAt || startsAt <= Math.max(seenAt, during.to)) return undefined
+  return { ...row, review: randomUUID(), succeeds: row.review }
 }
 
 /** Once people change an outage, the update that was offered for it is settled. An Undo then doesn't bring it back. */
@@ -164,7 +171,7 @@ export async function settleUpdates(before: Snapshot, after: Snapshot, context: 
   const changed = new Set(before.incidents.map(figuresKey)).difference(new Set(after.incidents.map(figuresKey)))
   for (const { key, of = '', isDismissed } of changed.size > 0 ? await loadChannelList(context) : [])
     if (changed.has(of) && !isDismissed)
-      await withStore(context, ({ channelReviews }) =>
-        channelReviews.count({ ...placeKey(context.asker), review: key }, false, context.asker.now.epochMilliseconds),
+      await withStore(context, ({ outages }) =>
+        outages.count({ ...placeKey(context.asker), review: key }, false, context.asker.now.epochMilliseconds),
       )
 }

@@ -1,0 +1,100 @@
+// Handles **Don't count it** and its kin, which name a row by its key: they exclude an outage, or drop an amendment or a hold.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { needed, optional } from '../../../declarations/option.ts'
+import { ranked, withParts } from '../../../declarations/parts.ts'
+import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { actingAs } from '../../../store/decisions.ts'
+import type { OutageRow } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { checkMember, placeKey, withStore } from '../../slo/command-context.ts'
+import { alreadyDecided } from '../../slo/decisions/decision.ts'
+import { yesOrNo } from '../../slo/options.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { linesReply } from '../editing/save-and-reply.ts'
+import { countElsewhere, countRow } from '../outages/exclusion.ts'
+import { findRow } from '../outages/rows.ts'
+import { findListed } from '../record/channel.ts'
+import { freeText } from '../record/options.ts'
+import { noticeOf, reasonButtons } from './exclude.ts'
+
+function countedText(listed: UnloggedOutage | undefined, isCounted: boolean, clock: Clock): string {
+  if (listed?.unread)
+    return isCounted
+      ? 'OK, that unread talk holds up deploys again.'
+      : "OK, that unread talk no longer holds up deploys. Anything later that I can't read still will."
+  const what = listed ? `${listed.label ?? 'that'} (${outageText(listed, clock)})` : 'this review'
+  if (isCounted) return `OK, I'll count ${what} again.`
+  if (!listed) return `OK, I won't count ${what} outside its own thread.`
+  return `OK, I won't count ${what}.${listed.label ? ' It stays in the history, and reports list it as excluded. Why is that?' : ''}`
+}
+
+/** Nobody has decided this, so it leaves no entry in the audit log, and expires. */
+async function leaveOutDrill(review: string, context: Context): Promise<Reply> {
+  const exclusion = { ...placeKey(context.asker), review, to: { isCounted: 0, isLasting: 0 } } as const
+  await actingAs(undefined, () => withStore(context, ({ reviews }) => reviews.commit({ exclusion })))
+  const doubt = "That doesn't sound like a real outage of yours, so I won't count it outside this thread."
+  const button = context.answerButton('Count it', sloCall('count-listed', { review, counts: 'yes' }))
+  return withParts(linesReply(doubt, 'none', [], {}, context), { ...ranked('extra', button), isKept: true })
+}
+
+/** The outages of a key. Throws a Refusal unless the asker may decide on them. */
+async function findToCount(review: string, row: OutageRow | undefined, context: Context): Promise<UnloggedOutage[]> {
+  const { thread, asker } = context
+  const isOwn = thread.subject?.review === review && !thread.subject.incidents[0]
+  const isOfOthers = row ? row.audience !== 'thread' : !isOwn
+  if (isOfOthers && !asker.direct) await checkMember(context)
+  const outages = (await loadChannelList(context)).filter(({ key }) => key === review)
+  return isOwn || outages.length > 0 ? outages : [await findListed(review, context, true)]
+}
+
+async function countedReply(
+  review: string,
+  outages: readonly UnloggedOutage[],
+  isCounted: boolean,
+  context: Context,
+): Promise<Reply> {
+  const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes', undoes: 'yes' })
+  const labels = compact(outages.map(({ label }) => label))
+  const reasons = isCounted || labels.length === 0 ? [] : reasonButtons({ incident: labels.join(',') }, context)
+  const words = countedText(outages[0], isCounted, await clockOf(context))
+  const reply = {
+    public: true,
+    blocks: [text(words), ...buttons([...reasons, context.answerButton('Undo', undo)])],
+    answer: { type: 'review-lines', change: 'none', lines: [] },
+    thread: { undo },
+    hasOtherReviews: true,
+  } as const
+  return { ...reply, notices: outages.flatMap((each) => noticeOf(each, isCounted)) }
+}
+
+export const countListed = subcommand({
+  about: "Whether the channel's budgets count a review that isn't logged",
+  traits: { undoes: ({ undoes }) => undoes !== undefined },
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    review: needed(freeText, 'The review'),
+    counts: needed(yesOrNo, 'Whether it counts'),
+    guessed: optional(yesOrNo, 'Whether it only sounds like no real outage'),
+    of: optional(freeText, 'The review that a counted outage may have become since'),
+    until: optional(freeText, 'The time up to which the button was shown for it'),
+    undoes: optional(yesOrNo, 'Whether it takes back the opposite'),
+  },
+  async run({ review: given, of = given, counts, guessed, until }, context): Promise<Reply> {
+    if (guessed) return leaveOutDrill(given, context)
+    const row = (await findRow(given, context)) ?? (await findRow(of, context))
+    const review = row?.review ?? given
+    const outages = await findToCount(review, row, context)
+    const isCounted = counts === 'yes'
+    const isChanged = outages[0]?.isElsewhere
+      ? await countElsewhere(outages[0], isCounted, context)
+      : !row || (await countRow(row, { isCounted, until: Number(until) || undefined }, context))
+    if (!isChanged) return alreadyDecided(isCounted ? 'I count that already.' : "I've left that out already.")
+    return countedReply(review, outages, isCounted, context)
+  },
+})

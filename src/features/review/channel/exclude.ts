@@ -1,0 +1,375 @@
+// /slo exclude and /slo include: whether an outage, logged or not, counts against its budget. It stays in lists and searches.
+
+import type { Asker } from '../../../declarations/asker.ts'
+import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Effect } from '../../../declarations/generic/command.ts'
+import { type Args, needed, optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { type Button, compact, type Maybe, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { mention } from '../../../format/mentions.ts'
+import { cut, listText } from '../../../format/text.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
+import { actingWith } from '../../../store/decisions.ts'
+import { nextRevisionColumns } from '../../../store/revisions.ts'
+import type { IncidentRow, Ms, SloRow } from '../../../store/schema.ts'
+import { EXCLUDED } from '../../../store/slos.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { readPeriod } from '../../../values/period.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { loadBudgetStatusForPeriod, loadIncidents } from '../../slo/budget-status.ts'
+import {
+  checkMember,
+  mayLog,
+  OPEN,
+  requireChannelSlo,
+  slosMeant,
+  withStore,
+  writableSlo,
+} from '../../slo/command-context.ts'
+import { alreadyDecided, decisionReply, reasonKind } from '../../slo/decisions/decision.ts'
+import { AS_PLANNED, whyText } from '../../slo/decisions/entry-text.ts'
+import { findIncident } from '../../slo/edit.ts'
+import { auditColumns, INCIDENT_COLUMNS } from '../../slo/history.ts'
+import { incidentText } from '../../slo/incident.ts'
+import { checkTime } from '../../slo/incident-time.ts'
+import { incidentNumber, sloName, yesOrNo } from '../../slo/options.ts'
+import { isInPeriod, outageText, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
+import { loadPendingImpacts } from '../../slo/pending/load.ts'
+import { findNumbered, type NumberedOutage } from '../../slo/pending/numbered.ts'
+import { assessBudget, decideVerdict } from '../../slo/pending/verdict.ts'
+import { type Counting, countElsewhere, countRow } from '../outages/exclusion.ts'
+import { findRow } from '../outages/rows.ts'
+import { loadUnloggedHistory } from '../record/channel.ts'
+
+const EXAMPLE = '/slo exclude U3 our contract leaves out the CDN'
+export const NOTHING_FAILED = 'nothing failed'
+const MOST_AT_ONCE = 10
+
+const WHICH = { incident: optional(incidentNumber, 'Such as 3 or U3'), name: optional(sloName, 'Which SLO') }
+type Which = Partial<Args<typeof WHICH>>
+
+const numberOf = (found: NumberedOutage): string =>
+  'incident' in found ? `#${found.incident.number}` : (found.outage.label ?? '')
+const nameIn = (found: NumberedOutage): string => ('incident' in found ? found.slo.name : found.outage.name)
+const isExcluded = (found: NumberedOutage): boolean =>
+  'incident' in found ? found.incident.planned > 0 : found.outage.isDismissed || Boolean(found.outage.incident?.planned)
+
+/** Such as "U3 (checkout, 50 minutes, today)". */
+const foundText = (found: NumberedOutage, clock: Clock): string =>
+  `${numberOf(found)} (${'incident' in found ? `${found.slo.name}, ${incidentText({ ...found.incident, planned: 0 }, clock)}` : outageText(found.outage, clock)})`
+
+/** The outages of a time that a call could change, the latest first. */
+async function loadCandidates(
+  { incident, name }: Which,
+  isCounted: boolean,
+  context: Context,
+): Promise<NumberedOutage[]> {
+  const slos = await slosMeant(name, context)
+  const period = await readPeriod(
+    incident && incident !== 'last' ? incident : '90d',
+    context,
+    (await clockOf(context)).zone,
+  )
+  const logged = await Promise.all(
+    slos.map(async (slo) => (await loadIncidents(slo, period, context)).map((each) => ({ slo, incident: each }))),
+  )
+  const unconfirmed = (await loadUnloggedHistory(context, name, true)).filter(
+    (each) => each.label && isInPeriod(each, period),
+  )
+  const startOf = (found: NumberedOutage): Ms => ('incident' in found ? found.incident : found.outage).startsAt
+  return [...logged.flat(), ...unconfirmed.map((outage) => ({ outage }))]
+    .filter((each) => isExcluded(each) === isCounted)
+    .sort((a, b) => startOf(b) - startOf(a))
+}
+
+const isOfThread = (found: NumberedOutage, { thread: { subject }, asker }: Context): boolean =>
+  'incident' in found
+    ? subject?.slo === found.slo.name && subject.incidents.includes(found.incident.number)
+    : found.outage.review === subject?.review || found.outage.thread === asker.conversation?.id
+
+/** The outages that a call names, or else the one of its thread or its day. Throws a Refusal that asks which. */
+async function findMeant(call: Call, isCounted: boolean, context: Context): Promise<NumberedOutage[]> {
+  const { incident = '', name } = call.raw
+  const numbers = [...new Set(incident.split(',').map((each) => each.trim()))]
+  if (numbers.length > MOST_AT_ONCE)
+    throw new Refusal('over-limit', `I can do that for ${MOST_AT_ONCE} outages at once.`, EXAMPLE)
+  const findOne = (which: string): Promise<NumberedOutage> =>
+    outageNumberIn(which) ? findNumbered(outageNumberIn(which) ?? 0, name, context) : findIncident(which, name, context)
+  if (numbers.every((each) => /^[#u]?\d+$/i.test(each))) return Promise.all(numbers.map(findOne))
+  const all = await loadCandidates(call.raw, isCounted, context)
+  if (all.length === 0)
+    throw new Refusal(
+      'no-incident',
+      `I found no ${isCounted ? 'excluded ' : ''}outage for that. Give me its number.`,
+      '/slo incidents',
+    )
+  const meant = incident ? all : all.filter((each) => isOfThread(each, context))
+  if (meant.length === 1 || incident === 'last') return meant.slice(0, 1)
+  const clock = await clockOf(context)
+  throw new Refusal('which', 'Which outage do you mean?', EXAMPLE, [], 'incident').offering(
+    all.slice(0, 3).map((each) => ({
+      label: cut(foundText(each, clock), 70),
+      call: withArguments(call, { incident: numberOf(each) }),
+    })),
+  )
+}
+
+/** False if it was like that already. */
+async function countLogged(
+  slo: SloRow,
+  number: number,
+  planned: IncidentRow['planned'],
+  context: Context,
+): Promise<boolean> {
+  const { workspace, place } = slo
+  return withStore(context, async ({ slos }) => {
+    const row = await slos.incident(workspace, place, number)
+    if (!row || row.planned === planned) return false
+    if (!planned) checkTime({ ...row, planned }, context.asker.now.epochMilliseconds)
+    return slos.change({
+      ...row,
+      planned,
+      ...auditColumns(context.asker),
+      ...nextRevisionColumns(row, INCIDENT_COLUMNS),
+    })
+  })
+}
+
+async function countUnconfirmed(outage: UnloggedOutage, counting: Counting, context: Context): Promise<boolean> {
+  const { label: incident, slo, isElsewhere, key, part } = outage
+  if (isElsewhere) {
+    if (slo) requireChannelSlo(slo, context.asker)
+    return countElsewhere(outage, counting.isCounted, context)
+  }
+  const wasPlanned = counting.isCounted && Boolean(outage.incident?.planned)
+  if (wasPlanned) await delegateTo(sloCall('edit', { incident, planned: 'no' }), context)
+  const row = await findRow(key, context)
+  return (row !== undefined && (await countRow(row, { ...counting, part }, context))) || wasPlanned
+}
+
+/** Gives an exclusion the reason that it lacked. Another person's, or another reason, is a new entry. False if it had that one. */
+async function explain(found: NumberedOutage, reason: string, context: Context): Promise<boolean> {
+  const { workspace, person } = context.asker
+  const slo = 'incident' in found ? found.slo : found.outage.slo
+  const which =
+    'incident' in found ? { incident: found.incident.number } : { outage: outageNumberIn(found.outage.label) ?? 0 }
+  const channel = { workspace, place: slo && mayLog(slo, context.asker) ? slo.place : placeOf(context.asker) }
+  return withStore(context, async ({ decisions }) => {
+    const last = (await decisions.latest(channel, which, 100)).find(({ act }) => act === 'exclude')
+    if (last?.reason === reason) return false
+    if (last?.person === person && last.reason === '') return decisions.explain(last, reason)
+    await decisions.add({ ...channel, ...which, slo: slo?.key ?? null, act: 'exclude' })
+    return true
+  })
+}
+
+/** Planned work may go on, so new talk of it changes nothing. */
+async function endRevival({ key }: UnloggedOutage, context: Context): Promise<void> {
+  const row = await findRow(key, context)
+  const listing = parseReviewListing(row)
+  if (row && listing?.revivesAfter)
+    await withStore(context, ({ outages }) =>
+      outages.amend(row, listingColumns({ ...listing, revivesAfter: 0 }).subject),
+    )
+}
+
+/** Prometheus' count only leaves out the times of logged incidents. So an outage with exact times is logged in order to be excluded. */
+async function loggedIfMeasured(found: NumberedOutage, reason: string, context: Context): Promise<NumberedOutage> {
+  if ('incident' in found || !found.outage.slo?.indicator || reason === NOTHING_FAILED) return found
+  const { label, incident, name } = found.outage
+  const size = sizedIncident(found.outage, context.asker.now.epochMilliseconds)?.size
+  if (!incident?.clocked || incident.endsAt === null || size?.isVague) return found
+  await delegateTo(sloCall('confirm', { incident: label }), { ...context, thread: {} })
+  return findNumbered(outageNumberIn(label) ?? 0, name, context)
+}
+
+async function excludeOne(found: NumberedOutage, reason: string, context: Context): Promise<boolean> {
+  const isPlanned = reason === AS_PLANNED
+  const isChanged = await ('incident' in found
+    ? countLogged(found.slo, found.incident.number, isPlanned ? 1 : found.incident.planned || EXCLUDED, context)
+    : countUnconfirmed(found.outage, { isCounted: false, isPlanned }, context))
+  if (isChanged || !reason) return isChanged
+  if (isPlanned && 'outage' in found) await endRevival(found.outage, context)
+  return explain(found, reason, context)
+}
+
+const includeOne = (found: NumberedOutage, context: Context): Promise<boolean> =>
+  'incident' in found
+    ? countLogged(found.slo, found.incident.number, 0, context)
+    : countUnconfirmed(found.outage, { isCounted: true }, context)
+
+export const reasonButtons = (which: Which, context: Context): Maybe<Button>[] => [
+  context.answerButton('Nothing failed', sloCall('exclude', { ...which, reason: NOTHING_FAILED })),
+  context.answerButton('Planned', sloCall('exclude', { ...which, reason: AS_PLANNED })),
+  context.button('Other…', sloCall('exclude-form', which)),
+]
+
+/** What the channel of an open SLO hears if another channel decides on an outage that both count. */
+export function noticeOf(
+  { slo, label, numberedIn }: Pick<UnloggedOutage, 'slo' | 'label' | 'numberedIn'>,
+  isCounted: boolean,
+): NonNullable<Reply['notices']> {
+  if (slo?.shared !== OPEN || numberedIn !== slo.place || !label) return []
+  return [
+    {
+      place: slo.place,
+      blocks: [text(`${label} on ${slo.name} ${isCounted ? 'counts again' : 'is excluded from the budget'}.`)],
+    },
+  ]
+}
+
+/** Whether Prometheus goes on counting its errors, for lack of logged times. */
+function isStillMeasured(found: NumberedOutage): boolean {
+  return 'incident' in found
+    ? Boolean(found.slo.indicator) && !found.incident.clocked
+    : Boolean(found.outage.slo?.indicator)
+}
+
+async function changedReply(
+  changed: readonly NumberedOutage[],
+  reason: string | undefined,
+  context: Context,
+): Promise<Reply> {
+  const isCounted = reason === undefined
+  const clock = await clockOf(context)
+  const [name = '', otherName] = new Set(changed.map(nameIn))
+  const which = { incident: changed.map(numberOf).join(','), name: otherName ? undefined : name }
+  const [who, what] = [mention(context.asker.person), listText(changed.map((each) => foundText(each, clock)))]
+  const words = compact([
+    isCounted
+      ? `${who} has put ${what} back into the budget.`
+      : `${who} has excluded ${what}${whyText(reason)}. It stays in lists, and reports will say so.`,
+    !isCounted &&
+      changed.some(isStillMeasured) &&
+      'The errors that Prometheus measured then still count, unless you log its exact times and exclude that.',
+    reason === '' && 'Why is that?',
+  ]).join(' ')
+  const undo = sloCall('undo-exclusion', { ...which, counts: isCounted ? 'no' : 'yes' })
+  const notices = changed.flatMap((each) =>
+    noticeOf(
+      'outage' in each ? each.outage : { slo: each.slo, label: numberOf(each), numberedIn: each.slo.place },
+      isCounted,
+    ),
+  )
+  const reasons = reason === '' ? reasonButtons(which, context) : []
+  return {
+    ...decisionReply(words, { act: isCounted ? 'include' : 'exclude', name }, undo, context, ...reasons),
+    notices,
+    saysWhoSees: true,
+  }
+}
+
+/** Throws a Refusal unless the asker's channel may change the outage. The SLO's channel reads a reason, so only it can give one in words. */
+function checkPlace(found: NumberedOutage, reason: string | undefined, asker: Asker): void {
+  const slo = 'incident' in found ? writableSlo(found.slo, asker) : found.outage.slo
+  const isOwnWords = reason && reason !== AS_PLANNED && reason !== NOTHING_FAILED
+  if (isOwnWords && slo && slo.place !== placeOf(asker))
+    throw new Refusal(
+      'not-here',
+      `${slo.name} belongs to another channel, and your words stay in this one. Give the reason there, or exclude it without one.`,
+      `/slo exclude ${numberOf(found)}`,
+    )
+}
+
+/** @param reason why they're excluded, which may be empty. Without one, they count again. */
+async function decideCounting(call: Call, reason: string | undefined, context: Context): Promise<Reply> {
+  const { asker } = context
+  if (!asker.direct) await checkMember(context)
+  if (asker.isPrivateThread)
+    throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
+  const meant = await findMeant(call, reason === undefined, context)
+  for (const found of meant) checkPlace(found, reason, asker)
+  const changed: NumberedOutage[] = []
+  for (const given of meant) {
+    const found = reason === undefined ? given : await loggedIfMeasured(given, reason, context)
+    const change = () => (reason === undefined ? includeOne(found, context) : excludeOne(found, reason, context))
+    if (await actingWith({ reason }, change)) changed.push(found)
+  }
+  if (changed.length > 0) return changedReply(changed, reason, context)
+  return alreadyDecided(`I ${reason === undefined ? 'count' : 'leave out'} ${listText(meant.map(numberOf))} already.`)
+}
+
+/** Whether deploys of this SLO are held, apart from any override. An outage without one may hold any. */
+export async function isHeld(slo: SloRow | undefined, context: Context): Promise<boolean> {
+  const status = slo && (await loadBudgetStatusForPeriod(slo, context, await clockOf(context)))
+  if (!status || 'problem' in status) return true
+  return decideVerdict(assessBudget(status, await loadPendingImpacts(context))).state !== 'fits'
+}
+
+async function effectOf(call: Call, ask: (what: string) => string, context: Context): Promise<Effect> {
+  const [meant, clock] = [await findMeant(call, call.form === 'include', context), await clockOf(context)]
+  const slos = meant.map((each) => ('incident' in each ? each.slo : each.outage.slo))
+  const mayLiftHold =
+    call.form === 'exclude' && (await Promise.all(slos.map((slo) => isHeld(slo, context)))).includes(true)
+  return {
+    ...(mayLiftHold && { removes: true }),
+    question: ask(listText(meant.map((each) => foundText(each, clock)))),
+    call: withArguments(call, { incident: meant.map(numberOf).join(',') }),
+  }
+}
+
+const normalReason = (reason = ''): string =>
+  ['planned', 'as planned', 'maintenance', 'planned maintenance', 'planned work'].includes(reason.toLowerCase())
+    ? AS_PLANNED
+    : reason
+
+export const exclude = subcommand({
+  about: 'Stop counting an outage',
+  traits: { findsOutage: true },
+  hidden: 'askable',
+  forModel: 'proposal',
+  stakes: 'corrects',
+  changes: true,
+  options: { incident: WHICH.incident, reason: optional(reasonKind, 'Why'), name: WHICH.name },
+  example: EXAMPLE,
+  effect: ({ reason }, context, raw) =>
+    effectOf(sloCall('exclude', raw), (what) => `Should I exclude ${what}${whyText(normalReason(reason))}?`, context),
+  run: ({ reason }, context, raw) => decideCounting(sloCall('exclude', raw), normalReason(reason), context),
+})
+
+export const include = subcommand({
+  about: 'Count it again',
+  traits: { findsOutage: true },
+  hidden: 'askable',
+  forModel: 'proposal',
+  changes: true,
+  stakes: 'corrects',
+  options: WHICH,
+  example: '/slo include U3',
+  effect: (_, context, raw) => effectOf(sloCall('include', raw), (what) => `Should I count ${what} again?`, context),
+  run: (_, context, raw) => decideCounting(sloCall('include', raw), undefined, context),
+})
+
+export const undoExclusion = subcommand({
+  about: 'Take back an exclusion, or the opposite',
+  traits: { findsOutage: true, undoes: true },
+  hidden: 'plumbing',
+  changes: true,
+  options: { counts: needed(yesOrNo, 'Whether it counts afterwards'), ...WHICH },
+  run: ({ counts }, context, raw) =>
+    decideCounting(sloCall('undo-exclusion', raw), counts === 'yes' ? undefined : '', context),
+})
+
+export const excludeForm = subcommand({
+  about: "The form for an exclusion's reason",
+  traits: { findsOutage: true },
+  hidden: 'plumbing',
+  options: WHICH,
+  run({ incident = 'the outage' }, context, raw): Reply {
+    const fields = [{ name: 'reason', label: "Why doesn't it count?", placeholder: 'Our contract leaves out the CDN' }]
+    const about = `Reports will list ${incident} with your name and this reason.`
+    const form = context.form(
+      'Exclude the outage',
+      about,
+      fields,
+      sloCall('exclude', raw),
+      sloCall('exclude-form', raw),
+    )
+    return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  },
+})

@@ -1,0 +1,158 @@
+// Stores a report or a correction as soon as Nines asks back about it. Its row stays until somebody answers, or it expires.
+
+import { hash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { type Call, partsOf } from '../../../declarations/call.ts'
+import { hasTrait } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { PendingImpact } from '../../../declarations/domain/pending.ts'
+import type { WaitingRows } from '../../../declarations/generic/command.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import {
+  answersTo,
+  type PendingChange,
+  type QuestionBack,
+  type UnclearReport,
+  type WaitingEntry,
+} from '../../../declarations/question-back.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { outline } from '../../../replies/change-text.ts'
+import type { OutageWrite } from '../../../store/outage-writes.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { isSameOutage } from '../../../values/outage/known.ts'
+import { readOutages } from '../../../values/outage/options.ts'
+import { withoutEach } from '../../../values/review/unlogged.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { hasGuessHere } from '../../slo/pending/channel-list.ts'
+import { hasReview } from '../../slo/pending/impact.ts'
+import { toPart } from '../outages/doubt-rows.ts'
+import { findRow, mayList, putRow, removeRow } from '../outages/rows.ts'
+import { loggedAround } from '../record/load.ts'
+import { findCorrections } from './amendments.ts'
+
+const bareOutages = (outages: readonly Outage[] | undefined): Outage[] | undefined =>
+  outages?.map(
+    ({ from, day, seconds, percent, running, continues, planned }) =>
+      omitUndefined({ from, day, seconds, percent, running, continues, planned }) as Outage,
+  )
+
+/** The same words in the same thread get the same key, so sending a message again adds no outage. */
+const keyFor = (values: unknown, { asker }: Context): string =>
+  hash('sha256', JSON.stringify([asker.conversation?.id, values]), 'base64url').slice(0, 12)
+
+/** The new outage that a question back is about. */
+function reportIn(question: QuestionBack, clock: Clock): UnclearReport | undefined {
+  const { proposal, unclear } = question
+  if (unclear) return unclear
+  if (proposal) return proposal.slo === undefined ? undefined : proposal
+  const { raw } = answersTo(question).find((each) => each.form === 'would' && each.raw.count) ?? {}
+  const outages = unlessRefused(() => raw?.outages && readOutages(raw.outages, clock))
+  return raw?.name && outages ? { slo: raw.name, outages } : undefined
+}
+
+async function saveReport(
+  report: UnclearReport,
+  columns: Partial<OutageWrite>,
+  context: Context,
+): Promise<string | undefined> {
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+  if (slos.length === 0) return undefined
+  const reported = bareOutages(report.outages)
+  // A question on when the thread's guessed outage was tells of no second one.
+  if (!reported && (await hasGuessHere(report.slo, context))) return undefined
+  const review = keyFor([report.slo, reported], context)
+  const values = reported ? { reported } : { about: clock.now.epochMilliseconds, besides: report.besides }
+  await putRow(
+    { review, ...columns },
+    { kind: 'report', zone: clock.zone, ...values },
+    findName(report.slo ?? '', slos),
+    context,
+  )
+  return review
+}
+
+/** What one of the thread's entries would make of its outage. It may build on those before it. */
+async function correctionsBy(entry: WaitingEntry, context: Context): Promise<PendingImpact[]> {
+  const { thread } = context
+  const { waiting = [] } = thread
+  const upTo = (end: number) => findCorrections({ ...context, thread: { ...thread, waiting: waiting.slice(0, end) } })
+  const at = waiting.indexOf(entry)
+  return withoutEach(await upTo(at + 1), await upTo(at), isDeepStrictEqual)
+}
+
+/** Stores what the thread's entries with this key would change. Resolves to false if none fits the thread's review. */
+async function saveCorrection(review: string, context: Context): Promise<boolean> {
+  const entries = context.thread.waiting?.filter(({ outage }) => outage === review) ?? []
+  const own = (await Promise.all(entries.map((entry) => correctionsBy(entry, context)))).flat()
+  if (own.length === 0 || !(await mayList(context))) return false
+  const clock = await clockOf(context)
+  await putRow(
+    { review },
+    { kind: 'correction', zone: clock.zone, parts: own.map((each) => toPart(each, clock)) },
+    own[0]?.slo,
+    context,
+  )
+  return true
+}
+
+const isCorrection = ({ outages, instead = [] }: PendingChange): boolean => !outages || instead.length > 0
+
+/** The row of the earlier proposal that this one tells again with other figures. */
+function findRetold({ replaces }: PendingChange, { waiting = [] }: Thread): string | undefined {
+  const isRetold = ({ proposal }: WaitingEntry): boolean =>
+    proposal?.outages?.every((old) => replaces?.some((each) => isSameOutage(old, each))) === true
+  return waiting.findLast(isRetold)?.outage
+}
+
+async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
+  const { proposal } = question
+  const { thread } = context
+  if (proposal && isCorrection(proposal)) {
+    const review = keyFor([thread.subject?.review, proposal], context)
+    const waiting = [...(thread.waiting ?? []), { outage: review, proposal, calls: [outline(proposal.call)], keys: [] }]
+    return isPublic && (await saveCorrection(review, { ...context, thread: { ...thread, waiting } }))
+      ? review
+      : undefined
+  }
+  const report = reportIn(question, await clockOf(context))
+  const audience = isPublic && (await mayList(context)) ? 'channel' : 'thread'
+  return report && saveReport(report, { audience, succeeds: proposal && findRetold(proposal, thread) }, context)
+}
+
+const FIGURES = ['when', 'phases', 'start', 'end', 'length', 'share', 'failed']
+
+/** Its figures may be the model's mistake, so it only holds up its own thread, until that tells the outage again or a day is over. */
+async function saveRefused(call: Call, context: Context): Promise<string | undefined> {
+  const { commands, thread, asker } = context
+  const givesFigures = (part: Call): boolean =>
+    hasTrait(commands, part, 'setsTimes') && part.raw.planned !== 'yes' && FIGURES.some((option) => part.raw[option])
+  const [name, other] = new Set(
+    partsOf(call)
+      .filter(givesFigures)
+      .map(({ raw }) => raw.name ?? thread.subject?.slo ?? ''),
+  )
+  if (name === undefined) return undefined
+  const besides = await loggedAround(asker.now.epochMilliseconds, context)
+  return saveReport({ slo: other === undefined ? name : undefined, besides }, { audience: 'thread' }, context)
+}
+
+/** A row that has become a review since is no longer the question's to close. */
+async function close(keys: readonly string[], context: Context): Promise<void> {
+  for (const key of keys) {
+    const row = await findRow(key, context)
+    if (row && !hasReview(row)) await removeRow(key, context)
+  }
+}
+
+export const waitingRows: WaitingRows<Context> = { saveAskedBack, saveRefused, close }
+
+/** A correction of an outage's end, say, comes to other figures once its share has changed. */
+export async function refreshCorrections(context: Context): Promise<void> {
+  const { waiting = [] } = context.thread
+  for (const { proposal, outage } of waiting)
+    if (outage && proposal && isCorrection(proposal)) await saveCorrection(outage, context)
+}

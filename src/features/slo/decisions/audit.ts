@@ -1,0 +1,99 @@
+// /slo audit: who did what to this channel's outages, SLOs, policy and watches, when and why.
+
+import { z } from 'zod'
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import { capitalized } from '../../../format/text.ts'
+import type { AuditFilter } from '../../../store/decisions.ts'
+import type { DecisionRow } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { count } from '../../../values/literals.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { loadChannelSlos, loadSlos, maySeeNames, placeKey, sloMeant, withStore } from '../command-context.ts'
+import { findIncident } from '../edit.ts'
+import { incidentNumber, sloName } from '../options.ts'
+import { entryText } from './entry-text.ts'
+
+export const auditAnswer = z.strictObject({
+  type: z.literal('audit'),
+  entries: z.array(
+    z.strictObject({
+      id: z.number(),
+      at: z.string(),
+      person: z.string().nullable(),
+      act: z.string(),
+      slo: z.string().nullable(),
+      outage: z.number().nullable(),
+      incident: z.number().nullable(),
+      reason: z.string(),
+    }),
+  ),
+})
+
+const EXAMPLE = '/slo audit'
+const PAGE = 12
+
+/** A number works even if its outage has been removed, since that may be just what somebody wants to know. */
+async function filterFor(name: string | undefined, which: string | undefined, context: Context): Promise<AuditFilter> {
+  const own = await withStore(context, (store) => loadChannelSlos(store, context.asker))
+  const slo = name === undefined ? undefined : (findName(name, own) ?? (await sloMeant(name, context)))
+  if (!maySeeNames(slo ?? placeKey(context.asker), context.asker))
+    throw new Refusal('not-here', "Who decided what stays in the SLO's own channel, so ask me there.", EXAMPLE)
+  if (which === undefined) return { slo: slo?.key }
+  const outage = outageNumberIn(which)
+  if (outage) return { outage }
+  return {
+    incident: Number(/^#?(\d{1,9})$/.exec(which)?.[1]) || (await findIncident(which, name, context)).incident.number,
+  }
+}
+
+const entryJson = ({ id, at, person, act, slo, outage, incident, reason }: DecisionRow) => ({
+  id,
+  at: new Date(at).toISOString(),
+  person: person || null,
+  act,
+  slo,
+  outage,
+  incident,
+  reason,
+})
+
+export const auditLog = subcommand({
+  about: 'Who changed what, and why',
+  traits: { ignoresReview: true, findsOutage: true },
+  hidden: 'askable',
+  forModel: 'lookup',
+  options: {
+    name: optional(sloName, 'Which SLO'),
+    incident: optional(incidentNumber, 'Such as 3 or U3'),
+    before: optional(count('entry', 1, 1e9, EXAMPLE), 'For older entries'),
+  },
+  example: EXAMPLE,
+  async run({ name, incident, before }, context, raw): Promise<Reply<z.infer<typeof auditAnswer>>> {
+    const filter = { ...(await filterFor(name, incident, context)), before }
+    const found = await withStore(context, ({ decisions }) =>
+      decisions.latest(placeKey(context.asker), filter, PAGE + 1),
+    )
+    const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+    const entries = found.slice(0, PAGE)
+    const lines = entries.map((each) => capitalized(entryText(each, slos, clock)))
+    const older =
+      found.length > PAGE && context.button('Older', sloCall('audit', { ...raw, before: `${entries.at(-1)?.id}` }))
+    return {
+      blocks: [
+        text(
+          lines.join('\n') ||
+            "I have no change by anybody on record for that. What I read in chat by myself isn't in this log.",
+        ),
+        ...buttons([older]),
+      ],
+      answer: { type: 'audit', entries: entries.map(entryJson) },
+      hasOtherReviews: true,
+    }
+  },
+})

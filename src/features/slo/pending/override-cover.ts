@@ -1,0 +1,90 @@
+// Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
+
+import type { KnownTrouble, Override, SloStatus } from '../../../declarations/domain/budget.ts'
+import type { PendingImpact } from '../../../declarations/domain/pending.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { isFastBurn } from '../../../prometheus/burns.ts'
+import { STEP_MS } from '../../../prometheus/indicator.ts'
+import type { DecisionRow, Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { isLogged } from '../ledger.ts'
+import { allowedErrorRate, isMeasured } from '../measured.ts'
+import { splitIntoPhases } from '../phases.ts'
+import { isEndless } from '../size.ts'
+import type { Assessment } from './assessment.ts'
+import { hasReview, isListed, type UnloggedOutage } from './impact.ts'
+
+export const overrideKey = ({ name }: SloRow): string => `override/${name}`
+
+/** The SLO's override among its channel's decisions in force, unless its time is up. */
+export function findOverride(slo: SloRow, inForce: readonly DecisionRow[], now: Ms): Override | undefined {
+  const row = inForce.find(({ governs }) => governs === overrideKey(slo))
+  const override: Override | undefined = row && { person: row.person, reason: row.reason, ...JSON.parse(row.details) }
+  return override && override.until > now ? override : undefined
+}
+
+/** A change of share goes on from the phase before, while a relapse begins anew. */
+function stretchesOf(incident: Incident, id: string): KnownTrouble[] {
+  const stretches: KnownTrouble[] = []
+  for (const { startsAt, endsAt, clocked } of splitIntoPhases(incident)) {
+    const from = stretches.at(-1)?.to === startsAt ? (stretches.pop()?.from ?? startsAt) : startsAt
+    stretches.push({ id, from, to: endsAt, isTimed: clocked === 1 })
+  }
+  const last = stretches.at(-1) as KnownTrouble
+  return isEndless(incident) ? stretches.with(-1, { ...last, to: null }) : stretches
+}
+
+function troubleOf(impact: PendingImpact): KnownTrouble[] {
+  const { kind, incident, startsAt, seenAt = startsAt, isPartial } = impact
+  const id = isListed(impact) ? (impact.label ?? impact.key) : kind
+  const untimed = (what: string): KnownTrouble => ({ id: what, from: seenAt, to: null, isTimed: false })
+  // Later talk is one row for its thread, so its last sign tells what's new.
+  if (!incident) return [untimed(hasReview(impact) ? id : `${kind} ${seenAt}`)]
+  return compact([...stretchesOf(incident, id), isPartial && untimed(`${id} again`)])
+}
+
+const pendingOf = ({ counted, uncounted, duplicates, disputed }: Assessment): PendingImpact[] =>
+  compact([...counted, ...uncounted, ...duplicates, disputed])
+
+/** All trouble that a budget knows of, apart from unread talk and what Prometheus shows. */
+export function knownTrouble(assessment: Assessment): KnownTrouble[] {
+  const incidents = assessment.logged.incidents.filter(({ planned }) => !planned)
+  return [
+    ...incidents.flatMap((each) => stretchesOf(each, isLogged(each) ? `#${each.number}` : `${each.startsAt}`)),
+    ...pendingOf(assessment)
+      .filter(({ kind }) => kind !== 'unread')
+      .flatMap(troubleOf),
+  ]
+}
+
+/** Whether it's the known trouble, perhaps logged or corrected since. */
+function isSameTrouble(now: KnownTrouble, then: KnownTrouble, since: Ms): boolean {
+  const lengthOf = ({ from, to }: KnownTrouble): Ms => (to ?? Number.NaN) - from
+  if (!now.isTimed)
+    return now.id === then.id || (lengthOf(now) === lengthOf(then) && Math.abs(now.from - then.from) < DAY_MS / 2)
+  const hasComeBack = then.to !== null && (now.to ?? Infinity) > Math.max(since, then.to)
+  if (now.from > since || hasComeBack) return false
+  return then.isTimed ? now.from <= (then.to ?? Infinity) && then.from <= (now.to ?? Infinity) : now.id === then.id
+}
+
+/** A burn that was going on is covered until it stops. */
+function hasNewFastBurn(status: SloStatus, since: Ms): boolean {
+  if (!isMeasured(status)) return false
+  const burning = status.measured.counted
+    .filter(({ to }) => to > since - STEP_MS)
+    .map((step) => ({ ...step, isFast: isFastBurn(step, allowedErrorRate(status)) }))
+  return burning.some(({ isFast, from }, at) => isFast && from >= since && !burning[at - 1]?.isFast)
+}
+
+/** Whether another outage, a relapse or a new fast burn has come up since. */
+export function hasNewTrouble(assessment: Assessment, { known, since }: Override): boolean {
+  const isNew = (trouble: KnownTrouble): boolean => !known.some((each) => isSameTrouble(trouble, each, since))
+  return knownTrouble(assessment).some(isNew) || hasNewFastBurn(assessment.logged, since)
+}
+
+/** Talk that was written since and couldn't be read. It only holds deploys until it has been read. */
+export const findNewUnread = (assessment: Assessment, { since }: Override): UnloggedOutage | undefined =>
+  pendingOf(assessment)
+    .filter(isListed)
+    .find(({ kind, changedAt, isWaived }) => kind === 'unread' && changedAt > since && !isWaived)

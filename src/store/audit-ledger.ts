@@ -1,0 +1,62 @@
+// Turns a change to a logged incident or an SLO into its entry of the audit log. Only figures go there, and no note.
+
+import { hash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { audit, currentActor } from './decisions.ts'
+import { withDueTarget } from './revisions.ts'
+import type { Act, Db, IncidentRow, SloRow } from './schema.ts'
+
+/** What an entry keeps of a logged incident. */
+export type LoggedFigures = Pick<
+  IncidentRow,
+  'startsAt' | 'endsAt' | 'clocked' | 'share' | 'phases' | 'planned' | 'failed'
+>
+
+const figuresOf = ({ startsAt, endsAt, clocked, share, phases, planned, failed }: IncidentRow): LoggedFigures => ({
+  startsAt,
+  endsAt,
+  clocked,
+  share,
+  planned,
+  phases: phases ?? undefined,
+  failed: failed ?? undefined,
+})
+
+function actOnIncident(before: IncidentRow | undefined, after: IncidentRow): Act | undefined {
+  if (!before) return 'log'
+  if (before.removed !== after.removed) return after.removed ? 'remove' : 'restore'
+  if (before.planned !== after.planned) return after.planned ? 'exclude' : 'include'
+  return before.slo === after.slo && isDeepStrictEqual(figuresOf(before), figuresOf(after)) ? undefined : 'edit'
+}
+
+export async function auditIncident(db: Db, before: IncidentRow | undefined, after: IncidentRow): Promise<void> {
+  const act = actOnIncident(before, after)
+  const { workspace, place, slo, number } = after
+  const details = { before: before && figuresOf(before), after: figuresOf(after) }
+  if (act) await audit(db, { workspace, place, act, slo, incident: number, details })
+}
+
+/** What an entry keeps of an SLO. `measuredBy` is a digest of its queries. */
+export type SloFigures = Pick<SloRow, 'target' | 'window' | 'traffic' | 'scheduled' | 'shared'> & {
+  readonly measuredBy: string | null
+}
+
+function objectiveOf(slo: SloRow | undefined): SloFigures | undefined {
+  if (!slo || slo.removed) return undefined
+  const { target, window, shared, traffic = null, scheduled = null, indicator } = slo
+  return {
+    target,
+    window,
+    shared,
+    traffic,
+    scheduled,
+    measuredBy: indicator ? hash('sha256', indicator).slice(0, 8) : null,
+  }
+}
+
+export async function auditSlo(db: Db, stored: SloRow | undefined, row: SloRow): Promise<void> {
+  const [before, after] = [objectiveOf(stored && withDueTarget(stored, currentActor()?.at ?? 0)), objectiveOf(row)]
+  const { workspace, place, key } = row
+  if (!isDeepStrictEqual(before, after))
+    await audit(db, { workspace, place, slo: key, act: after ? 'set' : 'forget', details: { before, after } })
+}

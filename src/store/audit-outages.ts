@@ -1,0 +1,142 @@
+// Writes the audit log's entries on unconfirmed outages. It compares their rows before and after a write, so it misses no way of changing one.
+
+import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
+import { type Actor, actingAs, audit, currentActor, type Entry } from './decisions.ts'
+import { NUMBERED, type OutageKey } from './outage-writes.ts'
+import type { Act, Db, StoredOutage, UnloggedRow } from './schema.ts'
+import { table } from './table.ts'
+
+/** A row as far as it can change a verdict. */
+interface Standing {
+  readonly row: StoredOutage
+  readonly service: string | undefined
+  readonly namesake: string | undefined
+  /** Its outages, with nothing but their times and shares. */
+  readonly figures: readonly { readonly planned?: true }[] | undefined
+  /** JSON of whatever else it may cost. */
+  readonly doubts: string
+}
+
+const FIGURES = ['from', 'day', 'seconds', 'percent', 'running', 'continues', 'planned', 'failed']
+
+function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 'service'>>): Standing {
+  const {
+    subject = {},
+    namesake,
+    reported,
+    isWithdrawn,
+    isPartial,
+    stranger,
+    ranges,
+    parts,
+    joined,
+    about,
+  } = JSON.parse(row.subject)
+  const told: { running?: true; openShare?: object; ranges?: object }[] | undefined = row.outages
+    ? JSON.parse(row.outages)
+    : reported
+  // A running outage's length so far isn't a change.
+  const steady = told?.map((each) => (each.running ? { ...each, seconds: 0 } : each))
+  return {
+    row: isWithdrawn && !told ? { ...row, state: 'dropped' } : row,
+    service: row.service ?? namesake ?? subject.slo ?? subject.service,
+    namesake,
+    figures: steady && JSON.parse(JSON.stringify(steady, FIGURES)),
+    doubts: JSON.stringify([
+      isPartial,
+      stranger,
+      ranges,
+      parts,
+      !joined,
+      subject.target,
+      told ? [told[0]?.openShare, told[0]?.ranges] : about,
+    ]),
+  }
+}
+
+async function loadStandings(db: Db, keys: readonly OutageKey[]): Promise<Map<string, Standing>> {
+  const { workspace, place } = keys[0] as OutageKey
+  const { rows } =
+    await sql<StoredOutage>`select r.*, u.outages, u.service from outages r left join unlogged_incidents u
+      on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.number = r.part and u.removed = 0
+    where r.workspace = ${workspace} and r.place = ${place} and r.audience <> 'thread'
+      and r.review in (${sql.join([...new Set(keys.map(({ review }) => review))])})`.execute(db)
+  // An outage keeps its number if it gets another key or other figures.
+  return new Map(
+    rows.map((row) => [row.number ? `${row.numberedIn} ${row.number}` : `${row.review} ${row.part}`, standingOf(row)]),
+  )
+}
+
+const isOpen = (standing: Standing | undefined): standing is Standing => standing?.row.state === 'open'
+const isPlanned = ({ figures }: Standing): boolean => figures?.[0]?.planned === true
+const haveSameCost = (a: Standing, b: Standing): boolean =>
+  isDeepStrictEqual([a.figures, a.doubts, a.service], [b.figures, b.doubts, b.service])
+
+function actOnOpenOutage(before: Standing, after: Standing): Act | undefined {
+  if (before.row.isCounted !== after.row.isCounted) return after.row.isCounted ? 'include' : 'exclude'
+  if (isPlanned(before) !== isPlanned(after)) return isPlanned(after) ? 'exclude' : 'include'
+  return haveSameCost(before, after) || after.row.kind === 'guess' ? undefined : 'edit'
+}
+
+/** Logging one and taking that back have their entries as changes of the ledger. Nobody has reported a guess. */
+function actOnOutage(before: Standing | undefined, after: Standing | undefined): Act | undefined {
+  if (before?.row.state === 'logged' || after?.row.state === 'logged') return undefined
+  if (isOpen(before)) return isOpen(after) ? actOnOpenOutage(before, after) : 'remove'
+  if (!isOpen(after) || after.row.kind === 'guess') return undefined
+  return before ? 'restore' : 'report'
+}
+
+/** Only what may lift a hold is an act, or taking that back. Reading unread talk is nobody's decision. */
+function actOnAmendment(before: Standing | undefined, after: Standing | undefined): Act | undefined {
+  if (!before) return undefined
+  if (!before.row.isCounted) return after?.row.isCounted && currentActor()?.isUndo ? 'hold' : undefined
+  if (before.row.kind === 'unread') return after?.row.isCounted === 0 ? 'go-ahead' : undefined
+  const isPartlyAnswered = after?.row.kind === 'doubt' && !haveSameCost(before, after)
+  return !after?.row.isCounted || isPartlyAnswered ? 'settle' : undefined
+}
+
+/** The entry goes to the SLO's channel if that can see the outage. It only learns who acted if its SLO is open to others. */
+async function placeEntry(db: Db, { row, service, namesake }: Standing): Promise<Omit<Entry, 'act'>> {
+  const { workspace, place, countsIn, number, numberedIn } = row
+  const slos = await table(db, 'slos')
+    .select({ workspace, place: countsIn ?? place, removed: 0 })
+    .execute()
+  const slo = slos.find(({ name }) =>
+    service === undefined ? slos.length === 1 : name.toLowerCase() === service.toLowerCase(),
+  )
+  const isOpenSlo = slo?.shared === 2
+  const home = countsIn && (isOpenSlo || namesake) ? countsIn : place
+  const which = { slo: slo?.place === home ? slo.key : null, outage: numberedIn === home ? number : null }
+  return { workspace, place: home, ...which, isAnonymous: home !== place && !isOpenSlo }
+}
+
+/**
+ * Runs a write to the rows of these keys, all of one channel, and adds an entry for each row that it changes.
+ * @param db a transaction
+ * @param actors who has changed which review, if that isn't the current actor
+ */
+export async function auditingOutages<T>(
+  db: Db,
+  keys: readonly OutageKey[],
+  write: () => Promise<T>,
+  actors?: ReadonlyMap<string, Actor>,
+): Promise<T> {
+  if (keys.length === 0 || !(currentActor() ?? actors?.size)) return write()
+  const earlier = await loadStandings(db, keys)
+  const result = await write()
+  const later = await loadStandings(db, keys)
+  for (const [id, standing] of new Map([...earlier, ...later])) {
+    const [before, after] = [earlier.get(id), later.get(id)]
+    const { kind } = standing.row
+    const act = NUMBERED.includes(kind) ? actOnOutage(before, after) : actOnAmendment(before, after)
+    if (!act) continue
+    const entry = {
+      ...(await placeEntry(db, standing)),
+      act,
+      details: { kind, before: before?.figures, after: after?.figures },
+    }
+    await actingAs(actors?.get(standing.row.review) ?? currentActor(), () => audit(db, entry))
+  }
+  return result
+}

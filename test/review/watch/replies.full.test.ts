@@ -1,0 +1,161 @@
+// What members reply below a watch's card gets one line, and applies under their name. checkout's budget is 43.2 minutes.
+
+import { expect, test } from 'vitest'
+import { type FoundOutage, finds } from '../../support/readings.ts'
+import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
+
+const VAGUE = '00:00..08:00-09:40..10:00 2%..15%'
+
+async function withCard(phases = VAGUE, lines: Parameters<typeof finds>[0]['lines'] = []) {
+  const team = await openTeam()
+  await team.say(
+    '05-03 10:00',
+    "checkout was down from 08:00 or 09:50 until 10:00, 100%. I'll add an alert by 2027-05-05",
+    { place: 'incidents', thread: 't1' },
+  )
+  team.model.reads(finds({ outages: [{ id: 'o1', phases }], lines }), '{}')
+  const [card] = await team.tickAt('05-03 10:16', '05-03 10:31')
+  const below = { thread: `${team.posts.indexOf(card as never)}` }
+  const inMinutes = (minutes: number) =>
+    new Date(team.state.now + minutes * 60_000).toISOString().slice(5, 16).replace('T', ' ')
+  /** Resolves to the answers in that thread. */
+  async function reply(words: string, says = '', outage?: FoundOutage, where = {}) {
+    await team.say(inMinutes(1), words, { ...below, ...where })
+    team.model.reads((turns: readonly string[]) => {
+      const from = [...(turns[1] ?? '').matchAll(/^\[(\d+)\]/gm)].slice(-1).map(([, number]) => Number(number))
+      const found = JSON.parse(finds({ outages: outage ? [{ id: 'o1', ...outage }] : [] })(turns))
+      return JSON.stringify({ ...found, replies: [{ from, says }] })
+    })
+    return team.tickAt(inMinutes(16))
+  }
+  return { ...team, card, below, reply }
+}
+
+test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
+  const team = await withCard()
+  const [answer, other] = await team.reply(
+    '09:00 to 09:40, 100% failed',
+    '',
+    { phases: '09:00-09:40 100%' },
+    { by: 'U7' },
+  )
+  expect([textOf(answer), answer?.thread, other]).toEqual([
+    expect.stringMatching(/^Thanks.*U1.*40 minutes.* 3(\.2)? minutes left/),
+    team.below.thread,
+    undefined,
+  ])
+  expect((await team.send('/slo audit U1')).answer).toMatchObject({ entries: [{ act: 'edit', person: 'U7' }] })
+  await team.press(answer?.reply, 'Undo', team.below)
+  expect((await team.gate()).verdict).toBe('depends')
+})
+
+test("another member's shorter length makes a range", async () => {
+  const team = await withCard()
+  await team.reply('09:00 to 09:50, 100% failed', '', { phases: '09:00-09:50 100%' })
+  const [answer] = await team.reply('nah, 15 tops', '', { phases: '09:00-09:15 100%' }, { by: 'U7' })
+  expect([textOf(answer), labelsOf(answer?.reply)]).toEqual([
+    expect.stringMatching(/until you agree.*15 to 50 minutes/),
+    ['Log…'],
+  ])
+  expect((await team.gate()).verdict).toBe('depends')
+})
+
+test.each([
+  ['that was planned', 'planned', 'U1 as planned'],
+  ['nothing failed, it was only slow', 'nothing-failed', 'U1: “nothing failed”'],
+  ["don't count that one", 'exclude', "U1: “don't count that one”"],
+])('“%s” excludes it, but only after a yes if it holds deploys', async (words, says, done) => {
+  const small = await withCard('09:50-10:00 100%')
+  expect(textOf((await small.reply(words, says))[0])).toContain(`OK, I've excluded ${done}`)
+  const large = await withCard('08:00-10:00 100%')
+  expect(textOf((await large.reply(words, says, { phases: '08:00-10:00 100%', state: 'planned' }))[0])).toContain(
+    `Should I exclude ${done}?`,
+  )
+  expect([await large.reply('yes', 'yes', undefined, { by: GUEST }), (await large.gate()).verdict]).toEqual([[], 'no'])
+  expect(textOf((await large.reply('yes', 'yes'))[0])).toContain(`OK, I've excluded ${done}`)
+  expect((await large.gate()).allowed).toBe(true)
+})
+
+test.each([
+  ["that wasn't us, it was the CDN", 'not-us', 'still counts', ["Don't count it"]],
+  ['12 customers', 'count', 'Out of how many?', []],
+  ['no idea', 'unknown', "I won't ask about U1 again", ['Go ahead']],
+  ['override it, Jo agrees', 'override', 'filled in the form', ['Override…']],
+])('“%s” changes nothing, and its button opens the gate', async (words, says, answer, labels) => {
+  const team = await withCard()
+  const [post] = await team.reply(words, says)
+  expect([textOf(post), labelsOf(post?.reply), (await team.gate()).verdict]).toEqual([
+    expect.stringContaining(answer),
+    labels,
+    'depends',
+  ])
+  expect((await team.ask('/slo deploy')).includes('From when to when')).toBe(says !== 'unknown')
+  for (const label of labels) {
+    const pressed = await team.press(post?.reply, label, team.below)
+    if (label.endsWith('…')) await team.fill(pressed, {}, team.below)
+    expect((await team.gate()).allowed).toBe(true)
+  }
+})
+
+test("only the first reply that changes nothing gets an answer, and an app's or a quote none", async () => {
+  const team = await withCard('09:50-10:00 100%')
+  expect(await team.reply('override it', 'override', undefined, { isApp: true })).toEqual([])
+  expect([(await team.reply('ouch')).length, (await team.reply('lunch?')).length]).toEqual([1, 0])
+  expect(await team.reply("> don't count it", 'exclude')).toEqual([])
+})
+
+test.each([
+  ['Yes', 'yes'],
+  ['No', 'no'],
+])('talk elsewhere that calls it planned waits for %s', async (label, verdict) => {
+  const team = await withCard('08:00-10:00 100%')
+  await team.reply(
+    'I heard that was planned',
+    '',
+    { phases: '08:00-10:00 100%', state: 'planned' },
+    { place: 'incidents', thread: 't2' },
+  )
+  const reply = await team.send('/slo deploy')
+  expect(textOf({ reply })).toContain('Chat says that U1 was planned. Is that right?')
+  await team.press(reply, label)
+  expect((await team.gate()).verdict).toBe(verdict)
+  expect(await team.ask('/slo report')).toMatch(
+    label === 'Yes' ? /^.*without U1.*excluded as planned/ : /^.*over budget/,
+  )
+})
+
+test.each([
+  ['', 1],
+  ['planned', 0],
+])('a running outage that is excluded as “%s” counts again %i times', async (reason, times) => {
+  const team = await withCard('09:50-10:00..running 100%')
+  for (const lastSign of ['10:32', '10:49']) {
+    await team.send(`/slo exclude U1 ${reason}`)
+    await team.reply(
+      'still down',
+      '',
+      { phases: `09:50-${lastSign}..running 100%` },
+      { place: 'incidents', thread: 't1' },
+    )
+  }
+  expect(team.posts.filter((post) => textOf(post).startsWith('I count U1 again'))).toHaveLength(times)
+  expect((await team.gate()).allowed).toBe(true)
+})
+
+test('an action that the card has shown gets its reminder, though nobody has logged the outage', async () => {
+  const team = await withCard('09:50-10:00 100%', [
+    { kind: 'action', text: 'add an alert', owner: '@2', due: '2027-05-05' },
+  ])
+  expect(textOf(team.card)).toContain('add an alert')
+  const posts = await team.tickAt('05-05 09:01', '05-05 12:00')
+  expect(posts.map(textOf)).toEqual([expect.stringContaining('add an alert')])
+})
+
+test('a team without an SLO gets a form that saves one, and goes on to watch', async () => {
+  const team = await openTeam({ orders: [] })
+  const reply = await team.send('/slo watch on')
+  expect(textOf({ reply })).toContain('43 minutes')
+  expect(textOf({ reply: await team.fill(reply, { name: 'site' }) })).toMatch(
+    /site is 99.9% over 30 days.*I watch this channel/s,
+  )
+})
