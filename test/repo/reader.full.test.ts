@@ -9,7 +9,7 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments, options' labels and plain forms' templates cost nothing. */
-const WHOLE_SOURCE = 144_862
+const WHOLE_SOURCE = 145_346
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
@@ -20,10 +20,10 @@ const FEATURES = {
   'features/help': 0,
   prometheus: 761,
   'features/quiz': 761,
-  'features/review': 405,
+  'features/review': 506,
   // These check a model's prose and tell who it's for.
   'features/review/prose': 34,
-  'features/slo': 2708,
+  'features/slo': 2754,
 }
 
 /** The parts of a syntax tree that can hold a pattern. */
