@@ -125,3 +125,10 @@ test.each([
 
   expect(last).toMatch(expected)
 })
+
+test("a budget names the thread's guessed outage once, also while the offer to log it waits", async () => {
+  const { ask } = await openDemo()
+  await ask('what did that cost us?')
+  await ask('log it')
+  expect((await ask('/slo')).match(/nobody has confirmed/g)).toHaveLength(1)
+})

@@ -93,10 +93,3 @@ test.each(['checkout', 'the migration', 'tonight', 'on Friday', 'to prod', 'v2.3
     expect((await team.aside(`can we deploy ${rest}?`)).text).toMatch(/^Yes, /)
   },
 )
-
-test("a budget names its thread's guessed outage once, also while the offer to log it waits", async () => {
-  const thread = (await openTeam({ hasModel: false })).thread(BLIP)
-  await thread.count()
-  await thread.say('log it')
-  expect((await thread.say('/slo')).text.match(/nobody has confirmed/g)).toHaveLength(1)
-})
