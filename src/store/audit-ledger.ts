@@ -55,7 +55,8 @@ function objectiveOf(slo: SloRow | undefined): SloFigures | undefined {
 }
 
 export async function auditSlo(db: Db, stored: SloRow | undefined, row: SloRow): Promise<void> {
-  const [before, after] = [objectiveOf(stored && withDueTarget(stored, currentActor()?.at ?? 0)), objectiveOf(row)]
+  const before = objectiveOf(stored && withDueTarget(stored, currentActor()?.at ?? 0))
+  const after = objectiveOf(row)
   const { workspace, place, key } = row
   if (!isDeepStrictEqual(before, after))
     await audit(db, { workspace, place, slo: key, act: after ? 'set' : 'forget', details: { before, after } })

@@ -127,7 +127,8 @@ export async function auditingOutages<T>(
   const result = await write()
   const later = await loadStandings(db, keys)
   for (const [id, standing] of new Map([...earlier, ...later])) {
-    const [before, after] = [earlier.get(id), later.get(id)]
+    const before = earlier.get(id)
+    const after = later.get(id)
     const { kind } = standing.row
     const act = NUMBERED.includes(kind) ? actOnOutage(before, after) : actOnAmendment(before, after)
     if (!act) continue

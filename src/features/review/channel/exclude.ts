@@ -239,7 +239,8 @@ async function changedReply(
   const clock = await clockOf(context)
   const [name = '', otherName] = new Set(changed.map(nameIn))
   const which = { incident: changed.map(numberOf).join(','), name: otherName ? undefined : name }
-  const [who, what] = [mention(context.asker.person), listText(changed.map((each) => foundText(each, clock)))]
+  const who = mention(context.asker.person)
+  const what = listText(changed.map((each) => foundText(each, clock)))
   const words = compact([
     isCounted
       ? `${who} has put ${what} back into the budget.`
@@ -302,7 +303,8 @@ export async function isHeld(slo: SloRow | undefined, context: Context): Promise
 }
 
 async function effectOf(call: Call, ask: (what: string) => string, context: Context): Promise<Effect> {
-  const [meant, clock] = [await findMeant(call, call.form === 'include', context), await clockOf(context)]
+  const meant = await findMeant(call, call.form === 'include', context)
+  const clock = await clockOf(context)
   const slos = meant.map((each) => ('incident' in each ? each.slo : each.outage.slo))
   const mayLiftHold =
     call.form === 'exclude' && (await Promise.all(slos.map((slo) => isHeld(slo, context)))).includes(true)

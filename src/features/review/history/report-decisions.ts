@@ -80,7 +80,8 @@ function removedIn({ period, clock }: SloStatus, entries: readonly DecisionRow[]
   return entries
     .filter(({ act }) => act === 'remove')
     .flatMap((entry): LeftOut | [] => {
-      const [number, figures] = [numberIn(entry), figuresIn(entry, 'before', clock.zone)]
+      const number = numberIn(entry)
+      const figures = figuresIn(entry, 'before', clock.zone)
       const isLate = entry.at - (lastEntry(entries, number, 'log', 'report')?.at ?? 0) > SLIP_MS
       const isStillGone = lastEntry(entries, number, 'remove', 'restore') === entry
       const outage = figures && { ...figures, endsAt: figures.endsAt ?? entry.at }

@@ -27,7 +27,8 @@ export async function askAfterLook(call: Call, message: string, context: Context
   } = context
   const isChange = hasTrait(commands, call, 'correctsReview') || hasTrait(commands, call, 'setsFacts')
   if (!beforeLook || !isChange || pointerIn(message).incident !== undefined) return
-  const [own, shown] = [await loadReview(beforeLook, context), await threadReview(context)]
+  const own = await loadReview(beforeLook, context)
+  const shown = await threadReview(context)
   if (own.incidents.length === 0) return
   const inOwn = allOf([sloCall('go-back', wayBackTo(own)), withArguments(call, { incident: '', name: '', nth: '' })])
   throw new Refusal('which', 'Which incident is that for?', '/slo incidents').offering([

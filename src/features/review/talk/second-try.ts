@@ -57,7 +57,7 @@ function betterOf(first: WrittenOutage, given: WrittenOutage, decode: Decode): W
   return faultsOf(second) < faultsOf(first) ? second : first
 }
 
-/** The first reply, with what the second has mended. */
+/** The first reply, with the corrections from the second. */
 export function mergeReplies(first: Written, second: Written, problems: readonly Problem[], decode: Decode): Written {
   const wasAsked = (id: string, part: Problem['part']): boolean =>
     problems.some((each) => each.id === id && each.part === part)

@@ -81,7 +81,8 @@ async function decideOverride(slo: SloRow, terms: Terms | undefined, reason: str
   const ruling = { governs: overrideKey(slo), replaces, isEnd: !terms }
   const id = await actingWith({ reason }, () => withStore(context, ({ decisions }) => decisions.decide(entry, ruling)))
   if (!id) return alreadyDecided(`Somebody has just decided that for ${name}.`)
-  const [who, undo] = [mention(context.asker.person), sloCall('undo-override', { id: `${id}` })]
+  const who = mention(context.asker.person)
+  const undo = sloCall('undo-override', { id: `${id}` })
   if (!terms)
     return decisionReply(
       `${who} has ended the override, so ${name} goes by its budget again.`,

@@ -149,7 +149,8 @@ export async function loadChannelList(context: Context): Promise<UnloggedOutage[
 export async function loadPrivateRows(context: Context): Promise<UnloggedOutage[]> {
   const { asker, thread, store } = context
   if (!asker.conversation || store.isEmpty?.()) return []
-  const [channel, now] = [placeKey(asker), asker.now.epochMilliseconds]
+  const channel = placeKey(asker)
+  const now = asker.now.epochMilliseconds
   const own = { id: asker.conversation.id, keys: compact([thread.subject?.review, ...waitingOutages(thread)]) }
   const rows = await withStore(context, ({ outages }) => outages.open(channel, now, own))
   const slos = rows.length > 0 ? await loadSlos(context) : []
