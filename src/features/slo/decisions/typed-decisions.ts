@@ -38,8 +38,8 @@ function readOverride(words: Words): Call {
   if (firstWord(text)[0].toLowerCase() === 'off') return sloCall('override', { name, length: 'off' })
   // "/slo override checkout status" guesses at a verb, which mustn't pass for a reason and open the gate.
   if (SHOW.includes(text.toLowerCase()) || text.endsWith('?')) return sloCall('deploy', { name })
-  if (!text.includes(' ') && !scan(text)[0] && !words.given.reason && !words.given.length)
-    return sloCall('override-form', { name, reason: text })
+  const isOneWord = text !== '' && !text.includes(' ') && !scan(text)[0]
+  if (isOneWord && !words.given.reason && !words.given.length) return sloCall('override-form', { name, reason: text })
   const rest = text.replace(/^for /, '')
   const [value] = scan(rest)
   if (value?.from === 0)
