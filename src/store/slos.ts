@@ -73,6 +73,8 @@ export interface Size {
   /** Like `least`, but an estimated share counts as nothing. */
   readonly certain: Incident
   readonly least: Incident
+  /** With the middle of each range. Undefined with only a day, or with no hint of a share. */
+  readonly estimate: Incident | undefined
   /** So far, if it has no bound yet. */
   readonly most: Incident
 }

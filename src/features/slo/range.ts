@@ -63,7 +63,7 @@ export const isNarrow = ([least, most]: SecondsRange, { budget }: Spending): boo
   compare(sub(most, least), mul(budget, NARROW)) <= 0
 
 /** The unit in which a budget's ranges are given, and how many of it a second of budget is. */
-function unitOf({ traffic, budget }: SloStatus): { name: string; perSecond: Ratio } {
+export function unitOf({ traffic, budget }: SloStatus): { name: string; perSecond: Ratio } {
   if (traffic) return { name: 'event', perSecond: traffic }
   return compare(budget, ratio(180)) < 0
     ? { name: 'second', perSecond: ONE }

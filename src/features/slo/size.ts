@@ -10,6 +10,8 @@ import { figuresKey, isShareOpen, overlaid, shareAsRatio, splitIntoPhases } from
 /** An outage without an end counts as running for this long after its last sign of trouble. */
 export const RUNNING_MS = 2 * HOUR_MS
 const MINUTE_MS = 60_000
+/** An estimate ends this long after the last sign of trouble, if there's no sign of an end. */
+const USUAL_TAIL_MS = 30 * MINUTE_MS
 
 const BLANK = { number: 0, slo: '', note: '', planned: 0, clocked: 1, share: '1/1' } as const
 
@@ -106,6 +108,26 @@ function timesAt(bound: Bound, phase: ToldPhase, base: Incident, now: Ms): Omit<
   return { startsAt: firstSign, endsAt: isRunning ? null : lastKnown, clocked: 1 }
 }
 
+const middle = (low: number, high: number): number => (low + high) / 2
+
+/** A phase with the middle of its start, its end and its share. Undefined with only a day, or with no hint of a share. */
+function estimatedPhase(phase: ToldPhase, base: Incident, now: Ms): Phase | undefined {
+  const percent = phase.shares ? middle(...phase.shares) : phase.percent
+  if (percent === undefined || (phase.from ?? phase.seconds) === undefined) return undefined
+  const least = timesAt('least', phase, base, now)
+  const most = timesAt('most', phase, base, now)
+  const firstEnd = least.endsAt ?? now
+  const lastEnd = most.endsAt ?? now
+  const isStillDown = phase.to === null && endingOf(phase, now) === 'running'
+  const tail = isStillDown ? Infinity : USUAL_TAIL_MS
+  return {
+    startsAt: Math.round(middle(most.startsAt, least.startsAt)),
+    endsAt: lacksEnd(phase) ? Math.min(firstEnd + tail, lastEnd) : Math.round(middle(firstEnd, lastEnd)),
+    clocked: least.clocked,
+    share: fractionOf(percent / 100),
+  }
+}
+
 export type SizedIncident = Incident & { readonly size: Size }
 
 /**
@@ -119,21 +141,24 @@ export function sizeOutage(phases: readonly ToldPhase[], stored: Incident | unde
   const last = phases.at(-1) as ToldPhase
   const startsAt = first.from ?? first.earliest ?? now
   const base: Incident = { ...BLANK, startsAt, endsAt: null, ...stored, openShare: undefined, size: undefined }
+  const bare = { ...base, read: undefined, ranges: undefined }
   const at = (bound: Bound): Incident =>
     joinPhases(
-      { ...base, read: undefined, ranges: undefined },
+      bare,
       phases.map((phase) => ({ ...timesAt(bound, phase, base, now), share: shareAt(bound, phase) })),
     )
   const likely = at('likely')
   // While people say that it's still down, the time until now is no guess.
   const isOnlyRunning = likely.endsAt === null && last.earliest === undefined && !last.shares
   const isVague = (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
+  const estimated = phases.map((phase) => estimatedPhase(phase, base, now))
   const size = {
     phases,
     isVague,
     ending: endingOf(last, now),
     certain: at('certain'),
     least: at('least'),
+    estimate: estimated.every((phase) => phase !== undefined) ? joinPhases(bare, estimated) : undefined,
     most: at('most'),
   }
   return { ...(isVague || !stored ? likely : stored), ...(stored?.read && { read: stored.read }), size }

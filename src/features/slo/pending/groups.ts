@@ -89,7 +89,11 @@ function uncoveredWithSize(told: SizedIncident, others: readonly Incident[], clo
   const timed = others.filter(({ clocked }) => clocked)
   const cut = (bound: Incident): Incident => uncoveredPart(bound, timed, clock, FULLY_COVERED) ?? asNothing(bound)
   const { size } = told
-  return { ...part, size: { ...size, certain: cut(size.certain), least: cut(size.least), most: cut(size.most) } }
+  const estimate = size.estimate && cut(size.estimate)
+  return {
+    ...part,
+    size: { ...size, estimate, certain: cut(size.certain), least: cut(size.least), most: cut(size.most) },
+  }
 }
 
 /**
