@@ -65,3 +65,16 @@ export const asNotKept = (reply: Reply): Reply => ({
   ...reply,
   remembered: "(A text from another thread's messages, which isn't kept.)",
 })
+
+/** The library is cached by its array of terms, so the empty array always has to be the same one. */
+const NO_TERMS = [] as const
+
+/**
+ * Returns the context in which to load what goes to the model, whose words may repeat any of it. If people of another company read
+ * along, the context is limited to what they may read.
+ */
+export async function forAllReaders(context: Context): Promise<Context> {
+  const { asker, library } = context
+  if (asker.isOutsider || !(await asker.hasOutsiders().catch(() => true))) return context
+  return { ...context, asker: { ...asker, isOutsider: true }, library: library.withTerms(NO_TERMS) }
+}

@@ -113,12 +113,7 @@ async function offerOf(call: Call, readerContext: ReaderContext): Promise<Confir
   const effect = await subcommand.effect?.(raw, context)
   if (call.form === 'line' && !effect)
     throw new Refusal('changed-since', "That's what I have already, so I've changed nothing.")
-  const about = subcommand.about.replace(/^./, (first) => first.toLowerCase())
-  const question =
-    effect?.question ??
-    (subcommand.hidden
-      ? `Should I ${about}${Object.keys(raw)[0] ? `, and set ${valuesText(call.raw)}` : ''}?`
-      : `Should I ${planText(call, subcommand)}?`)
+  const question = effect?.question ?? `Should I ${planText(call, subcommand)}?`
   return {
     code: 'confirm',
     question,

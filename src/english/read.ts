@@ -258,11 +258,8 @@ const otherOutage: Step = async ({ message, readerContext, isPasted, review }) =
   const anew = { ...readerContext, thread, context: { ...readerContext.context, thread } }
   const { steps, following = [], ...read } = await readMessage(analyse(message.text, anew), anew, false)
   if (!['would', 'facts', 'tell'].includes(read.call.form)) return undefined
-  // Beside a change that waits for a yes, a sum runs on a copy of the thread, which would keep the report from the channel.
-  const isBesideProposal = read.call.form === 'would' && readerContext.thread.waiting?.some(({ proposal }) => proposal)
-  const { name, outages: when } = read.call.raw
-  const told = isBesideProposal ? { ...read, call: sloCall('tell', { name, when }) } : read
-  return { call: sloCall('move-on', { guessed: 'yes' }), following: [told, ...following], steps, isPlain: true }
+
+  return { call: sloCall('move-on', { guessed: 'yes' }), following: [read, ...following], steps, isPlain: true }
 }
 
 /** The first step that reads a message wins, and the intents take whatever is left. */

@@ -7,9 +7,6 @@ import { ifTalkUnchanged } from '../declarations/team-thread.ts'
 import { mention } from '../format/mentions.ts'
 import { maskSecrets } from '../format/secrets.ts'
 
-/** The library is cached by its array of terms, so the empty array always has to be the same one. */
-const NO_TERMS = [] as const
-
 export interface ConversationMessage extends ThreadMessage {
   readonly isToNines?: true
   /** What Nines answered. */
@@ -25,16 +22,6 @@ export interface Conversation {
   readonly others: 'all' | 'off' | 'part' | 'slow' | 'refused'
   /** Older messages to Nines weren't loaded. */
   readonly isCut: boolean
-}
-
-/**
- * Returns the context in which to load what goes to the model. If people of another company read along, the context is
- * limited to what they may read.
- */
-export async function forAllReaders(context: Context): Promise<Context> {
-  const { asker, library } = context
-  if (asker.isOutsider || !(await asker.hasOutsiders?.().catch(() => true))) return context
-  return { ...context, asker: { ...asker, isOutsider: true }, library: library.withTerms(NO_TERMS) }
 }
 
 /** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */

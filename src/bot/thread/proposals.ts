@@ -16,7 +16,7 @@ import {
 } from '../../declarations/question-back.ts'
 import { unlessBug, unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
-import type { Subject, Thread } from '../../declarations/thread.ts'
+import { isOnLedger, type Subject, type Thread } from '../../declarations/thread.ts'
 import { isLookAlike } from '../../english/review/begin.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
 import { mayNameOtherService, releaseAsked } from '../../english/yes-or-no/question.ts'
@@ -58,7 +58,15 @@ export function contextForCall(request: CallRequest, turn: Turn, copy: Context):
       proposal && question && answersTo(question).some((each) => isDeepStrictEqual(each, request.call)),
   )
   const isRereading = isAnswer && isCalculation(context.commands, request.call)
-  return readsCopy && !isRereading && !isTyped(request, turn) ? copy : context
+  const needsRealThread = isRereading || isTyped(request, turn) || reportsOnOtherSlo(request.call, copy, context)
+  return readsCopy && !needsRealThread ? copy : context
+}
+
+/** If only a proposal gives the copy its SLO, a report on another SLO would count as a what-if there, and never be stored. */
+function reportsOnOtherSlo(call: Call, copy: Context, real: Context): boolean {
+  const { name, outages, imagined } = call.raw
+  if (!hasTrait(real.commands, call, 'supposesOutage') || !name || !outages || imagined) return false
+  return !isOnLedger(real.thread.subject) && copy.thread.subject?.slo !== name
 }
 
 /**

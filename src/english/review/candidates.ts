@@ -1,8 +1,7 @@
 // Puts the calls for a message's parts in order: its facts, its lines, its requests, and last any question back.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Call } from '../../declarations/call.ts'
-import { sloCall, withArguments } from '../../declarations/call.ts'
+import { type Call, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { confirmation, unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
@@ -15,11 +14,15 @@ import {
   unloggedIncidents,
 } from '../../features/review/reading.ts'
 import { isShareOpen } from '../../features/slo/phases.ts'
+import { printOutages } from '../../values/outage/print.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { findName } from '../../values/slo-names.ts'
+import { isTimed } from '../../values/values.ts'
 import { askBeforeAll, askIfGuest, offerWrite } from '../offer.ts'
+import { supposes } from '../slo/what-if.ts'
 import { isOf } from '../tagger/kinds.ts'
-import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, SURE } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart, SURE } from '../tagger/parts.ts'
+import { ANOTHER } from '../topic/subject.ts'
 import { OPENS } from './begin.ts'
 import { lineCalls } from './lines.ts'
 import { namedInsteadCall } from './named-instead.ts'
@@ -111,6 +114,19 @@ export async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<
   )
 }
 
+/** The tagger takes "we had 55 minutes of downtime, how much is left?" for a what-if, although nothing in it is supposed. */
+function offerIfStated([request]: readonly Candidate[], tagged: Tagged): Candidate | undefined {
+  const { message, review, context } = tagged
+  const { masked, clauses, names, report } = message
+  const name = names[0] ?? review.slo?.name
+  if (!name || request?.call.form !== 'what-if' || !request.call.raw.another || request.ask) return undefined
+  const isSupposed = supposes(message) || ANOTHER.test(masked)
+  const isStated = clauses.some((clause) => clause.values.some(isTimed) && TROUBLE.test(clause.masked))
+  if (isSupposed || !isStated || !report.outages[0] || context.asker.readOnly) return undefined
+  const call = sloCall('tell', { name, when: printOutages(report.outages) })
+  return { call, ask: confirmation(`If that really happened, should I count it on ${name}?`, call) }
+}
+
 /** Reads a request that the table leaves to the other intents. */
 export type ReadAlone = (text: string) => Promise<Candidate | undefined>
 
@@ -123,6 +139,8 @@ export async function readParts(tagged: Tagged, readAlone: ReadAlone, isCorrecti
   const lines = lineCalls(told, tagged)
   const writes = await asWrites([...ofFacts, ...lines], tagged)
   const requests = await requestCandidates(tagged, writes.length > 0, readAlone)
+  const stated = writes[0] ? undefined : offerIfStated(requests, tagged)
+  if (stated) return [...requests, stated]
   const slo = findName(ofFacts[0]?.raw.name ?? '', slos) ?? review.slo
   const [first, ...rest] = writes
   const isFirstReport = ofFacts[0] && !isUnderReview(review, tagged.thread) && !review.incidents[0]

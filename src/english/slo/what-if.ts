@@ -130,8 +130,8 @@ export const TELL_OUTAGE: Intent = {
       : report.outages
     const call = wouldCall(start.name, scenarioWith(outages, start, message, readerContext), readerContext, {
       ...(isPlan ? { deploy: 'yes' } : deployOf(message)),
-      imagined: isImagined(message) ? 'yes' : '',
-      apart: ANOTHER.test(message.masked) || isImagined(message) ? 'yes' : '',
+      imagined: supposes(message) ? 'yes' : '',
+      apart: ANOTHER.test(message.masked) || supposes(message) ? 'yes' : '',
     })
     if (report.problem) return { call, ask: report.problem.offering([], { call }) }
     // Without a share the cost is an upper bound, so a vague one needs no question.
@@ -153,7 +153,7 @@ function maintenanceCall(named: string | undefined, message: Message, { slos }: 
 }
 
 /** A what-if, or planned work. */
-const isImagined = ({ mood, masked }: Message): boolean => mood === 'hypothetical' || PLANS.test(masked)
+export const supposes = ({ mood, masked }: Message): boolean => mood === 'hypothetical' || PLANS.test(masked)
 
 /** For "it happened again" without a time or a length. */
 function repeatCall(name: string | undefined, message: Message, readerContext: ReaderContext): Call | undefined {
@@ -164,7 +164,7 @@ function repeatCall(name: string | undefined, message: Message, readerContext: R
     return sloCall('what-if', { times: /twice/i.test(masked) ? '3' : '2' })
   return (
     about &&
-    wouldCall(name, {}, readerContext, { again: 'yes', apart: 'yes', imagined: isImagined(message) ? 'yes' : '' })
+    wouldCall(name, {}, readerContext, { again: 'yes', apart: 'yes', imagined: supposes(message) ? 'yes' : '' })
   )
 }
 
@@ -173,12 +173,12 @@ function givesOutage(message: Message, { thread }: ReaderContext): boolean {
   const { masked, names, report, mood } = message
   if (report.outages.length === 0 || (mood === 'order' && !/^\W*add\b/i.test(masked))) return false
   // A question that brings its own target is only about a saved SLO if it names it, or imagines it.
-  if (message.targets[0] && names.length === 0 && !(thread.about && isImagined(message))) return false
+  if (message.targets[0] && names.length === 0 && !(thread.about && supposes(message))) return false
   // These lengths lie ahead, or are a part of the budget.
   if (/\b(?:in|me|us|wait) \d|\d ?\w+ left|\balready (?:used|spent)/i.test(masked)) return false
   if (names[0] || PLANS.test(masked) || OF_BUDGET.test(masked.replace(/minutes/i, ''))) return true
   if (!message.asks && PARTIAL.test(masked) && cuesOf(masked).start >= START.fault) return true
-  if (isImagined(message) && (!hasOutage(thread.subject) || TROUBLE.test(masked))) return true
+  if (supposes(message) && (!hasOutage(thread.subject) || TROUBLE.test(masked))) return true
   return isPlain(message) && (thread.about !== undefined || TROUBLE.test(masked))
 }
 
@@ -189,7 +189,7 @@ function scenarioWith(
   message: Message,
   readerContext: ReaderContext,
 ): Scenario {
-  const isWhatIf = isImagined(message)
+  const isWhatIf = supposes(message)
   const before = (scenario.isGuess && scenario.outages) || toldOutages(name, readerContext)
   const isOnTop = adds(message) || (!isWhatIf && tellsFurther(message, before))
   const ofScenario = isOnTop && (isWhatIf || scenario.isGuess) && scenario.outages
@@ -243,7 +243,9 @@ export function toldOutage(message: Message, readerContext: ReaderContext): Cand
   // The thread's subject has no place for another SLO's outage, but a proposal has.
   if (isOnLedger(thread.subject) && !thread.subject?.hasOthers && !isSameSlo(name, thread.subject?.slo, readerContext))
     return undefined
-  const told = toldOutages(name, readerContext)
+  // A report with its own service and day takes nothing from an earlier sum.
+  const isWhole = names[0] && values.some(namesDay) && !isFurther
+  const told = isWhole && !isOnLedger(thread.subject) ? [] : toldOutages(name, readerContext)
   const hasLogged = threadIncident(thread) !== undefined && isSameSlo(name, threadSlo(thread), readerContext)
   const isNew = isFurther ? !thread.calculation : values.some(namesDay) || !(told[0] || (hasLogged && !message.asks))
   const raw = { outages: printOutages([...told, ...report.outages]), ...(isFurther && { apart: 'yes' }) }

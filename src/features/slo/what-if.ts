@@ -29,6 +29,7 @@ import { incidentText, threadAboutSlo } from './incident.ts'
 import { applyIncidentChange, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { incidentLength, type SloStatus } from './ledger.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
+import { withExclusions } from './pending/channel-list.ts'
 import { assessWithPending } from './pending/load.ts'
 import { hasEnough } from './pending/verdict.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
@@ -256,7 +257,8 @@ export const would = subcommand({
     const whatIf = await readWhatIf(args, context, raw)
     const { slo, real, extra, guessed, lost, clock } = whatIf
     const change = readChange(args.as ?? '', clock)
-    const supposition = suppose(whatIf, change, context.thread)
+    const counted = await withExclusions(extra, slo, context)
+    const supposition = suppose({ ...whatIf, extra: counted }, change, context.thread)
     const { target, changed: imagined } = supposition
     const status = await assessWithPending(supposedStatus(supposition), context, {
       real: [...real.incidents, ...supposition.happened],

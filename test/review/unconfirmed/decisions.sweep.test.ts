@@ -235,6 +235,23 @@ describe('an exclusion', () => {
     },
   )
 
+  test.each([TOLD, 'checkout was down for 50 minutes today'])('holds in the thread of “%s” too', async (told) => {
+    const thread = (await teamAfter()).thread()
+    await thread.say(told)
+    await thread.say('/slo exclude U1 the CDN')
+    for (const question of ['how much is left?', 'what did that cost?', '/slo review'])
+      expect((await thread.say(question)).text).toMatch(/43 minutes (of error budget )?left/)
+    expect((await thread.say('can we deploy?')).text).toMatch(/^Yes/)
+    await thread.say('/slo include U1')
+    expect((await thread.say('can we deploy?')).text).not.toMatch(/^Yes/)
+  })
+
+  test("doesn't cover a relapse in its own thread", async () => {
+    const thread = (await teamAfter()).thread()
+    for (const words of [TOLD, '/slo exclude U1 planned', 'it was down again 15:00 to 15:50']) await thread.say(words)
+    expect((await thread.say('can we deploy?')).text).toMatch(/^No.*50 spent/)
+  })
+
   test("leaves a review's other outage in the budget", async () => {
     const team = await teamAfter()
     const thread = team.thread()

@@ -195,8 +195,32 @@ test('a correction after a look asks which incident it is for, unless a command 
   expect((await thread.say('how long was it?')).text).toContain('2 minutes')
   const asked = await thread.say('actually it ended at 14:35')
   expect((await thread.press(asked, 'Unconfirmed')).text).toContain('30 → 35 minutes')
+  expect(await team.gate()).toBe('enough')
   await thread.say('/slo review 1')
   expect((await thread.say('actually it ended at 10:03')).text).toContain('#1')
+})
+
+const SHORT = 'checkout was down 14:00 to 14:05 today'
+const WITH_QUESTION = 'we had 55 minutes of downtime on checkout, how much is left?'
+
+test.each([
+  [SHORT, WITH_QUESTION],
+  ['/slo review 1', WITH_QUESTION],
+  ['/budget 99.9 30d 2m', WITH_QUESTION],
+  ['we had 3 minutes of downtime on search, how much is left?', 'checkout was down from 09:00 to 09:50 today'],
+  [SHORT, 'show me incident 1', 'actually it ended at 15:35'],
+  [SHORT, 'show me incident 1', "it's down again"],
+])('after “%s” and “%s”, a report holds deploys before anybody answers', async (...messages) => {
+  const team = await open()
+  const thread = team.thread()
+  for (const words of messages) await thread.say(words)
+  expect(await team.gate()).not.toBe('enough')
+})
+
+test("a report with its service and day doesn't take over the outage of a sum", async () => {
+  const thread = (await open()).thread()
+  await thread.say('/budget 99.9 30d 2m')
+  expect((await thread.say('search was down 3 hours on Nov 2')).text).toContain('180 spent')
 })
 
 test('a relapse that names its own service holds deploys', async () => {

@@ -10,8 +10,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { calendarUnit } from '../../../values/calendar-unit.ts'
 import { printOutages } from '../../../values/outage/print.ts'
-import type { Period } from '../../../values/period.ts'
-import { readPeriod } from '../../../values/period.ts'
+import { type Period, readPeriod } from '../../../values/period.ts'
 import { isEstimated } from '../../slo/amounts.ts'
 import { isUpperBound } from '../../slo/assumptions.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
@@ -27,6 +26,7 @@ import {
   type UnmeasuredStatus,
   windowAsTyped,
 } from '../../slo/ledger.ts'
+import { withExclusions } from '../../slo/pending/channel-list.ts'
 import { assessWithPending } from '../../slo/pending/load.ts'
 import { isShareOpen } from '../../slo/phases.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
@@ -123,11 +123,11 @@ export async function costsOfReview(review: Review, context: Context, asked: Req
   const [first] = incidents
   if (!first) return []
   const objective = await objectiveAsked(asked, first.slo, review, context)
-  const placed = incidents.map(({ slo, incident }) => ({
-    slo,
-    incident: inStatedPeriod(incident, review, asked, objective.window),
-  }))
-  const costs = await incidentCosts(placed, context, review.clock, objective)
+  const placed = incidents.map(async ({ slo, incident }) => {
+    const [marked = incident] = await withExclusions([incident], slo, context)
+    return { slo, incident: inStatedPeriod(marked, review, asked, objective.window) }
+  })
+  const costs = await incidentCosts(await Promise.all(placed), context, review.clock, objective)
   return hasSeveralServices(review) ? costs.map((cost) => ({ ...cost, isOneOfSeveral: true })) : costs
 }
 
@@ -153,7 +153,8 @@ export async function budgetToday(
   const slo = sloOfIncident(review, undefined, asked.target)
   if (!slo) return undefined
   const budgetStatus = await storedToday(slo, review, context, asked)
-  const unlogged = review.incidents
+  const unlogged = (await withExclusions(review.incidents, slo, context))
+
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
   const status = 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)

@@ -8,7 +8,7 @@ import { keptMessages } from '../../../declarations/kept-messages.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { caveat, type Part, ranked } from '../../../declarations/parts.ts'
 import { compact, type Maybe } from '../../../declarations/reply.ts'
-import { lastChange, loadTalk } from '../../../declarations/team-thread.ts'
+import { forAllReaders, lastChange, loadTalk } from '../../../declarations/team-thread.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { mention } from '../../../format/mentions.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
@@ -22,7 +22,7 @@ import { affectedService, type Review } from '../record/review.ts'
 import { findRoom } from '../record/room.ts'
 import type { SavePlan } from '../record/save.ts'
 import { type Findings, lastSourceAt, type Said, type TalkLine } from '../talk/findings.ts'
-import { loadRecord, loadRecordForModel } from '../talk/load-record.ts'
+import { loadRecord } from '../talk/load-record.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan, withUpdates } from '../talk/plan.ts'
 import { planLines } from '../talk/plan-lines.ts'
 import { planOutages } from '../talk/plan-outages.ts'
@@ -62,7 +62,7 @@ const findingsOf = cachePerObject((_: Model) => new Map<string, Promise<Findings
 
 async function askModel(talk: readonly ThreadMessage[], wanted: Wanted, model: Model, context: Context) {
   const { asker, exchange } = context
-  const record = await loadRecordForModel(context, compact([talk[0]?.at]))
+  const record = await loadRecord(await forAllReaders(context), compact([talk[0]?.at]))
   const toNines = (person: string, text: string, at: number): Said => ({
     author: mention(person),
     text,

@@ -99,7 +99,9 @@ async function saveCorrection(review: string, context: Context): Promise<boolean
   return true
 }
 
-const isCorrection = ({ outages, instead = [] }: PendingChange): boolean => !outages || instead.length > 0
+/** An outage that only takes the place of a sum's is news to the record. */
+const isCorrection = ({ outages, instead = [] }: PendingChange, { subject }: Thread): boolean =>
+  !outages || (instead.length > 0 && subject?.slo !== undefined)
 
 /** The row of the earlier proposal that this one tells again with other figures. */
 function findRetold({ replaces }: PendingChange, { waiting = [] }: Thread): string | undefined {
@@ -108,22 +110,32 @@ function findRetold({ replaces }: PendingChange, { waiting = [] }: Thread): stri
   return waiting.findLast(isRetold)?.outage
 }
 
+const FIGURES = ['when', 'phases', 'start', 'end', 'length', 'share', 'failed']
+
+/** Until somebody says which of two incidents new figures or a relapse are for, they may cost anything. */
+async function changeAfterLook(question: QuestionBack, context: Context): Promise<UnclearReport | undefined> {
+  const { beforeLook, subject } = context.thread
+  const [first, change] = answersTo(question).slice(0, 1).flatMap(partsOf)
+  const mayCost = [...FIGURES, 'phase', 'doubts'].some((option) => change?.raw[option])
+  if (!beforeLook || first?.form !== 'go-back' || !mayCost) return undefined
+  const besides = await loggedAround(context.asker.now.epochMilliseconds, context)
+
+  return { slo: beforeLook.slo === subject?.slo ? beforeLook.slo : undefined, besides }
+}
+
 async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
   const { proposal } = question
   const { thread } = context
-  if (proposal && isCorrection(proposal)) {
+  if (proposal && isCorrection(proposal, thread)) {
     const review = keyFor([thread.subject?.review, proposal], context)
     const waiting = [...(thread.waiting ?? []), { outage: review, proposal, calls: [outline(proposal.call)], keys: [] }]
-    return isPublic && (await saveCorrection(review, { ...context, thread: { ...thread, waiting } }))
-      ? review
-      : undefined
+    const isSaved = isPublic && (await saveCorrection(review, { ...context, thread: { ...thread, waiting } }))
+    return isSaved ? review : undefined
   }
-  const report = reportIn(question, await clockOf(context))
+  const report = (await changeAfterLook(question, context)) ?? reportIn(question, await clockOf(context))
   const audience = isPublic && (await mayList(context)) ? 'channel' : 'thread'
   return report && saveReport(report, { audience, succeeds: proposal && findRetold(proposal, thread) }, context)
 }
-
-const FIGURES = ['when', 'phases', 'start', 'end', 'length', 'share', 'failed']
 
 /** Its figures may be the model's mistake, so it only holds up its own thread, until that tells the outage again or a day is over. */
 async function saveRefused(call: Call, context: Context): Promise<string | undefined> {
@@ -154,5 +166,5 @@ export const waitingRows: WaitingRows<Context> = { saveAskedBack, saveRefused, c
 export async function refreshCorrections(context: Context): Promise<void> {
   const { waiting = [] } = context.thread
   for (const { proposal, outage } of waiting)
-    if (outage && proposal && isCorrection(proposal)) await saveCorrection(outage, context)
+    if (outage && proposal && isCorrection(proposal, context.thread)) await saveCorrection(outage, context)
 }

@@ -4,6 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { forAllReaders } from '../../../declarations/team-thread.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import type { SuggestedLine } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
@@ -11,7 +12,7 @@ import type { ImportPreview } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
 import { areAtOnce, placeFigures, type Said, type TalkLine, type TalkOutage } from './findings.ts'
-import { loadRecordForModel } from './load-record.ts'
+import { loadRecord } from './load-record.ts'
 import { readTalk } from './read.ts'
 
 export type Preview = Required<Pick<ImportPreview, 'facts' | 'proposals' | 'scope'>>
@@ -52,7 +53,7 @@ export async function readForPreview(
   context: Context,
   mayWord = false,
 ): Promise<Preview | undefined> {
-  const record = await loadRecordForModel(context)
+  const record = await loadRecord(await forAllReaders(context))
   // Whatever is kept goes into this review, so the model needn't see the others.
   const outages = record.outages.filter(({ told }) => told?.review.key.review === review.key.review)
   const lines = record.lines.filter(({ id }) => review.lines.some((line) => `${line.id}` === id))

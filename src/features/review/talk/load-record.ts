@@ -109,13 +109,6 @@ const isLoaded = ({ review: key, slo, incidents }: Subject, { review }: Entry): 
     ? review.incidents.some((each) => each.number === incidents[0] && affectedService(review, each).slo?.name === slo)
     : key === review.key.review
 
-/** A model's lines may repeat what it was shown, so it only gets what everybody here may read. */
-export async function loadRecordForModel(context: Context, near?: readonly Ms[]): Promise<TalkRecord> {
-  const { asker } = context
-  const isOutsider = asker.isOutsider || (await asker.hasOutsiders().catch(() => true))
-  return loadRecord({ ...context, asker: { ...asker, isOutsider } }, near)
-}
-
 /** @param near times that the talk is about, however long ago they are */
 export async function loadRecord(asked: Context, near: readonly Ms[] = []): Promise<TalkRecord> {
   const { heardReview: _, ...context } = { ...asked, mayReport: false }

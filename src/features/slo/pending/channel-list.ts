@@ -5,11 +5,15 @@ import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { isOutsideChannels } from '../../../declarations/team-thread.ts'
-import type { InPlace, Ms } from '../../../store/schema.ts'
+import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
+import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { placeOf, readable } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
+import { isLogged } from '../ledger.ts'
+import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
 import { isAlike } from '../read-incidents.ts'
+import { overlap } from '../same-outage.ts'
 import { withGoAhead } from './go-ahead.ts'
 import { hasReview, isAccountedFor, isHeldCost, isOnSlo, type UnloggedOutage } from './impact.ts'
 import { parseListing } from './listing.ts'
@@ -171,6 +175,32 @@ export async function loadUnloggedOutages(context: Context, hasElsewhere = false
     if (asker.direct && !hasElsewhere && review === thread.subject?.review) return false
     // A thread's own answers come from reading it.
     return !(isInWords && kind !== 'review' && kind !== 'sum' && each.thread === asker.conversation?.id)
+  })
+}
+
+/**
+ * Marks those of a thread's own outages that a member has excluded, which only their rows show. Prometheus' errors count until such an
+ * outage is logged.
+ */
+export async function withExclusions<T extends Incident>(
+  incidents: readonly T[],
+  slo: SloRow,
+  context: Context,
+): Promise<readonly T[]> {
+  if (context.thread.subject?.review === undefined || slo.indicator || incidents.every(isLogged)) return incidents
+  const rows = await loadChannelList(context)
+  const own = rows.filter((row) => row.key === context.thread.subject?.review && isOnSlo(row, slo))
+  const twinsOf = (each: T): UnloggedOutage[] =>
+    own.filter(({ incident }) => incident && haveSamePhases(incident, each))
+  const isLeftOut = (each: T): boolean => !isLogged(each) && twinsOf(each).length > 0 && twinsOf(each).every(isExcluded)
+  // A relapse after the exclusion has a row of its own, and still counts.
+  const gained = compact(
+    rows.map((row) => row.kind === 'counted' && !row.isDismissed && isOnSlo(row, slo) && row.incident),
+  )
+  return incidents.map((each) => {
+    if (!isLeftOut(each)) return each
+    const phases = sortedPhases(gained).filter((phase) => overlap(phase, each))
+    return phases.length > 0 ? { ...each, ...withPhases(each, phases) } : { ...each, planned: EXCLUDED }
   })
 }
 
