@@ -31,6 +31,8 @@ export interface UnclearReport {
   readonly slo?: string | undefined
   /** Its costliest reading. Without one, it may have cost anything. */
   readonly outages?: readonly Outage[] | undefined
+  /** Without a reading: a time on its last day, if that is known. */
+  readonly about?: number | undefined
   /** Without a reading: the starts of the incidents that were logged around then. Any other that is logged settles it. */
   readonly besides?: readonly number[] | undefined
 }

@@ -1,19 +1,16 @@
 // Tells a team's thread from other conversations, and whether its talk has got ahead of its record.
 
 import { hash } from 'node:crypto'
-import type { Asker, Context } from './context.ts'
+import type { Context } from './context.ts'
 import type { ThreadMessage } from './history.ts'
 import type { Reply } from './reply.ts'
 import { isReview } from './thread.ts'
 
 type InThread = Pick<Context, 'asker' | 'overhears' | 'thread'>
 
-/** A form may count as direct though it was opened in a channel. */
-export const isOutsideChannels = ({ direct, channelReader }: Asker): boolean => direct && !channelReader
-
 /** What people wrote to each other here, the oldest first. Empty if Nines may not read it, or couldn't. */
 export const loadTalk = async ({ asker, overhears }: InThread): Promise<readonly ThreadMessage[]> =>
-  (overhears && !isOutsideChannels(asker) && (await asker.recent?.())?.messages) || []
+  (overhears && !asker.direct && (await asker.recent?.())?.messages) || []
 
 /** It has a review, or other people's messages that Nines may read. */
 export const isTeamThread = async (context: InThread): Promise<boolean> =>

@@ -52,6 +52,8 @@ export interface ToldPhase {
   /** The last sign of trouble, and the first that it's over. `to` is null if it's still down, and undefined if nobody has told of an end. */
   readonly lastSign?: Ms | undefined
   readonly to?: Ms | null | undefined
+  /** Its end was still to come when it was read, since nobody had seen the remedy work. It counts as running until then. */
+  readonly settlesAt?: Ms | undefined
   /** Its length in seconds, if it has no times. */
   readonly shortest?: number | undefined
   readonly seconds?: number | undefined

@@ -236,6 +236,18 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await left()).toMatchObject({ badEvents, ...spending(badEvents) })
   })
 
+  test.each([
+    ['/slo log yesterday 14:02-14:32', '1'],
+    ['checkout was completely down yesterday from 14:02 to 14:32', 'U1'],
+  ])('excluding “%s” leaves out the errors of that time', async (told, number) => {
+    const { say, left } = await connected('shop')
+    await say(told)
+    await say(`/slo exclude ${number} the CDN`)
+    expect(await left()).toMatchObject(spending(1000))
+    await say(`/slo include ${number}`)
+    expect(await left()).toMatchObject(spending(7000))
+  })
+
   test('"log it" means the burn that was found last', async () => {
     const { say } = await connected('shop')
     await say('what happened yesterday?')

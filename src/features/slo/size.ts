@@ -29,7 +29,7 @@ export function timeSpread(phase: ToldPhase): Ms {
 
 /** Whether a phase has more to it than an incident can hold. */
 export const hasRange = (phase: ToldPhase): boolean =>
-  timeSpread(phase) > 0 || phase.shares !== undefined || phase.began !== undefined
+  timeSpread(phase) > 0 || phase.shares !== undefined || (phase.began ?? phase.settlesAt) !== undefined
 
 /** The ranges that a reading has given an incident. A what-if or a part of it has other figures, and so none. */
 export function rangesOf(incident: Incident | undefined): readonly ToldPhase[] | undefined {
@@ -128,15 +128,24 @@ function estimatedPhase(phase: ToldPhase, base: Incident, now: Ms): Phase | unde
   }
 }
 
+/** A phase whose remedy nobody has seen work is running until that has had its time, and may have lasted until then. */
+export function settledBy(phase: ToldPhase, now: Ms): ToldPhase {
+  const { settlesAt, ...rest } = phase
+  if (!settlesAt || !phase.to) return phase
+  if (now < settlesAt) return { ...rest, lastSign: phase.to, to: null }
+  return { ...rest, lastSign: phase.lastSign ?? phase.to, to: settlesAt }
+}
+
 export type SizedIncident = Incident & { readonly size: Size }
 
 /**
  * Returns an outage as its likely figure counts it, with its `size`. That's from the first sign of trouble to the sign that it's over, at
  * the high share.
- * @param phases at least one
+ * @param told at least one phase
  * @param stored the incident that they make, if they make one
  */
-export function sizeOutage(phases: readonly ToldPhase[], stored: Incident | undefined, now: Ms): SizedIncident {
+export function sizeOutage(told: readonly ToldPhase[], stored: Incident | undefined, now: Ms): SizedIncident {
+  const phases = told.with(-1, settledBy(told.at(-1) as ToldPhase, now))
   const first = phases[0] as ToldPhase
   const last = phases.at(-1) as ToldPhase
   const startsAt = first.from ?? first.earliest ?? now
@@ -150,7 +159,8 @@ export function sizeOutage(phases: readonly ToldPhase[], stored: Incident | unde
   const likely = at('likely')
   // While people say that it's still down, the time until now is no guess.
   const isOnlyRunning = likely.endsAt === null && last.earliest === undefined && !last.shares
-  const isVague = (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
+  const isSettling = last !== told.at(-1)
+  const isVague = isSettling || (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
   const estimated = phases.map((phase) => estimatedPhase(phase, base, now))
   const size = {
     phases,

@@ -223,6 +223,12 @@ test("a report with its service and day doesn't take over the outage of a sum", 
   expect((await thread.say('search was down 3 hours on Nov 2')).text).toContain('180 spent')
 })
 
+test('an outage whose times need a question keeps its day', async () => {
+  const team = await open()
+  expect((await team.aside('/slo log search phases="2025-10-26 02:40 - 2025-10-26 02:55 10%"')).text).toContain('twice')
+  expect((await team.aside('/slo incidents all')).text).toMatch(/U1.*26 Oct/)
+})
+
 test('a relapse that names its own service holds deploys', async () => {
   const team = await open()
   const thread = team.thread()

@@ -31,6 +31,24 @@ async function withCard(phases = VAGUE, lines: Parameters<typeof finds>[0]['line
   return { ...team, card, below, reply }
 }
 
+test.each([
+  ['09:40..09:50-09:55..10:10 5%..9%', ''],
+  ['09:50-10:00..10:10 10%', ''],
+  ['09:50-09:55..10:10 10%', "It's back"],
+])('a remedy that nobody has seen work holds deploys for ten minutes (%s %s)', async (phases, label) => {
+  const team = await openTeam()
+  await team.say('05-03 10:00', 'checkout has been failing 10% since 09:50, killed the migration', {
+    place: 'incidents',
+    thread: 't1',
+  })
+  team.model.reads(finds({ outages: [{ id: 'o1', phases }] }), '{}')
+  expect(await team.ask('/slo deploy')).toMatch(/^No/)
+  const [card] = await team.tickAt('05-03 10:02', '05-03 10:03')
+  expect((await team.gate()).allowed).toBe(false)
+  await (label ? team.press(card?.reply, label) : team.tickAt('05-03 10:11'))
+  expect((await team.gate()).allowed).toBe(true)
+})
+
 test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(

@@ -15,7 +15,7 @@ import {
   type UnclearReport,
   type WaitingEntry,
 } from '../../../declarations/question-back.ts'
-import { confirmation, Refusal } from '../../../declarations/refusal.ts'
+import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Subject, Thread } from '../../../declarations/thread.ts'
 import { CORRECTING } from '../../../replies/change-text.ts'
@@ -24,6 +24,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { todayOf } from '../../../values/day.ts'
 import { isAboutSame, isSameOutage, toldIn, withAssumptions } from '../../../values/outage/known.ts'
+import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { withoutEach } from '../../../values/review/unlogged.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -189,6 +190,26 @@ function reportIn(answer: Call, isTold: boolean): Call | undefined {
   return all.find(({ form }) => form === 'log' || form === 'once') ?? counted
 }
 
+/** An outage whose times are unclear still belongs to the last date that they name. Otherwise it counts as today's. */
+async function reportWithoutSize(
+  slo: string | undefined,
+  calls: readonly Call[],
+  context: Context,
+): Promise<UnclearReport> {
+  const clock = await clockOf(context)
+  const now = clock.now.epochMilliseconds
+  const times = calls.map(({ raw }) => raw.when ?? raw.phases).join(' ')
+  const lastDay = times.includes('since')
+    ? undefined
+    : times
+        .match(/\d{4}-\d\d-\d\d/g)
+        ?.sort()
+        .at(-1)
+  const [outage] = unlessRefused(() => lastDay && readOutages(`${lastDay} 12:00-12:01`, clock)) || []
+  const about = Math.min(now, outage?.from ?? now)
+  return { slo, about, besides: await loggedAround(about, context) }
+}
+
 /** Undefined unless the question's likeliest answer has a new outage on a saved SLO. Of equal readings, the latest counts. */
 async function unclearOf(
   question: QuestionBack,
@@ -204,7 +225,7 @@ async function unclearOf(
   const [name] = names.size > 1 || isAsked('name') ? [] : names
   const slo = findName(name ?? '', slos)?.name
   if (!slos[0] || (name && !slo) || calls.every(({ raw }) => raw.planned === 'yes')) return undefined
-  const withoutSize = async () => ({ slo, besides: await loggedAround(context.asker.now.epochMilliseconds, context) })
+  const withoutSize = () => reportWithoutSize(slo, calls, context)
   if (calls.some(({ raw }) => !(raw.when ?? raw.phases)))
     return hasOutage(subject) && !isAsked('when') ? undefined : withoutSize()
   const readings = await Promise.all(calls.map((call) => newOutagesOf(call, context).catch(unlessUnfit)))

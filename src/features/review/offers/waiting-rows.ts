@@ -65,7 +65,9 @@ async function saveReport(
   // A question on when the thread's guessed outage was tells of no second one.
   if (!reported && (await hasGuessHere(report.slo, context))) return undefined
   const review = keyFor([report.slo, reported], context)
-  const values = reported ? { reported } : { about: clock.now.epochMilliseconds, besides: report.besides }
+  const values = reported
+    ? { reported }
+    : { about: report.about ?? clock.now.epochMilliseconds, besides: report.besides }
   await putRow(
     { review, ...columns },
     { kind: 'report', zone: clock.zone, ...values },

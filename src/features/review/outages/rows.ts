@@ -5,7 +5,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { mayBeOfIncident, namesWhole } from '../../../declarations/history.ts'
-import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
@@ -29,15 +28,12 @@ export const joinWrites = (...all: readonly OutageWrites[]): Required<OutageWrit
 /** Who may see what a member says here. */
 export function audienceHere(asker: Asker): OutageRow['audience'] {
   if (!asker.conversation || asker.isPrivateThread) return 'thread'
-  return isOutsideChannels(asker) ? 'direct' : 'channel'
+  return asker.direct ? 'direct' : 'channel'
 }
 
 /** @param isDirect the row is marked so that only its own direct chat sees it */
 export const mayList = async ({ asker }: Context, isDirect = false): Promise<boolean> =>
-  asker.conversation !== undefined &&
-  (isDirect || !isOutsideChannels(asker)) &&
-  !asker.isPrivateThread &&
-  isMember(asker)
+  asker.conversation !== undefined && (isDirect || !asker.direct) && !asker.isPrivateThread && isMember(asker)
 
 /** The key of the one row of a kind that a thread may have. Old buttons hold these prefixes. */
 export const threadRow = (prefix: 'later' | 'unread', { asker }: Context): string =>

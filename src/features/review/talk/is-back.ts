@@ -8,7 +8,7 @@ import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
 import { checkMember } from '../../slo/command-context.ts'
-import { lacksEnd } from '../../slo/size.ts'
+import { lacksEnd, settledBy } from '../../slo/size.ts'
 import { timeRangesText } from '../../slo/size-text.ts'
 import { freeText } from '../record/options.ts'
 import { backCall } from '../views/back-call.ts'
@@ -36,14 +36,15 @@ function askIfRelapsed({ phases }: Pick<TalkOutage, 'phases'>, { review, name, u
 function endedNow(record: TalkRecord, press: Press, { asker }: Context): TalkOutage {
   const { review, name } = press
   const outage = record.outages.find((each) => each.told?.review.key.review === review && each.slo === name)
+  const at = asker.now.epochMilliseconds
   const last = outage?.phases.at(-1)
-  if (outage?.holder !== 'reading' || !last || !lacksEnd(last))
+  if (outage?.holder !== 'reading' || !last || !lacksEnd(settledBy(last, at)))
     throw new Refusal('changed-since', 'That outage has ended or changed since.', '/slo deploy')
   askIfRelapsed(outage, press, record.clock.zone)
-  const at = asker.now.epochMilliseconds
+
   return {
     ...outage,
-    phases: outage.phases.with(-1, { ...last, lastSign: last.lastSign ?? last.from, to: at }),
+    phases: outage.phases.with(-1, { ...last, lastSign: last.lastSign ?? last.from, to: at, settlesAt: undefined }),
     sources: (outage.mark?.links[0] ? outage.mark.links : [undefined]).map((link) => ({
       author: '',
       text: '',

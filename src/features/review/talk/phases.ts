@@ -9,7 +9,7 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { DAY_MS, dateTimeText, lengthText } from '../../../values/time.ts'
 import { zonesMeant } from '../../../values/time-zones.ts'
-import { lacksEnd } from '../../slo/size.ts'
+import { lacksEnd, settledBy } from '../../slo/size.ts'
 import { CLOSE_ENOUGH_MS } from '../../slo/size-text.ts'
 import { dateOf } from '../record/facts.ts'
 import type { TalkPhase } from './findings.ts'
@@ -21,6 +21,8 @@ export interface WrittenPhase {
 }
 
 const MINUTE_MS = 60_000
+/** How long a remedy may take to work. */
+export const SETTLE_MINUTES = 10
 
 const unreadable = (what: string): Refusal => new Refusal('bad-when', `I can't read ${JSON.stringify(what)}.`)
 
@@ -105,7 +107,10 @@ export function parseStart(written: string, clock: Clock): { earliest: Ms; from:
 
 const parseSeconds = (written: string): number | undefined => scan(written).find(({ kind }) => kind === 'length')?.value
 
-export function parseEnd(written: string, clock: Clock): Pick<ToldPhase, 'lastSign' | 'to' | 'shortest' | 'seconds'> {
+export function parseEnd(
+  written: string,
+  clock: Clock,
+): Pick<ToldPhase, 'lastSign' | 'to' | 'settlesAt' | 'shortest' | 'seconds'> {
   const [low, high] = splitRange(written)
   const lastSign = parseTime(low, clock)
   const to = high === 'running' ? null : parseTime(high, clock)
@@ -118,8 +123,13 @@ export function parseEnd(written: string, clock: Clock): Pick<ToldPhase, 'lastSi
   if (low === high) return { lastSign, to }
   if (lastSign === undefined ? !isUntold(low) : lastSign > (to ?? clock.now.epochMilliseconds))
     throw unreadable(written)
-  // A sign that it's over can't lie ahead.
-  return { lastSign, to: to && to > clock.now.epochMilliseconds + MINUTE_MS ? undefined : to }
+  return { lastSign, ...endBy(to, clock.now.epochMilliseconds) }
+}
+
+/** An end can only lie ahead by the time that a remedy takes to work. */
+function endBy(to: ToldPhase['to'], now: Ms): Pick<ToldPhase, 'to' | 'settlesAt'> {
+  if (!to || to <= now + MINUTE_MS) return { to }
+  return to <= now + SETTLE_MINUTES * MINUTE_MS ? { to: now - (now % MINUTE_MS), settlesAt: to } : { to: undefined }
 }
 
 /** What the messages' own times say of the last sign of trouble, if the model names none. */
@@ -136,10 +146,10 @@ function parsePhase(
   clock: Clock,
 ): TalkPhase {
   const { earliest, from } = parseStart(start, clock)
-  const { lastSign, to, seconds, shortest = 0 } = parseEnd(end, clock)
+  const { lastSign, to, settlesAt, seconds, shortest = 0 } = parseEnd(end, clock)
   const common = { day: `${dateOf(from ?? earliest, clock.zone)}`, ...parseShare(share, clock) }
   if (seconds === undefined) {
-    const phase = { ...common, earliest, from, to }
+    const phase = { ...common, earliest, from, to, ...(settlesAt && { settlesAt }) }
     // Told afterwards, an outage's first sign may come after its end.
     const firstSign = from && to && from >= to ? Math.max(earliest, to - MINUTE_MS) : from
     const last = Math.max(to ? earliest : (firstSign ?? earliest), lastSign ?? assumedLastSign(phase, toldAt))
@@ -203,7 +213,8 @@ function toldLength(phase: TalkPhase): Pick<ToldPhase, 'shortest' | 'seconds'> {
 }
 
 export function printPhase(phase: TalkPhase, zone: string): WrittenPhase {
-  const { day, began, lastSign, to, percent, shares } = phase
+  const { day, began, percent, shares } = phase
+  const { lastSign, to } = settledBy(phase, Infinity)
   const [earliest, from] = began ?? [phase.earliest, phase.from]
   const { shortest, seconds } = toldLength(phase)
   const range = (...ends: readonly Maybe<string>[]): string => compact(ends).join('..')

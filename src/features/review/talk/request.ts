@@ -11,7 +11,7 @@ import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
 import { localOf } from '../../../values/time.ts'
 import { saidAt } from '../imports/message-quotes.ts'
 import type { Findings, Said, TalkLine, TalkOutage } from './findings.ts'
-import { minuteText, printPhase } from './phases.ts'
+import { minuteText, printPhase, SETTLE_MINUTES } from './phases.ts'
 
 /** What a reading asks for. Lines are `quoted` from the messages, or `worded` by the model. */
 export type Wanted = 'figures' | 'quoted' | 'worded'
@@ -51,7 +51,7 @@ const OUTAGES = `An outage is a time in which one of the team's own production s
 - phases: all of them, in order. A relapse or a change of share is another phase, but flapping is one. A stated time wins over that of the first report or the all-clear, and a later correction over an estimate.
 People rarely tell exact figures. Give a value that somebody states as it is, also one with "about". Give any other as a range "A..B", from the least to the most that fits the talk. The truth must lie inside it.
 - start: "YYYY-MM-DD HH:MM", followed by a zone only if a message names one for it. A range goes from when it could have begun (the change that caused it, "overnight", the last sign that all was well) to the first sign of trouble. An alert comes minutes late, and a user's complaint can come hours late. Only the day if nothing shows more.
-- end: a time like that. A range goes from the last sign of trouble to the first sign that it's over, such as a fix that is done, however late, an all-clear, or talk of it in the past tense. A mere mention a day or more later is no such sign. Until there's such a sign, give "A..running" if it's still failing, and otherwise "A..?". If the talk shows its length better than its times, give that: "20m", or "1m..15m" for a blip in the night.
+- end: a time like that. A range goes from the last sign of trouble to the first sign that it's over, such as an all-clear, or talk of it in the past tense. A mere mention a day or more later is no such sign. A fix that is done is one, however late, but until somebody has seen it work, the range ends ${SETTLE_MINUTES} minutes after the fix, even if that's still to come. Until there's such a sign, give "A..running" if it's still failing, and otherwise "A..?". If the talk shows its length better than its times, give that: "20m", or "1m..15m" for a blip in the night.
 - share: of the SLO's requests that failed, on average over the phase, as "30%" or "120 of 400". A service that was simply down is "100%". For a range such as "2%..15%", go by what people say and by what broke, such as one node of three. "?" only if there's no hint at all. failed: the count of failed requests, only if people give that and no share.
 - from: the numbers of all messages that its values come from.
 about: the id of the outage, known or new, that the message marked as the question is about, or else that its thread is about. "" if there's none.`

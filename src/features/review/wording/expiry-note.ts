@@ -3,7 +3,6 @@
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import { logButton } from '../record/log-choice.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 
@@ -12,7 +11,7 @@ export function withExpiryNote(reply: Reply, review: Review, context: Context): 
   const hasOpenAction = review.lines.some(({ kind, done }) => kind === 'action' && !done)
   const when = hasOpenAction ? 'its actions are done, or in a year' : 'its last change'
   const expiry = caveat(
-    isOutsideChannels(context.asker) || context.asker.isPrivateThread
+    context.asker.direct || context.asker.isPrivateThread
       ? `This review isn't logged, so I'll delete it 30 days after ${when}.`
       : 'This outage is unconfirmed until somebody logs it.',
   )

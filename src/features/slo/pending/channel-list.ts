@@ -4,7 +4,6 @@ import { hash } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
-import { isOutsideChannels } from '../../../declarations/team-thread.ts'
 import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
@@ -133,7 +132,7 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
  */
 export async function loadChannelList(context: Context): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
-  const earlier = isOutsideChannels(asker)
+  const earlier = asker.direct
     ? compact([thread.subject?.review, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
     : undefined
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
