@@ -157,17 +157,24 @@ export function sizeOutage(told: readonly ToldPhase[], stored: Incident | undefi
       phases.map((phase) => ({ ...timesAt(bound, phase, base, now), share: shareAt(bound, phase) })),
     )
   const likely = at('likely')
+  // Most outages have exact figures, and every verdict sizes each of them.
+  if (stored && last === told.at(-1) && !needsRanges(phases, null)) {
+    const bounds = { certain: likely, least: likely, estimate: likely, most: likely }
+    return { ...stored, size: { phases, isVague: false, ending: 'over', ...bounds } }
+  }
+
   // While people say that it's still down, the time until now is no guess.
   const isOnlyRunning = likely.endsAt === null && last.earliest === undefined && !last.shares
   const isSettling = last !== told.at(-1)
   const isVague = isSettling || (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
   const estimated = phases.map((phase) => estimatedPhase(phase, base, now))
+  const least = at('least')
   const size = {
     phases,
     isVague,
     ending: endingOf(last, now),
-    certain: at('certain'),
-    least: at('least'),
+    certain: phases.some(({ isEstimate }) => isEstimate) ? at('certain') : least,
+    least,
     estimate: estimated.every((phase) => phase !== undefined) ? joinPhases(bare, estimated) : undefined,
     most: at('most'),
   }

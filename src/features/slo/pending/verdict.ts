@@ -127,11 +127,15 @@ export function assessBudget(
     isUpperBound(logged) && { kind: 'share' },
     logged.incidents.some(({ size }) => size) && { kind: 'size' },
   ])
+  const best = cheapest(withFirm, 'least')
+  const hasEstimatedShare = withFirm.some(({ incidents }) =>
+    incidents.some(({ size }) => size?.certain !== size?.least),
+  )
   return {
     logged,
     confirmed: cheapest([...new Set(versions)], 'certain'),
-    certain: cheapest(withFirm, 'certain'),
-    best: cheapest(withFirm, 'least'),
+    certain: hasEstimatedShare ? cheapest(withFirm, 'certain') : best,
+    best,
     likely,
     worst,
     forDeploy,
