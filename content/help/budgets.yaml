@@ -256,4 +256,4 @@ override:
     It changes no figure, and `/slo audit` shows who has decided what.
   keywords: [override]
   asked: [how do I override the gate, how do I ship a fix when the gate is closed, do you have an audit log,
-    how can I see who changed an incident]
+    how can I see who changed an incident, what is an override]

@@ -107,7 +107,8 @@ no-grant:
   title: More budget
   answer: >-
     I can't add to a budget, cut it, reset it or pause it, because it follows from the SLO's target.
-    You can change that with `/slo set checkout 99.8 30d`, or log planned work with `/slo log checkout 30m planned`.
+    You can change that with `/slo set checkout 99.8 30d`, log planned work with `/slo log checkout 30m planned`,
+    or ship anyway with `/slo override checkout 2h shipping the fix`.
   buttons: ["What can I ask?"]
   asked: [can you grant us extra budget, top up the error budget, suspend an slo]
 

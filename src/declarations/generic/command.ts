@@ -281,6 +281,8 @@ export interface Command<C> {
   readonly aliases?: readonly Alias[]
   /** Describes the words that only begin aliases, such as "incident". In a message, each is a command too. */
   readonly groups?: Readonly<Record<string, string>>
+  /** For help on a command with many subcommands: their typed names by what they're for, each group with a line to try. */
+  readonly jobs?: readonly { readonly title: string; readonly names: readonly string[]; readonly example: string }[]
   /** Parses a typed line without the command's name, for a command whose values can't be told apart without knowing `names`. */
   reads?(line: string, names: readonly string[], clock: Clock): Call
   /** Tells its own words from its `names` at the start of a line, for its aliases. */

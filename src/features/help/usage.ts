@@ -33,7 +33,23 @@ function usageReply(
   }
 }
 
+function usageByJob({ name, about, jobs = [] }: Command, { typed }: Context): Reply {
+  const rows = jobs.map(({ title, names, example }) =>
+    spans(bold(title), `: ${names.join(', ')}. Try `, code(typed(example))),
+  )
+  return {
+    private: true,
+    blocks: [
+      text(bold(name), `: ${about}. For an overview, type `, code(typed(`/${name}`))),
+      list(rows),
+      text('Each has its own help, as in ', code(typed(`/${name} ${jobs[0]?.names[0]} help`))),
+    ],
+    answer: { type: 'help' },
+  }
+}
+
 function commandUsage(command: Command, context: Context): Reply {
+  if (command.jobs) return usageByJob(command, context)
   const { name, about, usage, examples, usual } = command
   // Each subcommand gets an example before any gets a second.
   const firsts = Map.groupBy(usage ? [] : examples, (line) => formOf(line, context)).values()

@@ -13,7 +13,7 @@ import { imported } from '../slo/import/subcommands.ts'
 import { actionsAnswer, actionsSubcommand, myActionsPage, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
-import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'
+import { ALIASES, GROUPS, JOBS, USAGE } from './aliases/aliases.ts'
 import { logNumbered } from './channel/by-number.ts'
 import { changeAction } from './channel/change-action.ts'
 import { continueIncident, separate } from './channel/continue.ts'
@@ -261,6 +261,7 @@ export const sloWithReviews = command({
   drawReceipts,
   aliases: ALIASES,
   groups: GROUPS,
+  jobs: JOBS,
   usage: USAGE,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews, names, clock),
   opening: (line, names): Opening => openingOf(line, sloWithReviews, names),

@@ -29,6 +29,32 @@ export const GROUPS = {
   incident: 'Start, end, correct and list incidents',
 }
 
+export const JOBS = [
+  {
+    title: 'Set up',
+    names: ['set', 'policy', 'rename', 'forget', 'join', 'tracker'],
+    example: '/slo set checkout 99.9 30d',
+  },
+  {
+    title: 'Record outages',
+    names: ['log', 'end', 'edit', 'confirm', 'remove', 'incident', 'watch', 'import'],
+    example: '/slo log checkout 14:02-14:49 30% database failover',
+  },
+  {
+    title: 'Decide',
+    names: ['deploy', 'override', 'exclude', 'include', 'audit'],
+    example: '/slo override checkout 2h shipping the fix',
+  },
+  {
+    title: 'Review',
+    names: ['review', 'note', 'line', 'catch-up', 'similar', 'postmortem', 'write'],
+    example: '/slo postmortem checkout',
+  },
+  { title: 'Follow up', names: ['action', 'actions', 'reminders'], example: '/slo action add Test the failover' },
+  { title: 'Look back', names: ['incidents', 'report', 'weekly', 'export'], example: '/slo report last month' },
+  { title: 'Measure with Prometheus', names: ['discover', 'connect', 'burns', 'disconnect'], example: '/slo discover' },
+]
+
 export const USAGE = [
   '/slo',
   '/slo set checkout 99.9 30d',
