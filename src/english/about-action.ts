@@ -26,6 +26,7 @@ type Reading = Candidate & Partial<Pick<Decision, 'steps'>> & { readonly choice?
 
 /** A word for an action that means something else after one of these: "take action", "see it in action". */
 const NOT_A_TASK = wordSet('take takes taking took taken in no of into github')
+const ASKS_FOR_ROW = wordSet('who whos whose when is was has did')
 const STAND_INS = wordSet('one thing task item')
 /** From this chance on, a message such as "cache TTL" is left to the library. */
 const MAYBE_TERM = 0.25
@@ -80,6 +81,14 @@ function questionAbout([first, second]: readonly ReviewLine[]): Refusal {
   ])
 }
 
+/** An action's row has its owner, its due day and its state, which is what "who…?" and "when…?" ask for. */
+function replyAbout(fitting: readonly ReviewLine[], { asks, unquotedText }: Message): Candidate {
+  const [only, other] = fitting
+  const asksForRow = asks && ASKS_FOR_ROW.has(words(unquotedText)[0] ?? '')
+  if (only && !other && asksForRow) return { call: sloCall('actions', { about: `A${only.id}` }) }
+  return questionCandidate(questionAbout(fitting))
+}
+
 /** Undefined if the reading stands. This goes last, because a review's facts and a team's documents share words with its actions. */
 export async function askAboutAction(
   read: Reading,
@@ -97,6 +106,6 @@ export async function askAboutAction(
     : await findUnlabelled(message, readerContext)
   if (!isLabelled && !fitting[0]) return undefined
   // A thread that may have missed a change to its numbers stays in doubt.
-  const candidate = { ...questionCandidate(questionAbout(fitting)), ...(read.next && { next: read.next }) }
+  const candidate = { ...replyAbout(fitting, message), ...(read.next && { next: read.next }) }
   return { ...candidate, steps: [...(read.steps ?? []), { name: 'a message about an action gets a reply', candidate }] }
 }

@@ -7,6 +7,7 @@ import { TERM_SUMMARY } from './named-term.ts'
 import { DROP_ACTION } from './plain-forms/action-list.ts'
 import { CHANGE_MINIMUM } from './plain-forms/budget.ts'
 import { COMPARED_INCIDENTS, NAMED_INCIDENT } from './plain-forms/named-incident.ts'
+import { OUTAGE_LINE } from './plain-forms/outage-line.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
 import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
@@ -58,6 +59,7 @@ export const INTENTS: readonly Intent[] = [
   IMPORT,
   RELATIVE,
   PASTE,
+  OUTAGE_LINE,
   LABELLED,
   PLAIN_FORM,
   FIGURE,

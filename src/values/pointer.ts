@@ -41,3 +41,7 @@ export function pointerIn(text: string): Pointer {
 
 /** The 3 of "U3", which is how an unconfirmed outage is numbered. Undefined for any other text. */
 export const outageNumberIn = (text = ''): number | undefined => Number(/^#?u(\d{1,9})$/i.exec(text)?.[1]) || undefined
+
+/** Whether a pointer's `incident` is a number such as "3" or "U3", and not a day or "last". */
+export const isOutageNumber = (incident: string | undefined): boolean =>
+  Number(incident) > 0 || outageNumberIn(incident) !== undefined

@@ -294,6 +294,16 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Lists them outside a review, if there are any',
+    templates: ["(what (is|'s)|whats|[is] anything) [still] (open|outstanding|left to do) [?]"],
+    examples: ["what's open?"],
+    after: AFTER,
+    async read(_, __, { thread, context }) {
+      if (isReview(thread) || thread.wasHeard) return undefined
+      return (await openHere(undefined, context)).length > 0 ? sloCall('actions') : undefined
+    },
+  },
+  {
     does: 'Lists your own actions',
     templates: [
       `[what are|show [me]|list] [all] my [open] ${ACTIONS} [?]`,

@@ -44,6 +44,13 @@ export const PERIOD_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Says how a period went',
+    templates: ['how did <we> do [in|over] [the] {period} [?]'],
+    examples: ['how did we do last month?'],
+    after: LOGGED,
+    read: ({ service: name, period }, _, { slos }) => slos[0] && sloCall('show', { name, period }),
+  },
+  {
     does: 'Says how much of the budget is there to spend today',
     templates: [
       '(how much downtime can we (have|afford|take)|how long can (we|{service}) be down) (today|tonight) [?]',

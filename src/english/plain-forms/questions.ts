@@ -7,6 +7,7 @@ import { scopeSchema } from '../../features/review/reading.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { knowsOutage } from '../review/asked.ts'
+import { isComparing } from '../topic/subject.ts'
 import type { PlainForm } from './form.ts'
 import { LOGGED } from './form.ts'
 
@@ -107,7 +108,8 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       read: (_, __, { thread }) =>
         (['card', 'summary'].includes(call.raw.part ?? '') || call.raw.what === 'metrics'
           ? knowsOutage(thread)
-          : isReview(thread)) && !thread.shown
+          : isReview(thread)) &&
+        (!thread.shown || isComparing(thread))
           ? call
           : undefined,
     }),

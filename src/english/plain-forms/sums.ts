@@ -6,7 +6,11 @@ import { hasOutage } from '../../features/review/reading.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
+import { findName } from '../../values/slo-names.ts'
+import { targetsIn } from '../../values/values.ts'
+import { percentOf } from '../numbers/parts.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
+import { inSeries } from '../rules/redundancy.ts'
 import { threadSlo } from '../topic/subject.ts'
 import { type PlainForm, SAVED } from './form.ts'
 
@@ -64,7 +68,7 @@ export const SUM_FORMS: readonly PlainForm[] = [
   {
     does: 'Shows the downtime that each of two targets allows',
     templates: [
-      `(${WHICH} {target} (or|and|to|with|vs [.]|versus)|{target} (or|vs [.]|versus)|how much (more|less) downtime does {target} allow than) {versus} [[,] [per|in|over|for] ({window}|{period})] [?]`,
+      `(${WHICH} {target} (or|and|to|with|vs [.]|versus)|{target} (or|vs [.]|versus)|how much (more|less) downtime does {target} allow than) {versus} [in (minutes|hours|downtime)] [[,] [per|in|over|for] ({window}|{period})] [?]`,
     ],
     examples: ['should we go for 99.9 or 99.95?', 'three nines vs four nines over 90 days'],
     read({ target, versus, window, period }, _, readerContext) {
@@ -88,6 +92,18 @@ export const SUM_FORMS: readonly PlainForm[] = [
     templates: ['(does|would) {target} allow [for|us] {length} [of downtime|down] [per|in|over] {window} [?]'],
     examples: ['does 99.9 allow 50 minutes a month?'],
     read: ({ target, length, window }) => budgetCall('left', { target, outages: length, window }),
+  },
+  {
+    does: 'Says whether a dependency allows a target',
+    templates: [
+      `(can|could) (we|I) (promise|offer|reach|hit|meet) ${TARGET} (if|when) (our|the|my) {name} (is|has|offers) [only] [at] {versus} [?]`,
+    ],
+    examples: ['can we promise 99.99 if our database is only 99.95?'],
+    read({ target, versus, name = '' }, _, { slos }) {
+      const [goal, percent] = [target, versus].map((text) => targetsIn(`SLO ${text}`).map(percentOf)[0])
+      // A saved SLO is the service itself.
+      return goal && percent && !findName(name, slos) ? inSeries({ parts: [{ percent }], target: goal }) : undefined
+    },
   },
   {
     does: 'Checks the downtime that somebody gives for a target',

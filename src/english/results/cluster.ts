@@ -182,6 +182,19 @@ function followUp(last: Cluster, counts: Counts, said: readonly string[]): Candi
   return show && !members && !bare && !hasAnyOf(said, SITES) ? quorum({ show }) : undefined
 }
 
+/** After the card of a term such as quorum, "how many can I lose with 5?" needn't say that the cluster votes. */
+function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | undefined {
+  if (answered !== 'concept' || !hasAnyOf(term?.ids[0]?.split('-') ?? [], VOTING)) return undefined
+  const said = words(text)
+  const [size, other] = numbersIn(text)
+  if (size?.kind !== 'number' || other || !said.includes('many') || hasAnyOf(said, SITES)) return undefined
+  const isSize = hasAnyOf(words(text.slice(0, size.from)).slice(-1), ['with', 'of'])
+  const isFailed = hasAnyOf(clausesOf(text.slice(size.to))[0] ?? [], FAILS)
+  const isKnown = terms(blankOut(text, [size])).every((each) => OF_QUORUMS.includes(each))
+  const show = viewAsked(said)
+  return isSize && !isFailed && isKnown && show ? { call: calcCall('quorum', { n: `${size.value}`, show }) } : undefined
+}
+
 function readCluster(message: Message, { thread, context: { library } }: ReaderContext): Candidate | undefined {
   const { unquotedText: text, mood } = message
   if (text.length > LONGEST_FOLLOW_UP || !(message.asks || mood === 'hypothetical' || parseQuestion(text).asks))
@@ -211,5 +224,6 @@ export const CLUSTER: Intent = {
   stage: 'result',
   catches: 'we run five etcd nodes in two data centres, can we lose one of them?',
   leaves: 'we run five web servers in two data centres, can we lose one of them?',
-  propose: readCluster,
+  propose: (message, readerContext) =>
+    readCluster(message, readerContext) ?? afterVotingTerm(message.unquotedText, readerContext.thread),
 }

@@ -11,6 +11,7 @@ import {
   otherService,
   placeFacts,
   serviceNamed,
+  toldOutageOf,
   unloggedIncidents,
 } from '../../features/review/reading.ts'
 import { isShareOpen } from '../../features/slo/phases.ts'
@@ -41,10 +42,21 @@ export function inOrder(all: readonly Candidate[]): Candidate | undefined {
   return first && { ...first, ...(following[0] && { following }) }
 }
 
+/** "What's left on billing?" names a service that neither the channel nor the review has. */
+function asksOfUnsavedService({ text, kind }: MessagePart, { message, review }: Tagged): boolean {
+  const { name, names } = message
+  if (!name || names[0] || !review.slo || kind === 'whatif' || !OF_THE_BUDGET.includes(kind)) return false
+  const doubts = toldOutageOf(review).facts.doubts ?? []
+  const isTold = doubts.some(({ service }) => service === name) || review.lines.some((line) => line.text.includes(name))
+  return !isTold && !serviceNamed(name, review) && ['on', 'for'].some((word) => text.includes(` ${word} ${name}`))
+}
+
 /** A request for another service's budget, or for the budget before any outage is known, is the ledger's. */
 function isForLedger(part: MessagePart, tagged: Tagged): boolean {
   const { review, slos, message } = tagged
-  const isOfOther = message.names.some((name) => otherService(name, review, slos) && !serviceNamed(name, review))
+  const isOfOther =
+    message.names.some((name) => otherService(name, review, slos) && !serviceNamed(name, review)) ||
+    asksOfUnsavedService(part, tagged)
   return (
     (OF_THE_BUDGET.includes(part.kind) || (isOfOther && part.chance < OPENS)) &&
     (isOfOther || !(review.facts ?? review.incidents[0] ?? tagged.parts.find((each) => isOf('fact', each))))

@@ -44,7 +44,7 @@ import { isAsked } from './tagged.ts'
 import { isWorthKeeping, type Piece, sentencesLeft, type WholeLine, wholeLines } from './whole-lines.ts'
 
 /** The kinds of parts that are kept as lines. */
-const LINES: Partial<Record<PartKind, LineKind>> = {
+export const LINES: Partial<Record<PartKind, LineKind>> = {
   cause: 'cause',
   guess: 'guess',
   ruledout: 'ruled-out',

@@ -23,7 +23,8 @@ const wordsIn = (text: string): string[] => words(text.replace(/n['’]t\b/g, ' 
 
 export const isDenial = (text: string): boolean => wordsIn(text).some((word) => DENIALS.has(word))
 
-const isPlain = (text: string): boolean => !isDenial(text) && !wordsIn(text).some((word) => HEDGES.has(word))
+/** Whether no word denies or doubts it. */
+export const isPlain = (text: string): boolean => !isDenial(text) && !wordsIn(text).some((word) => HEDGES.has(word))
 
 /** Whether words say what a line is, and hardly anything else. */
 export function isLeadIn(text: string, kind: LineKind | undefined): boolean {
@@ -39,9 +40,13 @@ export function namesDoer(lead: string): boolean {
   return isName && keywords(doer).length > 0 && verb.endsWith('ed') && NAMES.fix?.has(verb) === true
 }
 
+/** A denial, or a suspicion of the past: "we thought it was DNS, but …". */
+const isGivenUp = (text: string): boolean =>
+  isDenial(text) || ['thought', 'but'].every((word) => wordsIn(text).includes(word))
+
 /** The same without a lead-in: "… is what fixed it", "…, that's the cause", or the denial of a suspect. */
 export function namesKind(own: string, after: string, before: string, kind: LineKind | undefined): boolean {
-  if (kind === 'ruled-out') return isDenial(`${before} ${own} ${after}`)
+  if (kind === 'ruled-out') return isGivenUp(`${before} ${own} ${after}`)
   const isInside = kind === 'fix' && wordsIn(own).some((word) => NAMES.fix?.has(word)) && isPlain(own)
   // What follows "because" explains the line, and doesn't name it.
   const names = (text: string): boolean => isLeadIn(text, kind) && !wordsIn(text).includes('because')

@@ -28,7 +28,7 @@ import { printChange, printOutages } from '../../values/outage/print.ts'
 import { BEGAN, readReport } from '../../values/outage/report.ts'
 import { saysFullyDown, sideOf } from '../../values/outage/share.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { pointerIn } from '../../values/pointer.ts'
+import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { inMinutes } from '../../values/slo-answers.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
@@ -61,7 +61,7 @@ async function whichIncident(
   const review = await reviewFor(message, readerContext)
   const pointed = review && pointedAt(message.masked, review)
   if (review && pointed) return optionsToFindOutage(pointed, review)
-  const isNumbered = /^\d/.test(named ?? '')
+  const isNumbered = isOutageNumber(named)
   // The nearest time says nothing about which service is meant.
   if (review?.subject.hasOthers && !isNumbered) return defined({ name })
   // If the review has logged nothing, words such as "the last one" mean one of its outages, and not one of the ledger's.

@@ -33,7 +33,7 @@ function questionOfRouter({ form, raw }: Call): Question | undefined {
   return percent ? { wanted: 'copies', facts: omitUndefined({ parts: [{ percent }], copies, target }) } : undefined
 }
 
-function inSeries(facts: Facts): Candidate {
+export function inSeries(facts: Facts): Candidate {
   const parts = (facts.parts ?? []).map((part) => (part.copies ? { need: part.copies, ...part } : part))
   const question: Question = { wanted: 'together', facts: { ...facts, parts, joined: 'all' } }
   const { target } = facts

@@ -17,6 +17,7 @@ import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { questionCandidate } from '../readers/ask-back.ts'
+import { matchWhole } from '../templates/template.ts'
 import { CORRECTS, proposerOf } from '../topic/subject.ts'
 
 const SAVES =
@@ -89,7 +90,8 @@ function readSlo(message: Message, readerContext: ReaderContext): Call | undefin
   const [target, secondTarget] = targetsIn(text)
   const isGuess = !remembers && !corrects
   const namesSavedSlo = message.names[0] && (target || saves)
-  if (isGuess && !namesSavedSlo && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
+  const isStated = namesSavedSlo || matchWhole('<has-slo>', message, readerContext)
+  if (isGuess && !isStated && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
   if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
   const objective = parseObjective(request, target, readerContext)
   if (!objective || !(target || takesEarlierTarget(request, objective))) return undefined

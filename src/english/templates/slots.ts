@@ -11,6 +11,7 @@ import { daysMeant, todayOf } from '../../values/day.ts'
 import { dueDaysMeant } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
+import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { namesIncident } from '../../values/review/label-scope.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
@@ -63,6 +64,12 @@ const isIncident = (text: string): boolean =>
   (['the', 'our', 'this', 'that', 'last'].includes(words(text)[0] ?? '') || text.split(' ', 1).join().endsWith("'s")) &&
   !words(text).some((word) => ['for', 'to'].includes(word)) &&
   namesIncident(text)
+
+function isOnlyNumber(text: string): boolean {
+  const { incident, rest } = pointerIn(text)
+  return rest === 'it' && isOutageNumber(incident)
+}
+
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 /** A name after an @ that the platform hasn't turned into a mention. */
 const isTypedMention = (text: string): boolean => text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
@@ -139,7 +146,7 @@ export const SLOTS = {
   level: phrase('easy, hard or a word like them', 1, levelNamed),
   count: phrase('5 or five', 1, (text) => countIn(text) !== undefined),
   label: phrase('cause, fix or another label', 3, kindOfLabel),
-  incident: phrase('the DNS incident', 6, isIncident),
+  incident: phrase('U1 or the DNS incident', 6, (text) => isOnlyNumber(text) || isIncident(text)),
   term: phrase('a few words', 6, () => true),
   task: {
     takes: "an action's words, its owner or its reference",

@@ -25,6 +25,7 @@ import { strangeIn } from '../review/asked.ts'
 import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
+import { isComparing } from '../topic/subject.ts'
 import { pointedDocument } from './document.ts'
 import { isBareWhy, questionAbout } from './unlogged.ts'
 
@@ -35,9 +36,6 @@ function listPointerIn(text: string): Pointer {
     ? pointerIn(text)
     : { ...pointerIn(text.replace(`${ORDINALS[ordinal]} one`, 'first one')), ordinal }
 }
-
-/** The thread's own outage has just been compared with an earlier one, and is still the topic. */
-const isComparing = ({ subject, answered }: Thread): boolean => hasOutage(subject) && answered === 'similar-incidents'
 
 /** The item that a message points at. */
 function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, thread: Thread): ListedItem | undefined {

@@ -7,7 +7,7 @@ import { loadHistory } from '../../features/review/lookup.ts'
 import { hasOutage, referenceTo, referredKey, threadReview, type Which } from '../../features/review/reading.ts'
 import { pastDayText } from '../../values/day.ts'
 import { readPeriod } from '../../values/period.ts'
-import { outageNumberIn, pointerIn } from '../../values/pointer.ts'
+import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { CAUSES } from '../../values/review/kinds.ts'
 import { words } from '../../values/scan/words.ts'
@@ -69,7 +69,7 @@ export async function incidentsNamed(phrase: string, readerContext: ReaderContex
   const { thread, slos, context } = readerContext
   const { incident, rest } = pointerIn(phrase)
   if (slos.length === 0) return []
-  if (rest === 'it' && (Number(incident) > 0 || outageNumberIn(incident))) return [{ which: { incident } }]
+  if (rest === 'it' && isOutageNumber(incident)) return [{ which: { incident } }]
   const said = words(phrase)
   const hasHead = HEADS.includes(said.at(-1) ?? '')
   const name = said.filter((word) => !HEADS.includes(word) && word !== 'the')

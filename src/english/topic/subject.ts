@@ -5,6 +5,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { isOnLedger, type Thread } from '../../declarations/thread.ts'
+import { hasOutage } from '../../features/review/reading.ts'
 import { areApart } from '../../values/outage/known.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { findName } from '../../values/slo-names.ts'
@@ -83,3 +84,7 @@ export const sloOf = (
   slos[0] && !(thread.question && !thread.question.isSaved && !service)
     ? { name: service ?? threadSlo(thread) ?? (slos[1] ? undefined : slos[0].name) }
     : undefined
+
+/** The thread's own outage has just been compared with an earlier one, and is still the topic. */
+export const isComparing = ({ subject, answered }: Thread): boolean =>
+  hasOutage(subject) && answered === 'similar-incidents'

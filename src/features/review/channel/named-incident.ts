@@ -10,15 +10,18 @@ import { pointerIn } from '../../../values/pointer.ts'
 import { namesIncident } from '../../../values/review/label-scope.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
 import { findName, mentionsIn } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { hasReview, outageText } from '../../slo/pending/impact.ts'
 import { loadUnloggedHistory, onePerReview, referenceTo, referredKey } from '../record/channel.ts'
-import { hasOwnReview, NEW } from '../record/find.ts'
+import { hasOwnReview, NEW, RECENT_DAYS } from '../record/find.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
+import { serviceNamed } from '../record/services.ts'
 import { incidentId, indexIncidents, lineMatcher, searchWords } from '../search/incident-index.ts'
 import { loadChoices } from './ask.ts'
+import { withNumberResolved } from './by-number.ts'
 
 const MOST_CHOICES = 4
 
@@ -70,6 +73,18 @@ async function findByWords(call: Call, phrase: string, slos: readonly SloRow[], 
   throw whichIncident(`I can't find ${quoted(phrase)}, so I haven't added anything. Which incident is it for?`, latest)
 }
 
+/** "The checkout outage" may be an unconfirmed one of another thread. The call finds a logged one by itself. */
+async function findByService(call: Call, phrase: string, slo: SloRow, context: Context): Promise<Call> {
+  const own = hasOwnReview(context) && (await threadReview(context))
+  if (own && (!own.slo || serviceNamed(slo.name, own))) return call
+  const since = context.asker.now.epochMilliseconds - RECENT_DAYS * DAY_MS
+  const recent = (await loadChoices(call, undefined, context)).filter(({ startsAt }) => startsAt >= since)
+  const [only, other] = recent
+  if (!only || recent.every(({ isLogged }) => isLogged)) return call
+  if (other) throw whichIncident(`Which one is ${quoted(phrase)}?`, recent)
+  return only.call
+}
+
 /**
  * Writes the incident that a new action's words name into its call. Any other call stays as it is.
  * Throws a Refusal that offers incidents unless exactly one fits.
@@ -100,6 +115,7 @@ export async function withNamedIncident(given: Call, context: Context): Promise<
   const call = withArguments(given, { incident: '', name: name ?? slo?.name })
   const day = valuesIn(phrase).find((value) => value.kind === 'day' || value.kind === 'period')
   const pointed = pointerIn(phrase).incident ?? day?.text
-  if (pointed) return withArguments(call, { incident: pointed })
-  return searchWords(phrase, all)[0] ? findByWords(call, phrase, slo ? [slo] : all, context) : call
+  if (pointed) return withNumberResolved(withArguments(call, { incident: pointed }), context)
+  if (searchWords(phrase, all)[0]) return findByWords(call, phrase, slo ? [slo] : all, context)
+  return slo ? findByService(call, phrase, slo, context) : call
 }

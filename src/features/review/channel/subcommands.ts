@@ -1,12 +1,13 @@
 // Lets the subcommands of /slo see and change the channel's unconfirmed outages, whether a person or a model calls them.
 
 import { type Call, type Raw, withArguments } from '../../../declarations/call.ts'
-import { type Command, hasTrait, type Subcommand } from '../../../declarations/command.ts'
+import { type Command, type Effect, hasTrait, type Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { note, ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
 import { checkMember, isMember } from '../../slo/command-context.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { idOf } from '../actions/find-action.ts'
@@ -52,7 +53,8 @@ async function editElsewhere(call: Call, listed: UnloggedOutage, context: Contex
   const { thread, awaits, ...reply } = await run(withArguments(call, { incident: '' }), there)
   await followCall(call, { subject }, { ...there, thread: { subject: thread?.subject ?? subject } })
   const { undo } = thread ?? {}
-  const which = `That's for the unconfirmed outage in another thread (${outageText({ ...listed, incident: undefined }, await clockOf(context))}).`
+  const where = listed.thread === context.asker.conversation?.id ? 'this' : 'another'
+  const which = `That's for the unconfirmed outage in ${where} thread (${outageText({ ...listed, incident: undefined }, await clockOf(context))}).`
   const edited: Reply = { ...reply, thread: { undo, shown: { incident: referenceTo(listed) } }, hasOtherReviews: true }
   return withParts(edited, note(which), ranked('first', undo && context.button('Undo', undo)))
 }
@@ -144,6 +146,12 @@ async function preview<T extends object>(
     : found
 }
 
+/** A review doesn't know its outage's number, but a question from another thread has to say which is meant. */
+function withOutageNumber(effect: Effect | undefined, { incident }: Raw): Effect | undefined {
+  const number = outageNumberIn(incident)
+  return effect && number ? { ...effect, question: effect.question.replace('the outage?', `U${number}?`) } : effect
+}
+
 /** Wraps each subcommand, so that its calls and their previews can reach any of the channel's reviews. */
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
   const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
@@ -153,7 +161,8 @@ export function withChannelReviews<T extends Command['subcommands']>(subcommands
       call: async (raw, context) => runInChannel(own, await withNumberResolved(callOf(raw), context), context),
     }
     if (own.effect)
-      subcommand.effect = (raw, context) => preview(callOf(raw), context, (...args) => own.effect?.(...args))
+      subcommand.effect = async (raw, context) =>
+        withOutageNumber(await preview(callOf(raw), context, (...args) => own.effect?.(...args)), raw)
     if (own.overwrites)
       subcommand.overwrites = (raw, context) => preview(callOf(raw), context, (...args) => own.overwrites?.(...args))
     return [form, subcommand]
