@@ -33,6 +33,13 @@ export const JOBS = {
   Quiz: ['quiz me'],
 }
 
+/** What to try once the answer to a deploy is no. The report is for the outage's month, which may not be today's. */
+export const nextSteps = (day: Temporal.ZonedDateTime): string[] => [
+  '/slo override 1h shipping the fix',
+  '/slo audit',
+  `/slo report ${day.toLocaleString('en', { month: 'long' })}`,
+]
+
 /** For the direct chat. Each works by itself, and in any order. */
 export const SUGGESTIONS = [
   'can we deploy?',

@@ -4,12 +4,12 @@ import type { Bot } from '../bot/bot.ts'
 import type { Asker } from '../declarations/context.ts'
 import { type Block, bold, code, list, spans, text } from '../declarations/reply.ts'
 import { withoutButtons } from '../replies/layout.ts'
-import { addDemoTeam, addDemoThread, JOBS, MENTIONS, STORY, SUGGESTIONS, TALK } from './demo-team.ts'
+import { addDemoTeam, addDemoThread, JOBS, MENTIONS, nextSteps, STORY, SUGGESTIONS, TALK } from './demo-team.ts'
 
-const IN_THREAD = [
+const inThread = (day: Temporal.ZonedDateTime): Block[] => [
   text('Your turn: type ', code('yes'), ' to log the outage. Then try:'),
   list(
-    Object.entries(JOBS).map(([job, lines]) =>
+    Object.entries({ ...JOBS, 'Ship anyway, and report': nextSteps(day) }).map(([job, lines]) =>
       spans(bold(job), ': ', ...lines.flatMap((line, at) => [at > 0 && ' · ', code(line)])),
     ),
   ),
@@ -41,7 +41,7 @@ export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; gre
     const { blocks } = each === MENTIONS.at(-1) ? reply : withoutButtons(reply)
     greeting.push(text(`${each.time} `, bold(each.name), `  @nines ${each.text}`), ...blocks)
   }
-  greeting.push(...IN_THREAD)
+  greeting.push(...inThread(day))
 
   const answer: Bot['answer'] = async (input, who) => {
     if (!thread || !('call' in input) || input.call.form !== 'move-on') return bot.answer(input, { ...who, ...thread })

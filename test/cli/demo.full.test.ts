@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { operator } from '../../adapters/console/receive.ts'
 import { beginDemo } from '../../src/cli/demo.ts'
-import { demoConfig, JOBS, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import { formOf } from '../../src/declarations/reply.ts'
@@ -45,6 +45,12 @@ test.each([
     expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
     expect(answer, say).not.toContain('Was it down')
   }
+
+  const [override = '', audit = '', report = ''] = nextSteps(Temporal.ZonedDateTime.from(time).subtract({ days: 2 }))
+  expect(await ask(override)).toContain('opened the gate for payments')
+  expect(await ask('can we deploy?')).toMatch(/^Yes, by .*override/)
+  expect(await ask(audit)).toContain('shipping the fix')
+  expect(await ask(report)).toContain('300ms')
 
   await bot.answer({ call: sloCall('move-on') }, asker)
   for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
@@ -85,7 +91,15 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
 })
 
 test.each([
-  ['have we had this before?', /^Yes, on 13 Dec.*I compared with this thread, which isn't in the record yet/s],
+  ['have we had this before?', /^Yes, on 13 Dec.*I compared with what people wrote in this thread/s],
+  ['yes || show me incident 1 || what was the cause?', /^Cause: a config push set the bank timeout too low\.$/],
+  ['yes || /slo review 1 || summary', /^On 13 December(?!.*(reverted|record yet))/s],
+  ['show me incident 1 || what was the cause?', /^Cause: a config push(?!.*300ms)/s],
+  ['yes || have we had this before? || summary', /36 minutes/],
+  ['yes || who owns the CI timeout check?', /still open.*Raj/s],
+  ['yes || search was down for 10 minutes today', /new review.*no SLO called “search”/s],
+  ['yes || how did we do in December?', /December 2026/],
+  ['yes || what is an override?', /open the gate/],
   ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days', /^Over budget by 4 minutes.*your numbers alone/s],
   ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
   ['who owns that open action?', /reject timeouts.*Raj/],

@@ -277,17 +277,14 @@ export async function answerFromCopy(
   if (!copy.hasNews || !showsLines(call) || ['concept', 'review-offer', 'cannot'].includes(reply.answer.type))
     return reply
   const talk = copy.isPart ? `the part of ${talkText(context.asker)} that I could read` : talkText(context.asker)
-  // The earlier incidents that a search finds are in the record.
-  const source =
-    call.form === 'similar'
-      ? `I compared with ${talk}, which isn't in the record yet.`
-      : `That's from ${talk}, and isn't in the record yet.`
-  return withButtons(
-    withParts(reply, note(source, loggedIncidents(copy.record)[0] && ' Say “catch up” to add it.')),
-    [],
-    copy,
-    context,
-  )
+  return withButtons(withParts(reply, note(sourceText(call, talk, copy))), [], copy, context)
+}
+
+/** Says that an answer rests on talk, without suggesting that a logged outage or a search's finds aren't recorded. */
+function sourceText({ form }: Call, talk: string, { record }: Copy): string {
+  if (form === 'similar') return `I compared with what people wrote in ${talk}.`
+  if (loggedIncidents(record)[0]) return `That's from ${talk}, and isn't in the review yet. Say “catch up” to add it.`
+  return `That's from ${talk}, and isn't in the record yet.`
 }
 
 /** Asks to keep the review before a call that needs it stored, such as logging it. */

@@ -6,6 +6,8 @@ import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadTalk } from '../../../declarations/team-thread.ts'
 import type { Thread } from '../../../declarations/thread.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { haveSameCost } from '../../slo/phases.ts'
 import { UNKNOWN_TIME } from '../facts/slots.ts'
 import { editsForFacts, toldOutageOf } from '../facts/told-outage.ts'
@@ -38,7 +40,8 @@ const slotValues = (facts: Facts): Record<HeardSlot, unknown> => ({
 
 /** Once people have kept lines, whatever they've left out or dropped stays out. That goes for an end or a share too. */
 function withoutDecided({ offer, heard }: Findings, record: Review, { caughtUp = 0 }: Thread): ImportPreview {
-  const since = record.lines.some(({ author }) => author) ? caughtUp : 0
+  // The thread may have turned to another logged incident than the one that got its lines.
+  const since = record.lines.some(({ author }) => author) || loggedIncidents(record)[0] ? caughtUp : 0
   const isNew = (item?: Pick<Item, 'at' | 'editedAt'>): boolean => (item?.editedAt ?? item?.at ?? Infinity) > since
   const isTimed = toldOutageOf(record).facts.start !== undefined
   // The share of a relapse isn't that of the outage before it.
@@ -74,9 +77,20 @@ export function withinLimit(offer: ImportPreview, record: Review): ImportPreview
 
 const isMinor = ({ kind, isPinned }: SuggestedLine): boolean => !isPinned && (kind === 'timeline' || kind === 'note')
 
+/** Whether the thread only looks at an old incident, while its talk is on the channel's list as an outage of its own. */
+async function isOfLaterOutage(record: Review, context: Context): Promise<boolean> {
+  const endsAt = loggedIncidents(record).at(-1)?.endsAt
+  if (!endsAt || !context.thread.wasHeard) return false
+  return (await loadChannelList(context)).some(
+    ({ kind, thread, startsAt }) =>
+      kind === 'guess' && thread === context.asker.conversation?.id && startsAt > endsAt + DAY_MS,
+  )
+}
+
 export async function copyOf(found: Findings, real: Review, context: Context): Promise<Copy> {
   const record = await inScope(real, found.offer, context)
-  const offer = withinLimit(withoutDecided(found, record, context.thread), record)
+  const undecided = withinLimit(withoutDecided(found, record, context.thread), record)
+  const offer = (await isOfLaterOutage(record, context)) ? { ...undecided, facts: [], proposals: [] } : undecided
   const edits = offerEdits(offer, record)
   const kept = applyEdits(record, edits)
   const outage = toldOutageOf(kept)
