@@ -86,6 +86,7 @@ export function render(
     figure: ({ text, alt }) => `${boxed(text)}\n\n${wrap(alt, terminal.width)}`,
     code: ({ text }) => boxed(text),
     file: ({ name, text }) => `${style('bold', name)}\n${boxed(name.endsWith('.md') ? fitted(text) : text)}`,
+    picture: ({ alt }) => wrap(alt, terminal.width),
     chart: ({ chart, alt }) => `${wrap(alt, terminal.width)}\n${drawChart(chart, terminal.width)}`,
     buttons: ({ buttons, menu }) =>
       menu !== undefined

@@ -3,6 +3,7 @@
 import { DiscordAPIError, RateLimitError, RESTJSONErrorCodes } from 'discord.js'
 import { isConnectionError, TRY_LATER } from '../../src/bot/platform/resend.ts'
 import type { Failure } from '../../src/declarations/adapter.ts'
+import { DrawingError } from '../../src/replies/chart-png.ts'
 
 /** Errors that any message to this channel would get: unknown, no access, no permission, of the wrong kind, archived, locked. */
 const CHANNEL_ERRORS = new Set<number | string>([10003, 10004, 50001, 50008, 50013, 50083, 160005])
@@ -24,6 +25,7 @@ export function failureOf(error: unknown): Failure {
       ...(error.code === RESTJSONErrorCodes.UnknownMessage && { gone: true }),
       ...(FORM_ERRORS.has(error.code) && { form: true }),
     }
+  if (error instanceof DrawingError) return { outcome: 'refused', reason: reasonOf(error), form: true }
   if (isConnectionError(error)) return TRY_LATER
   return { outcome: 'unknown', reason: reasonOf(error) }
 }

@@ -12,6 +12,7 @@ import type {
 } from 'discord.js'
 import type { MessageEdit } from '../../src/bot/deliver/calm.ts'
 import type { Suggestion } from '../../src/declarations/option.ts'
+import type { Overview } from '../../src/declarations/overview.ts'
 import {
   type BlockOf,
   type Button,
@@ -71,7 +72,7 @@ const ROW_IDS = 200
 export interface DiscordMessage {
   readonly components: APIMessageTopLevelComponent[]
   /** Pictures that the components refer to by name. */
-  readonly charts: readonly { readonly name: string; readonly chart: ChartData }[]
+  readonly charts: readonly { readonly name: string; readonly chart: ChartData | Overview }[]
   readonly files?: readonly BlockOf<'file'>[]
   /** The people who are notified. */
   readonly pings?: readonly string[]
@@ -154,6 +155,11 @@ function menuOf(label: string, buttons: readonly Button[], id: string): Part {
   return { component: { type: ROW, components: [select] } }
 }
 
+function gallery(name: string, chart: ChartData | Overview, alt: string): Part {
+  const items = [{ media: { url: `attachment://${name}` }, description: cut(alt, LIMITS.mediaDescription) }]
+  return { component: { type: GALLERY, items }, chart: { name, chart } }
+}
+
 /** The functions give each picture, and each menu or row of buttons, its own number. */
 const createRenderer = (nextChart: () => number, nextMenu: () => number): Renderer<readonly Part[]> => ({
   heading: ({ text }) => displays(pieces([plain(text)], '### ')),
@@ -174,11 +180,8 @@ const createRenderer = (nextChart: () => number, nextMenu: () => number): Render
     const name = file.name.replace(/[^\w.-]+/g, '-')
     return [{ component: { type: FILE, file: { url: `attachment://${name}` } }, file: { ...file, name } }]
   },
-  chart({ chart, alt }) {
-    const name = `chart-${nextChart()}.png`
-    const items = [{ media: { url: `attachment://${name}` }, description: cut(alt, LIMITS.mediaDescription) }]
-    return [...displays(pieces([plain(alt)])), { component: { type: GALLERY, items }, chart: { name, chart } }]
-  },
+  chart: ({ chart, alt }) => [...displays(pieces([plain(alt)])), gallery(`chart-${nextChart()}.png`, chart, alt)],
+  picture: ({ overview, alt }) => [gallery(`chart-${nextChart()}.png`, overview, alt)],
   buttons: ({ buttons, menu }) =>
     menu === undefined
       ? groupBySize(buttons, LIMITS.buttonsInRow).map((some) => rowOf(some))

@@ -15,7 +15,7 @@ import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
 import { isRefused, reasonOf, tokenProblem } from './errors.ts'
 import { createFetch } from './fetch.ts'
-import { downloadFiles } from './files.ts'
+import { downloadFiles, postWithPictures } from './files.ts'
 import { createHomePublisher } from './home.ts'
 import { connectByHttp } from './http.ts'
 import { scopesOf } from './manifest.ts'
@@ -24,7 +24,7 @@ import { createInstall } from './oauth/install.ts'
 import { createWithClient, type WithClient } from './oauth/tokens.ts'
 import { createProfiles, isListedIn } from './profiles.ts'
 import { type Sender, threadOf } from './receive.ts'
-import { createRespond, post, postTo, updateIn } from './send.ts'
+import { createRespond, post, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
 import { addWatching } from './watching.ts'
 
@@ -179,7 +179,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
     async post(place, reply, _, workspace, within) {
       const posted = await withClient(workspace, (client) =>
-        post(reply, postTo(client, place.replace(/^@/, ''), within?.thread || undefined)),
+        postWithPictures(client, reply, place.replace(/^@/, ''), within?.thread || undefined),
       )
       // The thread under a message in the channel goes on with its conversation.
       if (posted.outcome === 'posted' && workspace && within?.conversation && !within.thread)

@@ -188,8 +188,9 @@ export function createBlockRenderer({
       rich(...[...preformatted(text), ...paragraphs([plain(alt)])].flatMap(({ elements }) => elements)),
     ],
     code: ({ text }) => preformatted(text),
-    // files.ts has taken out the files that could be uploaded.
+    // files.ts has taken out the files and pictures that could be uploaded.
     file: (block) => insteadOf(block).flatMap((each) => renderBlock(blockRenderer, each)),
+    picture: ({ alt }) => paragraphs([plain(alt)]),
     chart: ({ chart: given, alt }) => {
       const chart = { ...given, labels: distinct(given.labels) }
       if (draws && fitsChart(chart)) return [...paragraphs([plain(alt)]), nativeChart(chart)]

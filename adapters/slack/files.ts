@@ -2,11 +2,15 @@
 
 import type { webApi } from '@slack/bolt'
 import { download, type SentFile } from '../../src/bot/turn/download.ts'
-import { type Block, type BlockOf, code, hasFile, type Reply, text } from '../../src/declarations/reply.ts'
+import type { PostOutcome } from '../../src/declarations/adapter.ts'
+import { type Block, type BlockOf, code, compact, hasFile, type Reply, text } from '../../src/declarations/reply.ts'
+import { cut } from '../../src/format/text.ts'
+import { chartPng } from '../../src/replies/chart-png.ts'
 import { ResponseError, retryAfterIn } from './errors.ts'
+import { LIMITS } from './limits.ts'
 import { type Sender, type SlackFile, threadOf } from './receive.ts'
 import { render } from './render.ts'
-import { retried, toArguments } from './send.ts'
+import { post, postTo, retried, toArguments } from './send.ts'
 
 /** On Enterprise Grid, the first is reported to redirect to files-origin, which needs the token too. */
 const ORIGINS = ['slack.com', 'slack-gov.com'].flatMap((host) => [
@@ -52,6 +56,59 @@ async function sendBytes(url: string, body: Buffer<ArrayBuffer>): Promise<void> 
   if (!response.ok) throw new ResponseError(response.status, 'upload_failed', retryAfterIn(response))
 }
 
+interface Upload {
+  readonly id: string
+  readonly title: string
+}
+
+async function upload(
+  client: webApi.WebClient,
+  block: BlockOf<'file' | 'picture'>,
+  patience = PATIENCE_SECONDS,
+): Promise<Upload> {
+  const body = block.kind === 'file' ? Buffer.from(block.text) : Buffer.from(await chartPng(block.overview))
+  // Slack's reference calls it `alt_txt`, and its SDK `alt_text`.
+  const alt = block.kind === 'picture' && cut(block.alt, LIMITS.fileAlt)
+  const described = { filename: block.name, length: body.length, ...(alt && { alt_txt: alt, alt_text: alt }) }
+  const { upload_url = '', file_id = '' } = await retried(() => client.files.getUploadURLExternal(described), patience)
+  await retried(() => sendBytes(upload_url, body), patience)
+  return { id: file_id, title: block.name }
+}
+
+/** Leaves out those that fail, since a picture only repeats the figures beside it. */
+async function uploadPictures(client: webApi.WebClient, { blocks }: Reply, patience?: number): Promise<Upload[]> {
+  const pictures = blocks.filter((block) => block.kind === 'picture')
+  return compact(await Promise.all(pictures.map((each) => upload(client, each, patience).catch(() => undefined))))
+}
+
+const withoutPictures = (reply: Reply): Reply => ({
+  ...reply,
+  blocks: reply.blocks.filter(({ kind }) => kind !== 'picture'),
+})
+
+/**
+ * Posts a scheduled reply, and then its pictures. An upload doesn't tell its message's id, so the text goes by itself and alone
+ * decides the outcome.
+ */
+export async function postWithPictures(
+  client: webApi.WebClient,
+  reply: Reply,
+  place: string,
+  thread?: string,
+): Promise<PostOutcome> {
+  const posted = await post(withoutPictures(reply), postTo(client, place, thread))
+  if (posted.outcome !== 'posted') return posted
+  // Other posts are waiting, so nothing is tried twice.
+  const [first, ...more] = await uploadPictures(client, reply, 0)
+  if (!first) return posted
+  const [channel = place] = posted.reference.split('/')
+  await client.files.completeUploadExternal({ files: [first, ...more], ...sharedIn(channel, thread) }).catch(() => {})
+  return posted
+}
+
+const sharedIn = (channel: string, thread: string | undefined) =>
+  thread === undefined ? { channel_id: channel } : { channel_id: channel, thread_ts: thread }
+
 export interface UploadResult {
   /** What is left to say. */
   readonly reply: Reply
@@ -70,30 +127,16 @@ export async function uploadFiles(
   reply: Reply,
 ): Promise<UploadResult> {
   if (!hasFile(reply)) return { reply, isPosted: false }
-  const thread = threadOf(asker)
   // A file can't be ephemeral. Only `channels` takes a user id, which is why this doesn't use the SDK's filesUploadV2.
-  const where =
-    to === 'asker'
-      ? { channels: asker.person }
-      : thread === undefined
-        ? { channel_id: asker.place }
-        : { channel_id: asker.place, thread_ts: thread }
-  const [first, ...more] = render({ blocks: reply.blocks.filter(({ kind }) => kind !== 'file') })
+  const where = to === 'asker' ? { channels: asker.person } : sharedIn(asker.place, threadOf(asker))
+  const [first, ...more] = render({ blocks: reply.blocks.filter(({ kind }) => kind !== 'file' && kind !== 'picture') })
   const isPosted = to === 'place' && more.length === 0 && !first?.undrawn
 
-  async function upload({ name, text: content }: BlockOf<'file'>): Promise<{ id: string; title: string }> {
-    const body = Buffer.from(content)
-    const { upload_url = '', file_id = '' } = await retried(
-      () => client.files.getUploadURLExternal({ filename: name, length: body.length }),
-      PATIENCE_SECONDS,
-    )
-    await retried(() => sendBytes(upload_url, body), PATIENCE_SECONDS)
-    return { id: file_id, title: name }
-  }
-
   try {
-    const uploads = await Promise.all(reply.blocks.filter((block) => block.kind === 'file').map(upload))
-    const files = uploads as [(typeof uploads)[number]]
+    const uploads = await Promise.all(
+      reply.blocks.filter((block) => block.kind === 'file').map((file) => upload(client, file)),
+    )
+    const files = [...uploads, ...(await uploadPictures(client, reply))] as [Upload]
     const comment = isPosted && first && { blocks: toArguments(first).blocks }
     await retried(() => client.files.completeUploadExternal({ files, ...where, ...comment }), PATIENCE_SECONDS)
   } catch {
@@ -102,6 +145,8 @@ export async function uploadFiles(
   // In a channel or a thread, the file stands right above the reply.
   const whereabouts = ({ name }: BlockOf<'file'>): Block[] =>
     to === 'asker' ? [text("I've sent you ", code(name), ' in a direct message.')] : []
-  const blocks = reply.blocks.flatMap((block) => (block.kind === 'file' ? whereabouts(block) : block))
+  // The asker's picture is in their direct messages, so its words stay here.
+  const rest = to === 'asker' ? reply : withoutPictures(reply)
+  const blocks = rest.blocks.flatMap((block) => (block.kind === 'file' ? whereabouts(block) : block))
   return { reply: { ...reply, blocks }, isPosted }
 }

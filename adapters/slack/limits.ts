@@ -20,6 +20,7 @@ export const LIMITS = {
   tableRows: 100, // [blocks]
   tableColumns: 20, // [blocks]
   tableCharacters: 10_000, // [blocks] over all cells
+  fileAlt: 1000, // docs.slack.dev/reference/methods/files.getUploadURLExternal
   charts: 2, // [charts]
   chartTitle: 50, // [charts]
   chartLabel: 20, // [charts]

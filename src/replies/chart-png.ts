@@ -5,9 +5,14 @@
 import { extname } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { MessageChannel, Worker } from 'node:worker_threads'
+import type { Overview } from '../declarations/overview.ts'
 import type { ChartData } from '../declarations/reply.ts'
 import { chartSvg } from './chart-svg.ts'
 import type { Drawing, Drawn } from './chart-worker.ts'
+import { overviewSvg } from './overview-svg.ts'
+
+/** A message can still be sent without its picture. */
+export class DrawingError extends Error {}
 
 let worker: Worker | undefined
 
@@ -27,13 +32,15 @@ function startWorker(): Worker {
 }
 
 /** The first call starts the thread, and so does the next one after it has failed. */
-export function chartPng(chart: ChartData): Promise<Buffer> {
-  const svg = chartSvg(chart)
+export function chartPng(chart: ChartData | Overview): Promise<Buffer> {
+  const svg = 'days' in chart ? overviewSvg(chart) : chartSvg(chart)
   const { port1, port2: port } = new MessageChannel()
   worker ??= startWorker()
   worker.postMessage({ svg, port } satisfies Drawing, [port])
   return new Promise((resolve, reject) => {
-    port1.once('message', (drawn: Drawn) => ('png' in drawn ? resolve(Buffer.from(drawn.png)) : reject(drawn.error)))
-    port1.once('close', () => reject(new Error('the thread that draws charts has ended')))
+    port1.once('message', (drawn: Drawn) =>
+      'png' in drawn ? resolve(Buffer.from(drawn.png)) : reject(new DrawingError(String(drawn.error))),
+    )
+    port1.once('close', () => reject(new DrawingError('the thread that draws charts has ended')))
   })
 }

@@ -2,6 +2,7 @@
 // series differ by dash and label as well as by colour. A phone shows it at half its width, so the text is twice as large as it would have to be.
 
 import type { ChartData } from '../declarations/reply.ts'
+import { literal } from './svg.ts'
 
 const WIDTH = 720
 const HEIGHT = 440
@@ -17,7 +18,6 @@ const LONGEST_LABEL = 12
 /** Below zero: overspent. */
 const BELOW = '#f87171'
 
-const literal = (text: string): string => text.replace(/[&<>"]/g, (one) => `&#${one.charCodeAt(0)};`)
 const short = (text: string, most: number): string =>
   [...text].length > most ? `${[...text].slice(0, most - 1).join('')}…` : text
 const amount = (value: number): string =>

@@ -73,6 +73,7 @@ const block: Renderer<string> = {
   figure: ({ text, alt }) => `${fencedCode(text)}\n\n${literal(alt)}`,
   code: ({ text }) => fencedCode(text),
   file: ({ text }) => fencedCode(text),
+  picture: ({ alt }) => literal(alt),
   chart: ({ alt }) => literal(alt),
   buttons: () => '',
   form: ({ about }) => literal(about),

@@ -50,6 +50,7 @@ const block: Renderer<string> = {
   code: ({ text }) => text,
   file: ({ text }) => text,
   chart: ({ alt }) => alt,
+  picture: ({ alt }) => alt,
   buttons: () => '',
   form: ({ about }) => about,
 }

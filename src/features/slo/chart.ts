@@ -8,7 +8,7 @@ import { STEP_MS } from '../../prometheus/indicator.ts'
 import { chart } from '../../replies/blocks.ts'
 import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { amountText, gapText, type Precision } from './amounts.ts'
+import { amountText, gapText } from './amounts.ts'
 import { clockText } from './incident-time.ts'
 import { type SloStatus, secondsSpent } from './ledger.ts'
 import { budgetShareSpent, isMeasured, type MeasuredStatus, notableBurns, spentBefore } from './measured.ts'
@@ -86,7 +86,7 @@ function measuredSteps(status: MeasuredStatus, span: number): Steps {
     }))
 }
 
-export function budgetChart(status: SloStatus, precision: Precision = 'chat'): Block[] {
+export function budgetChart(status: SloStatus): Block[] {
   const { slo, period, budget, spent, left, met, clock, measured } = status
   // One line would show a range as if it were known.
   if (sign(budget) <= 0 || sign(spent) === 0 || rangeOf(status)) return []
@@ -95,7 +95,7 @@ export function budgetChart(status: SloStatus, precision: Precision = 'chat'): B
   const full = measured ? 100 : inUnits(status, budget)
   const steps = isMeasured(status) ? measuredSteps(status, span) : loggedSteps(status, span)
   const amount = (seconds: Ratio): string =>
-    measured ? percentText(toNumber(seconds) / toNumber(budget)) : amountText(status, seconds, precision)
+    measured ? percentText(toNumber(seconds) / toNumber(budget)) : amountText(status, seconds)
   const points = Array.from({ length: POINTS }, (_, index) => {
     const at = index / (POINTS - 1)
     const time = period.from + span * at
@@ -119,7 +119,7 @@ export function budgetChart(status: SloStatus, precision: Precision = 'chat'): B
     labels: points.map(({ label }) => label),
     series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
     stepped: { axis: [0, 0.5, 1].map((at) => dateText(period.from + span * at, zone)), start: full, steps },
-    alt: `The budget${ofSlo} went from ${amount(budget)} to ${measured ? amount(abs(left)) : gapText(status, precision)}${met ? '' : ' below zero'}.`,
+    alt: `The budget${ofSlo} went from ${amount(budget)} to ${measured ? amount(abs(left)) : gapText(status)}${met ? '' : ' below zero'}.`,
   })
   return [drawn]
 }

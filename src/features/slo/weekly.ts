@@ -18,6 +18,7 @@ import { usualSlos } from './command-context.ts'
 import { inOrder } from './cost.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
 import { incidentLength, isUnlogged, periodAt } from './ledger.ts'
+import { overviewBlocks } from './overview.ts'
 import { readChannelList } from './pending/channel-list.ts'
 import { countedAmong } from './pending/history.ts'
 import { likelyStatus } from './pending/load.ts'
@@ -73,9 +74,9 @@ export const weeklySlos: WeeklyPost = {
       slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
     )
     const all = worstFirst(statuses.map((status) => likelyStatus(status, pending)))
-    const lines = await Promise.all(
+    const period = periodAt({ window: '7d', zone }, now)
+    const weeks = await Promise.all(
       all.map(async (status) => {
-        const period = periodAt({ window: '7d', zone }, now)
         const logged = await store.slos.incidents(workspace, status.slo.place, status.slo.key, period.from, at)
         const unconfirmed = countedAmong(pending, logged, status.slo, period, status.clock)
         const week = inOrder([...logged, ...unconfirmed.map(({ incident }) => incident)])
@@ -85,7 +86,7 @@ export const weeklySlos: WeeklyPost = {
             ? ''
             : recoveryText(status, false)
         const sentences = [weekText(week, status.clock), back && `You get ${back} back this week.`, recovery]
-        return spans(...overviewLine(status), ['.', ...sentences].filter(Boolean).join(' '))
+        return { incidents: week, line: spans(...overviewLine(status), ['.', ...sentences].filter(Boolean).join(' ')) }
       }),
     )
     const unlogged = pendingText(all)
@@ -102,8 +103,16 @@ export const weeklySlos: WeeklyPost = {
     return {
       blocks: [
         text(bold('Error budgets this week.'), ` ${overviewLead(all)}`),
-        list(lines),
+        list(weeks.map(({ line }) => line)),
         ...(unlogged ? [text(unlogged)] : []),
+        ...overviewBlocks({
+          name: 'error-budgets',
+          title: "Error budget used, and the past week's outages",
+          statuses: all,
+          period,
+          incidents: weeks.flatMap(({ incidents }) => incidents),
+          clock: { now, zone },
+        }),
         ...(open[0] ? actions : []),
       ],
       answer: { type: 'slo-review' },

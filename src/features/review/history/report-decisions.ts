@@ -15,10 +15,11 @@ import { incidentText } from '../../slo/incident.ts'
 import { computeSpending, isLogged } from '../../slo/ledger.ts'
 import { measuredStatus } from '../../slo/measured.ts'
 import { isInPeriod, isListed, isOnSlo, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { likelyStatus } from '../../slo/pending/load.ts'
 import { withFigures } from '../../slo/pending/text.ts'
-import { assessBudget, assessmentOf, holdsEitherWay } from '../../slo/pending/verdict.ts'
+import { assessmentOf } from '../../slo/pending/verdict.ts'
+import { resultOf } from '../../slo/result.ts'
 import { touches } from './load-period.ts'
-import { resultOf } from './report-rows.ts'
 import { fewText, type ReportDecisions } from './report-summary.ts'
 
 /** Removing an incident within this time only corrects a slip. */
@@ -110,8 +111,8 @@ function leftOutText({ number, outage, verb, entry, isPlannedWork }: LeftOut, cl
     : `${what}, which was ${verb}`
 }
 
-/** Whether the SLO would surely be met with these outages, and at this target. */
-function wouldBeMet(
+/** Whether the SLO would have the same result with these outages, and at this target. */
+function hasSameResult(
   status: SloStatus,
   pending: readonly PendingImpact[],
   added: readonly LeftOut[],
@@ -122,14 +123,11 @@ function wouldBeMet(
   const others = logged.incidents.filter(({ number }) => incidents.every((each) => each.number !== number))
   const changed = { ...logged, target, incidents: [...others, ...incidents].sort((a, b) => a.startsAt - b.startsAt) }
   const whole = logged.measured ? measuredStatus(changed, logged.measured) : { ...changed, ...computeSpending(changed) }
-  return (
-    holdsEitherWay(
-      assessBudget(whole, [...pending, ...added.flatMap(({ outage }) => ('kind' in outage ? outage : []))]),
-    ) === true
-  )
+  const unlogged = added.flatMap(({ outage }) => ('kind' in outage ? outage : []))
+  return resultOf(likelyStatus(whole, [...pending, ...unlogged])) === resultOf(status)
 }
 
-/** The sentence for a report's first line, if the SLO was only met by a decision. */
+/** The sentence for a report's first line, if a decision changed the SLO's result. */
 function admissionText(
   status: SloStatus,
   pending: readonly PendingImpact[],
@@ -141,16 +139,17 @@ function admissionText(
   // A target from the period's first day on is simply its target.
   const { since = 0, old = status.target } = (first && targetChangeIn(first)) ?? {}
   const target = since > status.period.from && Number(old) > Number(status.target) ? old : status.target
-  if (resultOf(status) !== 'met' || wouldBeMet(status, pending, decided, target)) return ''
+  if ((decided.length === 0 && target === status.target) || hasSameResult(status, pending, decided, target)) return ''
   const needsTarget =
     target !== status.target &&
-    (decided.length === 0 || wouldBeMet(status, pending, decided) || !wouldBeMet(status, pending, [], target))
+    (decided.length === 0 || hasSameResult(status, pending, decided) || !hasSameResult(status, pending, [], target))
   const reasons = compact([
     decided.length > 0 && `without ${fewText(decided.map((each) => leftOutText(each, status.clock)))}`,
     needsTarget &&
       `because ${whoText(changes.at(-1) as DecisionRow)} lowered its target from ${target}% to ${status.target}%`,
   ])
-  return `But ${status.slo.name} only made it ${reasons.join(', and ')}.`
+  const outcome = resultOf(status) === 'met' ? 'made it' : 'gets that result'
+  return `But ${status.slo.name} only ${outcome} ${reasons.join(', and ')}.`
 }
 
 const ACTS: readonly Act[] = ['log', 'report', 'remove', 'restore', 'exclude', 'override', 'end-override', 'set']

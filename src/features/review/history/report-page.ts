@@ -1,36 +1,36 @@
 // Words the reliability report's page, as Markdown.
 
+import type { BudgetStatus } from '../../../declarations/domain/budget.ts'
 import { type Block, bold, compact, heading, list, type Maybe, spans, text } from '../../../declarations/reply.ts'
 import { countText, plural } from '../../../format/numbers.ts'
-import { capitalized, listText, shortened } from '../../../format/text.ts'
+import { listText, shortened } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
-import { actionText } from '../../../replies/action-text.ts'
-import { chartText } from '../../../replies/chart-text.ts'
+import { isOverdue } from '../../../replies/action-text.ts'
+import { sentences } from '../../../replies/blocks.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
-import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
+import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
-import { soFarText } from '../../../values/period-before.ts'
 import { tookText } from '../../slo/incident.ts'
-import { incidentLength, isCalendar, isLogged, isUntracked, periodDowntime, trackedSince } from '../../slo/ledger.ts'
+import { incidentLength, isCalendar, isLogged, periodDowntime, trackedSince } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
-import { gapsText, unloggedGaps } from '../../slo/measured-text.ts'
+import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
 import { countingText } from '../../slo/pending/text.ts'
+import { resultOf } from '../../slo/result.ts'
 import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
 import { pastOutageLine } from '../record/channel.ts'
 import { longDate } from '../record/time-text.ts'
 import { comparedText, outagesText, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
 import { worstIncidents } from './listing.ts'
-import { outageLine, pastLine } from './listing-text.ts'
 import { byOutage, type PastIncident } from './load-period.ts'
-import { causesOrNote, type RecurringCause, recordedCauses } from './recurring.ts'
-import { budgetRow, incidentRow, openQuestions } from './report-rows.ts'
+import { causesOrNote, type RecurringCause } from './recurring.ts'
+import { budgetTable, numberOf, OUTAGE_HEAD, outageRow } from './report-rows.ts'
 import {
   areOftenVague,
   fewText,
   headline,
-  isRunning,
+  originText,
   periodName,
   type ReliabilityReport,
   reportTime,
@@ -38,7 +38,7 @@ import {
 } from './report-summary.ts'
 
 /** A page is read in a meeting, so each list stops early and says how many it leaves out. */
-const MOST = { worst: 5, inTable: 12, causes: 8, examples: 3, actions: 25, unreviewed: 10, severities: 10 }
+const MOST = { outages: 12, causes: 8, examples: 3, actions: 25, uncounted: 10, severities: 10 }
 
 /** Puts people's names in place of their mentions. */
 type Named = (text: string) => string
@@ -58,47 +58,32 @@ export function bySeverity(incidents: readonly PastIncident[]): Map<string | nul
   )
 }
 
-const table = (caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Block => ({
-  kind: 'table',
-  caption,
-  head,
-  rows: rows.map((cells) => cells.map((cell) => spans(cell))),
-})
+/** Leaves out the columns in which no row has anything, and the whole table if it has no rows. */
+function table(caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Maybe<Block> {
+  const isFilled = (_: string, column: number): boolean => rows.some((cells) => cells[column])
+  const filled = rows.map((cells) => cells.filter(isFilled).map((cell) => spans(cell)))
+  return rows.length > 0 && { kind: 'table', caption, head: head.filter(isFilled), rows: filled }
+}
 
 const more = (count: number, most: number, where: string): Maybe<Block> =>
   count > most && text(`There ${count - most === 1 ? 'is' : 'are'} ${countText(count - most)} more. ${where}`.trim())
 
-const outageList = (
-  outages: ReturnType<typeof byOutage>,
-  { clock, budgetStatuses }: ReliabilityReport,
-  named: Named,
-): Block =>
-  list(
-    outages.map((all) => {
-      const slos = budgetStatuses.length > 1 ? fewText([...new Set(all.map(({ owner }) => owner.name))]) : undefined
-      if (!all[0].outage || !all[1]) return spans(named(pastLine(all[0], clock, slos)))
-      return spans(named(outageLine(all, clock)))
-    }),
-  )
+function sourceBlock(status: BudgetStatus): Maybe<Block> {
+  if ('problem' in status) return text(bold(status.slo.name), `: ${status.problem}`)
+  if (!isMeasured(status)) return undefined
+  const gaps = gapsText(unloggedGaps(status), status)
+  return text(bold(status.slo.name), `: Measured by Prometheus, ${coverageText(status)}.`, gaps && ` ${gaps}`)
+}
 
-const outageTable: typeof outageList = (outages, { clock }, named) =>
-  table(
-    'Incidents',
-    ['Day', 'SLO', 'What happened', 'Size', 'Budget spent', 'Cause'],
-    outages.flat().map((each) => incidentRow(each, clock).map(named)),
-  )
-
-function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, readonly Block[]>): Maybe<Block>[] {
+function budgetBlocks(report: ReliabilityReport): Maybe<Block>[] {
   const { budgetStatuses, unit, figures } = report
   const { tracked = [], untracked = [] } = Object.groupBy(budgetStatuses, (each) =>
-    isUntracked(each) ? 'untracked' : 'tracked',
+    resultOf(each) === 'untracked' ? 'untracked' : 'tracked',
   )
-  const rows = tracked.map((each) => budgetRow(each, isRunning(report)))
-  const achieved = isRunning(report) ? 'Achieved so far' : 'Achieved'
   const hasOwnWindow = tracked.some(({ slo }) => !isCalendar(slo.window) || slo.window !== unit)
   const elsewhere = tracked.filter(({ period }) => period.from !== figures.period.from)
   return [
-    rows.length > 0 && table('Error budgets', ['SLO', 'Target', achieved, 'Budget used', 'Result', 'Source'], rows),
+    tracked.length > 0 && budgetTable(tracked),
     hasOwnWindow &&
       text(
         `Each budget is for all of ${periodName(figures)}, so it may differ from the one over the SLO's own window.`,
@@ -109,24 +94,13 @@ function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, rea
       ),
     untracked.length > 0 &&
       text(`Nothing is logged for ${listText(untracked.map(({ slo }) => slo.name))}, which you only saved later.`),
-    ...tracked.flatMap((each): Maybe<Block>[] => {
-      if ('problem' in each) return [text(bold(each.slo.name), `: ${each.problem}`)]
-      const gaps = isMeasured(each) && gapsText(unloggedGaps(each), each)
-      const drawn = (charts.get(each.slo) ?? []).flatMap((block) =>
-        block.kind === 'chart' ? chartText(block.chart) : [],
-      )
-      // Without a chart or a gap in the data, there's nothing to add to the SLO's row in the table.
-      if (drawn.length === 0 && !gaps) return []
-      return [
-        text(bold(each.slo.name), gaps && `: ${gaps}`),
-        ...drawn.map((picture): Block => ({ kind: 'formula', text: picture })),
-      ]
-    }),
+    ...tracked.map(sourceBlock),
   ]
 }
 
 function monthBlocks(report: ReliabilityReport): Maybe<Block>[] {
   const { months, budgetStatuses, clock } = report
+  if (months.length === 0 || report.incidents.length === 0) return []
   const firstSaved = Math.min(...budgetStatuses.map(trackedSince))
   const rows = months.map(({ figures }) => {
     const { period, began, downtime, downtimeRange, repair } = figures
@@ -154,15 +128,15 @@ function monthBlocks(report: ReliabilityReport): Maybe<Block>[] {
   ]
 }
 
-function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
-  const { figures, before, planned, uncounted, clock } = report
+function severityBlocks(report: ReliabilityReport): Maybe<Block>[] {
+  const { figures, before } = report
   const { began } = figures
+  if (!began.some(({ severity }) => severity)) return []
   const earlier = Map.groupBy(before.began, ({ severity }) => severity?.toLowerCase())
   const current = Map.groupBy(began, ({ severity }) => severity?.toLowerCase())
   const severities = [...bySeverity([...began, ...before.began]).keys()]
   const hasEarlier = before.began.length > 0
   const head = ['Severity', 'Incidents', 'Their length', ...(hasEarlier ? [`Incidents in ${periodName(before)}`] : [])]
-  const isRated = severities.some((severity) => severity !== null)
   const linked = Map.groupBy(figures.impacts, ({ outage }) => outage)
   const outageLength = (each: PastIncident): Ms =>
     each.outage
@@ -175,36 +149,51 @@ function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[]
     return [
       severity ?? 'No severity',
       countText(these.length),
-      these.some(({ size }) => size?.isVague && hasVagueTimes(size.phases)) ? 'a range, see below' : exact,
+      these.some(({ size }) => size?.isVague && hasVagueTimes(size.phases)) ? 'a range, see above' : exact,
       ...(hasEarlier ? [countText(earlier.get(severity?.toLowerCase())?.length ?? 0)] : []),
     ]
   })
-  const worst = byOutage(worstIncidents(figures.impacts, reportTime(report)))
-  const shown = began.every(isLogged) ? MOST.worst : MOST.inTable
-  const remarks = compact([
-    began.length === 0 && `No incident was logged ${soFarText(figures.period, reportTime(report))}.`,
-    began.some(isLogged) && !isRated && 'No incident has a severity.',
-    outagesText(figures),
-    planned > 0 && `${plural(planned, 'planned window')} ${planned > 1 ? "aren't" : "isn't"} counted.`,
-  ])
+  return [table('Incidents by severity', head, rows), more(severities.length, MOST.severities, '')]
+}
+
+const worstOutages = (report: ReliabilityReport): ReturnType<typeof byOutage> =>
+  byOutage(
+    worstIncidents(
+      report.incidents.filter(({ planned }) => !planned),
+      reportTime(report),
+    ),
+  )
+
+/** The incidents in the table of outages, the costliest first. */
+export const tabledIncidents = (report: ReliabilityReport): PastIncident[] =>
+  worstOutages(report).slice(0, MOST.outages).flat()
+
+function unreviewedText({ unreviewed }: ReliabilityReport): string {
+  const numbers = compact(unreviewed.map(numberOf))
+  return numbers.length > 0 ? `There's no cause, lesson or action for ${fewText(numbers)}.` : ''
+}
+
+function outageBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
+  const { id, figures, budgetStatuses, planned, uncounted, clock } = report
+  const rows = tabledIncidents(report).map((each) => outageRow(each, budgetStatuses, clock).map(named))
   return [
-    isRated && began.length > 0 && table('Incidents by severity', head, rows),
-    more(severities.length, MOST.severities, ''),
-    remarks.length > 0 && text(remarks.join(' ')),
-    worst.length > 1 &&
-      text(
-        worst.length > shown
-          ? 'These took the most of their budgets:'
-          : 'Those that took the most of their budgets come first:',
-      ),
-    worst.length > 0 && (began.every(isLogged) ? outageList : outageTable)(worst.slice(0, shown), report, named),
+    table('Outages', OUTAGE_HEAD, rows),
+    more(worstOutages(report).length, MOST.outages, `These cost the most. List all with /slo incidents ${id}.`),
+    sentences(
+      outagesText(figures),
+      planned > 0 && `${plural(planned, 'planned window')} ${planned > 1 ? "aren't" : "isn't"} counted.`,
+      unreviewedText(report),
+      hiddenText(figures.began),
+    ),
     uncounted[0] && text("I can't count these:"),
-    uncounted[0] && list(uncounted.slice(-MOST.unreviewed).map((each) => spans(named(pastOutageLine(each, clock))))),
-    more(uncounted.length, MOST.unreviewed, ''),
+    uncounted[0] && list(uncounted.slice(-MOST.uncounted).map((each) => spans(named(pastOutageLine(each, clock))))),
+    more(uncounted.length, MOST.uncounted, ''),
   ]
 }
 
+/** Times from chat are too rough for more than the means in the summary. */
 function timeBlocks({ figures, before }: ReliabilityReport): Maybe<Block>[] {
+  if (!(figures.repair ?? figures.detect) || areOftenVague(figures) || !figures.began.some(isLogged)) return []
   const times = TIMES.toReversed()
   const rows = times.flatMap((time) =>
     [figures, before].flatMap((each) => {
@@ -236,24 +225,15 @@ function timeBlocks({ figures, before }: ReliabilityReport): Maybe<Block>[] {
   ]
 }
 
-/**
- * Words a count out of a total with its verb, as in "1 of 3 incidents has", "All 3 incidents have" or "No incident
- * has".
- */
-function shareText(count: number, all: number, noun: string, [one, several]: readonly [string, string]): string {
-  if (count === 0) return `No ${noun} ${one}`
-  if (count < all) return `${countText(count)} of ${plural(all, noun)} ${count > 1 ? several : one}`
-  return all > 1 ? `${all > 2 ? `All ${plural(all, noun)}` : `Both ${noun}s`} ${several}` : `The one ${noun} ${one}`
-}
-
 const timesText = (count: number): string => ['once', 'twice'][count - 1] ?? plural(count, 'time')
 
+/** Causes are only matched by their words, so finding none doesn't mean that there are none. */
 function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
-  const { recurring, figures, before, clock } = report
+  const { recurring, before, clock } = report
   const item = ({ name, isAlike, incidents, earlier }: RecurringCause) => {
     const examples = [...earlier.slice(-1), ...incidents].slice(-MOST.examples).map((each) => {
       const cause = isAlike ? ` “${shortened(named(causesOrNote(each).join(' ')), 80)}”` : ''
-      return `${each.number ? `#${each.number}` : 'an unconfirmed outage'} on ${dateText(each.startsAt, clock.zone)}${cause}`
+      return `${numberOf(each) || 'an unconfirmed outage'} on ${dateText(each.startsAt, clock.zone)}${cause}`
     })
     const counts = `${timesText(incidents.length)}${earlier.length > 0 ? `, and ${timesText(earlier.length)} in ${periodName(before)}` : ''}`
     const isAll = examples.length === incidents.length + earlier.length
@@ -265,13 +245,7 @@ function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { causes = [], notes = [] } = Object.groupBy(recurring, ({ isOfNotes, isAlike }) =>
     isOfNotes && !isAlike ? 'notes' : 'causes',
   )
-  const explained = figures.began.filter((each) => recordedCauses(each).length > 0).length
   return [
-    text(
-      causes.length === 0 && (explained === 0 ? "I can't tell. " : 'I found none. '),
-      `${shareText(explained, figures.began.length, 'incident', ['has', 'have'])} a recorded cause.`,
-      hiddenText(figures.began) && ` ${hiddenText(figures.began)}`,
-    ),
     causes.length > 0 && list(causes.slice(0, MOST.causes).map(item)),
     more(causes.length, MOST.causes, ''),
     notes.length > 0 && text('These have no recorded cause, but the same note:'),
@@ -280,59 +254,26 @@ function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   ]
 }
 
-/** An unconfirmed outage has no number, so it goes by its SLO and its day. */
-function outageOfAction({ incident, review }: ReviewLine, { figures, before, clock }: ReliabilityReport): string {
+function outageOfAction({ incident, review }: ReviewLine, { unlogged, clock }: ReliabilityReport): string {
   if (incident) return `#${incident}`
-  const outage = [...figures.began, ...before.began].find(({ unlogged }) => unlogged?.review === review)
-  return outage ? `${outage.owner.name}, ${dateText(outage.startsAt, clock.zone)}` : 'Unconfirmed'
+  const outage = unlogged.find((each) => each.review === review)
+  return outage ? compact([outage.label, outage.name, dateText(outage.startsAt, clock.zone)]).join(', ') : ''
 }
 
 function actionBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { open, overdue, clock } = report
-  const others = open.length <= MOST.inTable ? open.filter((action) => !overdue.includes(action)) : []
-  const undated = open.filter(({ due }) => !due).length
-  const rows = overdue
+  const overdueFirst = [...new Set([...overdue, ...open])]
+  const rows = overdueFirst
     .slice(0, MOST.actions)
     .map((action) => [
       named(action.ticket ? `${action.text} (${action.ticket})` : action.text),
       named(action.owner ?? 'Nobody'),
-      dueText(action.due ?? '', clock),
+      compact([action.due && dueText(action.due, clock), isOverdue(action, clock) && '(overdue)']).join(' '),
       outageOfAction(action, report),
     ])
-  const today =
-    overdue.length > 0
-      ? `${shareText(overdue.length, open.length, 'open action', ['is', 'are'])} overdue today.`
-      : `${plural(open.length, 'action is', 'actions are')} open, and none is overdue.`
   return [
-    text(
-      open.length > 0 ? today : 'No actions are open.',
-      undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
-    ),
-    rows.length > 0 && table('Overdue actions', ['Action', 'Owner', 'Was due', 'Incident'], rows),
-    more(overdue.length, MOST.actions, 'Export them with /slo actions overdue csv.'),
-    rows.length > 0 && others.length > 0 && text('Also open:'),
-    others.length > 0 && list(others.map((action) => spans(named(capitalized(actionText(action, clock)))))),
-  ]
-}
-
-function unreviewedBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
-  const { unreviewed, figures, id } = report
-  const readable = figures.began.filter(({ isHidden }) => !isHidden).length
-  const worst = byOutage([...bySeverity(worstIncidents(unreviewed, reportTime(report))).values()].flat())
-  const count =
-    unreviewed.length > 0
-      ? `${shareText(unreviewed.length, readable, 'incident', ['has', 'have'])} no cause, lesson or action.`
-      : `${shareText(readable, readable, 'incident', ['has', 'have'])} a review.`
-  return [
-    text(
-      compact([
-        readable > 0 && count,
-        hiddenText(figures.began),
-        worst.length > 1 && unreviewed.some(({ severity }) => severity) && 'The most severe come first.',
-      ]).join(' '),
-    ),
-    worst.length > 0 && outageList(worst.slice(0, MOST.unreviewed), report, named),
-    more(worst.length, MOST.unreviewed, `List them with /slo incidents ${id} missing=review.`),
+    table('Open actions', ['Action', 'Owner', 'Due', 'Outage'], rows),
+    more(open.length, MOST.actions, 'Export them with /slo actions csv.'),
   ]
 }
 
@@ -341,37 +282,31 @@ const MOST_DECISIONS = 100
 function decisionBlocks({ decisions: { lines } }: ReliabilityReport, named: Named): Block[] {
   if (lines.length === 0) return []
   const shown = list(lines.slice(0, MOST_DECISIONS).map((each) => spans(named(each))))
-  return compact([heading('Decisions'), shown, more(lines.length, MOST_DECISIONS, 'See them with /slo audit.')])
+  return compact([shown, more(lines.length, MOST_DECISIONS, 'See them with /slo audit.')])
 }
 
-export function reportPage(
-  report: ReliabilityReport,
-  charts: ReadonlyMap<SloRow, readonly Block[]>,
-  named: Named,
-  unlogged: string,
-): string {
+/** An empty section is left out. */
+function section(title: string, blocks: readonly Maybe<Block>[]): Block[] {
+  const shown = compact(blocks)
+  return shown.length > 0 ? [heading(title), ...shown] : []
+}
+
+/** @param caveats says what the figures leave out */
+export function reportPage(report: ReliabilityReport, named: Named, caveats: string): string {
   const { figures, clock } = report
-  const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...compact(blocks)]
-  const hasIncidents = figures.began.length > 0
-  const questions = openQuestions(report.budgetStatuses)
   const blocks = [
     heading(`Reliability report: ${periodName(figures)}`),
+    text(bold(named(headline(report))), originText(report)),
+    ...compact(budgetBlocks(report)),
+    ...compact([sentences(...summaryLines(report).map(named)), sentences(named(caveats))]),
+    ...section('Outages', outageBlocks(report, named)),
+    ...section('Decisions', decisionBlocks(report, named)),
+    ...section('Open actions', actionBlocks(report, named)),
+    ...section('Causes that came back', causeBlocks(report, named)),
+    ...section('Month by month', monthBlocks(report)),
+    ...section('Severities', severityBlocks(report)),
+    ...section('Time to detect and repair', timeBlocks(report)),
     text(`Written on ${longDate(reportTime(report), clock.zone)} · ${zoneLabel(clock.zone)}`),
-    text(bold(named(headline(report)))),
-    list(compact([...summaryLines(report), unlogged]).map((each) => spans(named(each)))),
-    ...section('Error budgets', budgetBlocks(report, charts)),
-    ...(questions.length > 0 ? section('Open questions', [list(questions.map((each) => spans(named(each))))]) : []),
-    ...(report.months.length > 0 ? section('Month by month', monthBlocks(report)) : []),
-    ...section('Incidents', incidentBlocks(report, named)),
-    ...((figures.repair ?? figures.detect) && !areOftenVague(figures)
-      ? section('Time to detect and repair', timeBlocks(report))
-      : []),
-    ...(hasIncidents ? section('Causes that came back', causeBlocks(report, named)) : []),
-    ...decisionBlocks(report, named),
-    ...section('Actions', actionBlocks(report, named)),
-    ...(report.unreviewed.length > 0 || figures.began.some(isLogged)
-      ? section('Incidents without a review', unreviewedBlocks(report, named))
-      : []),
   ]
   // Dropping the first "#" puts the title one level above the other headings.
   return markdownReply({ blocks }).slice(1)

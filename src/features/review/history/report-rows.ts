@@ -1,100 +1,143 @@
-// A report's rows for its SLOs and their incidents, and the questions that would decide an SLO that is open.
+// A report's table of SLOs, its rows for outages, and the questions that would settle a result.
 
 import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budget.ts'
-import { compact } from '../../../declarations/reply.ts'
+import { type Block, compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { aboutShare } from '../../../format/numbers.ts'
 import { capitalized, shortened } from '../../../format/text.ts'
-import { compare, div, sign } from '../../../math/rational.ts'
+import { equal, floor, fromNumber, mul, ratio, sign } from '../../../math/rational.ts'
+import { table } from '../../../replies/blocks.ts'
 import { dateText } from '../../../values/day.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
+import { amountText } from '../../slo/amounts.ts'
 import { incidentWords } from '../../slo/incident.ts'
-import { isLogged, isUntracked } from '../../slo/ledger.ts'
-import { isMeasured } from '../../slo/measured.ts'
-import { coverageText } from '../../slo/measured-text.ts'
+import { isLogged } from '../../slo/ledger.ts'
+import { isMeasured, measuredImpact, secondsSpentBy } from '../../slo/measured.ts'
+import { estimateCost, estimateText } from '../../slo/pending/estimate.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { reasonText, withFigures } from '../../slo/pending/text.ts'
 import { assessmentOf, holdsEitherWay, vagueOutages } from '../../slo/pending/verdict.ts'
-import { costRange, isNarrow, leftRangeText, percentRangeText, spentRange } from '../../slo/range.ts'
+import { costRange, isNarrow, uptimeRangeText } from '../../slo/range.ts'
+import { estimateOf, isExact, resultLabel, usageOf } from '../../slo/result.ts'
 import { sizeLengthText, sizeQuestion } from '../../slo/size-text.ts'
-import { leftText, uptimeText } from '../../slo/status.ts'
+import { uptimeOf, uptimeText } from '../../slo/status.ts'
 import { outageName } from '../../slo/verdict-text.ts'
-import { outageCostText } from '../record/channel.ts'
 import { lineTexts, type PastIncident } from './load-period.ts'
 
 const MOST_QUESTIONS = 3
 
-/** It's `open` if that depends on something that nobody has said. */
-export function resultOf(status: BudgetStatus): 'met' | 'missed' | 'open' | 'unknown' | 'untracked' {
-  if ('problem' in status) return 'unknown'
-  const holds = holdsEitherWay(assessmentOf(status))
-  if (holds === undefined) return 'open'
-  if (isUntracked(status)) return 'untracked'
-  return holds ? 'met' : 'missed'
+/** It has one digit more than the target, and rounds down, so that a miss never shows as the target. */
+function roughUptime(status: SloStatus): string {
+  const places = (status.target.split('.')[1]?.length ?? 0) + 1
+  const steps = 10 ** places
+  return (Number(floor(mul(uptimeOf(status), ratio(100 * steps)))) / steps).toFixed(places)
 }
 
-/** The uptime, the share of the budget that is used, and the balance. */
-function figureCells(status: SloStatus): [string, string, string] {
-  const { certain, best, worst, uncounted } = assessmentOf(status)
-  if (!worst) {
-    const used = sign(best.spent) > 0 ? `at least ${percentRangeText([best.spent, best.spent], best)}` : 'unknown'
-    return ['unknown', used, '']
+function uptimeCell(status: SloStatus): string {
+  const { best, worst, uncounted } = assessmentOf(status)
+  if (!worst) return 'unknown'
+  if (isExact(status)) return sign(status.spent) === 0 && uncounted[0] ? 'no known downtime' : uptimeText(status)
+  const estimate = estimateOf(status)
+  if (!estimate || sign(estimate.spent) === 0) return uptimeRangeText(uptimeOf(worst), uptimeOf(best), status.target)
+  return `about ${roughUptime(estimate)}%`
+}
+
+function budgetRow(status: BudgetStatus, isUnitInHead: boolean): string[] {
+  const lead = [status.slo.name, resultLabel(status)]
+  if ('problem' in status) return [...lead, 'unknown', `${status.target}%`, 'unknown', '']
+  const { used, allowed, unit } = usageOf(status)
+  function withUnit(count: string): string {
+    if (isUnitInHead || !unit || count === 'unknown') return count
+    return `${count} ${unit}${count === '1' ? '' : 's'}`
   }
-  if (compare(best.spent, worst.spent) === 0) {
-    const used = sign(status.budget) === 0 ? 'No budget' : aboutShare(div(status.spent, status.budget))
-    const uptime = sign(status.spent) === 0 && uncounted.length > 0 ? 'no known downtime' : uptimeText(status)
-    return [uptime, used, leftText(status, 'document')]
-  }
-  const range = { certain, best, worst }
-  return [uptimeText(status, range), percentRangeText(spentRange(range), status), leftRangeText(range)]
+  return [...lead, uptimeCell(status), `${status.target}%`, withUnit(used), withUnit(allowed)]
 }
 
-function sourceCell(status: SloStatus): string {
-  const { counted, uncounted } = assessmentOf(status)
-  const basis = isMeasured(status) ? `Prometheus, ${coverageText(status)}` : 'Logged incidents'
-  if (counted.length + uncounted.length === 0) return basis
-  return isMeasured(status) || status.incidents.some(isLogged) ? `${basis} and chat` : 'Chat'
-}
-
-/** The cells for the SLO, its target, what it achieved, the budget used, the result and the source. */
-export function budgetRow(status: BudgetStatus, isRunning: boolean): string[] {
-  const { slo, target } = status
-  if ('problem' in status) return [slo.name, `${target}%`, 'unknown', 'unknown', "Can't tell: no data", 'Prometheus']
-  const [uptime, used, balance] = figureCells(status)
-  const words: Partial<Record<string, string>> = { met: isRunning ? 'Met so far' : 'Met', missed: 'Missed' }
-  const result = compact([words[resultOf(status)] ?? "Can't tell", balance.toLowerCase()]).join(': ')
-  return [slo.name, `${target}%`, uptime, used, result, sourceCell(status)]
-}
-
-/** For each SLO that is open, asks about its widest outages. */
-export function openQuestions(statuses: readonly BudgetStatus[]): string[] {
-  const open = withFigures(statuses).filter((each) => resultOf(each) === 'open')
-  return open.flatMap((status) => {
-    const { slo, clock } = status
-    const assessment = assessmentOf(status)
-    const matters = ({ incident }: UnloggedOutage, nth: number): boolean =>
-      nth === 0 || !incident || !isNarrow(costRange([incident], status), status)
-    const outages = vagueOutages(assessment).filter(matters).slice(0, MOST_QUESTIONS)
-    if (outages.length === 0) return `${slo.name} depends on ${reasonText(assessment)}.`
-    return outages.map((outage) => {
-      const question = outage.slo ? sizeQuestion(outage.incident?.size?.phases) : 'Which service was it?'
-      return `${slo.name}, ${outageName(outage, clock)}: ${question}`
-    })
+export function budgetTable(statuses: readonly BudgetStatus[]): Block {
+  const units = [...new Set(withFigures(statuses).map((each) => usageOf(each).unit))]
+  const sharedUnit = units.length === 1 ? units[0] : undefined
+  return table({
+    caption: 'Error budgets',
+    head: [
+      'Service',
+      'Result',
+      'Uptime',
+      'Target',
+      sharedUnit ? `${capitalized(sharedUnit)}s used` : 'Budget used',
+      'Allowed',
+    ],
+    rows: statuses.map((each) => budgetRow(each, Boolean(sharedUnit))),
   })
 }
 
-/** The cells for an incident's day, SLO, title, size, cost and cause. */
-export function incidentRow(incident: PastIncident, clock: Clock): string[] {
-  const { startsAt, owner, number, note } = incident
+/** Asks about the widest outage first. */
+function questionsOn(status: SloStatus): string[] {
+  const { slo, clock } = status
+  const assessment = assessmentOf(status)
+  const matters = ({ incident }: UnloggedOutage, nth: number): boolean =>
+    nth === 0 || !incident || !isNarrow(costRange([incident], status), status)
+  const outages = vagueOutages(assessment).filter(matters)
+  if (outages.length === 0) return [`${slo.name} depends on ${reasonText(assessment)}.`]
+  return outages
+    .filter(({ answered }) => answered !== 'unknown')
+    .map((outage) => {
+      const name = outageName(outage, clock)
+      if (!outage.slo) return `${capitalized(name)}: Which service was it?`
+      return `${slo.name}, ${name}: ${sizeQuestion(outage.incident?.size?.phases)}`
+    })
+}
+
+/** Each SLO whose result isn't certain gets one question before any gets a second. */
+export function openQuestions(statuses: readonly BudgetStatus[]): string[] {
+  const bySlo = withFigures(statuses)
+    .filter((each) => holdsEitherWay(assessmentOf(each)) === undefined)
+    .map(questionsOn)
+  const rounds = Array.from({ length: MOST_QUESTIONS }, (_, round) => bySlo.flatMap((each) => each[round] ?? []))
+  return [...new Set(rounds.flat())].slice(0, MOST_QUESTIONS)
+}
+
+/** What it spent within the report's period. */
+function costCell(incident: PastIncident, status: SloStatus | undefined): string {
+  if (!status) return ''
+  if (isMeasured(status))
+    return measuredImpact(status, incident)
+      ? amountText(status, fromNumber(secondsSpentBy(status, incident)), 'document')
+      : ''
+  const [least, most] = costRange([incident], status)
+  if (equal(least, most)) return amountText(status, least, 'document')
+  const estimate = estimateCost([incident], status)
+  return estimate ? `about ${estimateText(estimate, status)}` : 'unknown'
+}
+
+/** A guessed share would read as a fact here, and Prometheus knows better than any that was told. */
+function lengthCell(incident: PastIncident, clock: Clock): string {
+  const { size, owner } = incident
+  if (size && (size.isVague || owner.indicator)) return sizeLengthText(size)
   const { length, details } = incidentWords({ ...incident, proposed: undefined }, clock)
-  const [title = note] = lineTexts(incident, ['title'])
+  return [length, ...details].join(', ')
+}
+
+/** Such as "#3" or "U2". Empty for an outage without a number. */
+export const numberOf = (incident: PastIncident): string =>
+  isLogged(incident) ? `#${incident.number}` : (incident.unlogged?.label ?? '')
+
+/** Such as "U2 Stuck uploads". */
+function outageTitle(incident: PastIncident): string {
+  const [title = incident.note] = lineTexts(incident, ['title'])
+  return compact([numberOf(incident), shortened(title, 140)]).join(' ')
+}
+
+export const OUTAGE_HEAD = ['Outage', 'Day', 'Service', 'Length', 'Cause', 'Budget used']
+
+export function outageRow(incident: PastIncident, statuses: readonly BudgetStatus[], clock: Clock): string[] {
+  const { startsAt, owner, severity } = incident
   const [cause = ''] = CAUSES.flatMap((kind) => lineTexts(incident, [kind]))
+  const status = withFigures(statuses).find(({ slo }) => slo.place === owner.place && slo.key === owner.key)
   return [
+    `${outageTitle(incident)}${severity ? ` (${severity})` : ''}`,
     dateText(startsAt, clock.zone),
     owner.name,
-    compact([isLogged(incident) && `#${number}`, shortened(title, 140)]).join(' '),
-    owner.indicator && incident.size ? sizeLengthText(incident.size) : [length, ...details].join(', '),
-    outageCostText({ kind: 'review', slo: owner, startsAt, incident }, clock),
+    lengthCell(incident, clock),
     capitalized(shortened(cause, 200)),
+    costCell(incident, status),
   ]
 }

@@ -8,12 +8,12 @@ import { listText } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { tookText } from '../../slo/incident.ts'
 import { type BudgetStatus, isLogged, trackedSince } from '../../slo/ledger.ts'
+import { RESULTS, resultOf, type SloResult } from '../../slo/result.ts'
 import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
 import type { PastOutage } from '../record/channel.ts'
 import { compareSpreads, type PeriodStats, TIMES } from './figures.ts'
-import type { PastIncident } from './load-period.ts'
+import { countedOnce, type PastIncident } from './load-period.ts'
 import type { RecurringCause } from './recurring.ts'
-import { resultOf } from './report-rows.ts'
 
 export interface ReportMonth {
   /** "2026-11" */
@@ -24,7 +24,7 @@ export interface ReportMonth {
 export interface ReportDecisions {
   /** One for each decision. */
   readonly lines: readonly string[]
-  /** For each SLO that is only met because of one. */
+  /** For each SLO that would have another result without one. */
   readonly admissions: readonly string[]
 }
 
@@ -36,11 +36,15 @@ export interface ReliabilityReport {
   /** Where each SLO stands, the worst first. */
   readonly budgetStatuses: readonly BudgetStatus[]
   readonly figures: PeriodStats
+  /** All that touch the period, including one that began before it. */
+  readonly incidents: readonly PastIncident[]
   readonly before: PeriodStats
   /** Empty for a month or a quarter. */
   readonly months: readonly ReportMonth[]
   readonly planned: number
   readonly decisions: ReportDecisions
+  /** The unconfirmed outages of any period, which open actions may belong to. */
+  readonly unlogged: readonly PastOutage[]
   /** The unconfirmed outages that no figure counts. */
   readonly uncounted: readonly PastOutage[]
   readonly recurring: readonly RecurringCause[]
@@ -61,32 +65,47 @@ export function fewText(names: readonly string[]): string {
   return listText(more > 1 ? [...names.slice(0, MOST_NAMES), `${more} more`] : names)
 }
 
-/** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
+const ONE = { has: 'has', is: 'is', target: 'its target' }
+const SEVERAL = { has: 'have', is: 'are', target: 'their targets' }
+
+function resultClause(result: SloResult, names: readonly string[], isSoFar: boolean): string {
+  const who = fewText(names)
+  const { has, is, target } = names.length > 1 ? SEVERAL : ONE
+  const subject = isSoFar ? `${who} ${has}` : who
+  const clauses: Record<SloResult, string> = {
+    missed: `${subject} missed ${target}`,
+    'probably-missed': `${subject} probably missed ${target}`,
+    close: `${who} ${is} too close to call`,
+    open: `${who} may have missed ${target}`,
+    'probably-met': `${subject} probably met ${target}`,
+    met: `${subject} met ${target}`,
+    unknown: `I have no numbers for ${who}`,
+    untracked: `I have no record of ${who}`,
+  }
+  return clauses[result]
+}
+
+/** Such as "checkout probably missed its target in May 2027, and search met its target." The decisions that changed a result follow. */
 export function headline(report: ReliabilityReport): string {
-  const { budgetStatuses, figures } = report
-  const names = (group: readonly BudgetStatus[]): string => fewText(group.map(({ slo }) => slo.name))
-  const { met = [], missed = [], open = [], unknown = [], untracked = [] } = Object.groupBy(budgetStatuses, resultOf)
-  const verb = (group: readonly BudgetStatus[]): string =>
-    (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
-  const all = met.length === 2 ? 'both SLOs' : `all ${met.length} SLOs`
-  const parts = compact([
-    missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
-    open.length > 0 && `${names(open)} may ${isRunning(report) ? 'be' : 'have been'} over budget`,
-    met.length > 0 &&
-      `${met.length > 1 && met.length === budgetStatuses.length ? all : names(met)} ${verb(met)} within budget`,
-    unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
-    untracked.length > 0 && `nothing is logged for ${names(untracked)}, which you only saved later`,
-  ])
-  const result = `${periodName(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
-  return [result, ...report.decisions.admissions].join(' ')
+  const groups = Map.groupBy(report.budgetStatuses, resultOf)
+  const [first, ...others] = RESULTS.flatMap((result) => {
+    const names = groups.get(result)?.map(({ slo }) => slo.name)
+    return names ? resultClause(result, names, isRunning(report)) : []
+  })
+  const period = periodName(report.figures)
+  const opening = isRunning(report) ? `So far in ${period}, ${first}` : `${first} in ${period}`
+  const rest = others.map((clause, at) => (at === others.length - 1 ? `, and ${clause}` : `, ${clause}`))
+  return [`${opening}${rest.join('')}.`, ...report.decisions.admissions].join(' ')
 }
 
 /** Says once where the figures come from, with a space before it. */
-function originText(incidents: readonly PastIncident[]): string {
-  const count = incidents.filter(({ proposed }) => proposed).length
-  if (count === 0) return ''
-  const which = count === incidents.length ? 'The figures' : `The figures for ${countText(count)} of them`
-  return ` ${which} come from chat, and are unconfirmed.`
+export function originText({ incidents }: ReliabilityReport): string {
+  const unconfirmed = incidents.filter(({ proposed, planned }) => proposed && !planned)
+  if (unconfirmed.length === 0) return ''
+  const outages = plural(countedOnce(unconfirmed).length, 'unconfirmed outage')
+  if (!unconfirmed.some(({ size }) => size?.isVague)) return ` That counts ${outages} from chat.`
+  const isAll = incidents.every(({ proposed, planned }) => proposed || planned)
+  return ` That's ${isAll ? '' : 'partly '}estimated from ${outages} that came up in chat.`
 }
 
 /** Vague outages tend to be the long ones, so a mean of only half of all would mislead. */
@@ -95,8 +114,11 @@ export const areOftenVague = ({ began }: PeriodStats): boolean =>
 
 export function summaryLines(report: ReliabilityReport): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
+  // A sum of guessed lengths would read as a fact.
   const down = ({ downtime, downtimeRange, began }: PeriodStats): string =>
-    downtime > 0 ? ` (${lengthRangeText(...downtimeRange)} ${began.every(isLogged) ? 'down' : 'in all'})` : ''
+    downtime > 0 && downtimeRange[0] === downtimeRange[1]
+      ? ` (${lengthRangeText(...downtimeRange)} ${began.every(isLogged) ? 'down' : 'in all'})`
+      : ''
   const trends = TIMES.flatMap((time) => {
     const current = figures[time]
     const trend = compareSpreads(current, before[time])
@@ -119,8 +141,7 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
     overdue.length > 0 && `${plural(overdue.length, 'action is', 'actions are')} overdue`,
     unreviewed.length > 0 && `${plural(unreviewed.length, 'incident has', 'incidents have')} no review`,
   ])
-  return compact([
-    `${logged}${compared}.${originText(figures.began)}${trends.join('')}`,
-    owed.length > 0 && `${listText(owed)}.`,
-  ])
+  // The first line has counted those from chat already.
+  const isNews = count === 0 || figures.began.some(isLogged) || down(figures) || compared || trends[0]
+  return compact([isNews && `${logged}${compared}.${trends.join('')}`, owed.length > 0 && `${listText(owed)}.`])
 }

@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { type Block, bold, buttons, compact, menu, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -19,14 +19,15 @@ import { type Period, readPeriod } from '../../../values/period.ts'
 import { periodBefore } from '../../../values/period-before.ts'
 import { localOf } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
-import { budgetChart } from '../../slo/chart.ts'
 import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
-import { isCalendar, isLogged, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
+import { isCalendar, isLogged, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
+import { overviewBlocks } from '../../slo/overview.ts'
 import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
 import { pendingText, statusForJson } from '../../slo/pending/text.ts'
 import { worstFirst } from '../../slo/remaining.ts'
+import { inOrderOfResults } from '../../slo/result.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { byDueDay } from '../actions/actions.ts'
 import { openHere } from '../actions/find-action.ts'
@@ -37,8 +38,17 @@ import { asLogged, loadHistory, type PastIncident, touches } from './load-period
 import { missedTalkText } from './missed-talk.ts'
 import { recurringCauses } from './recurring.ts'
 import { loadReportDecisions } from './report-decisions.ts'
-import { bySeverity, reportPage } from './report-page.ts'
-import { headline, periodName, type ReliabilityReport, type ReportMonth, summaryLines } from './report-summary.ts'
+import { bySeverity, reportPage, tabledIncidents } from './report-page.ts'
+import { openQuestions } from './report-rows.ts'
+import {
+  headline,
+  isRunning,
+  originText,
+  periodName,
+  type ReliabilityReport,
+  type ReportMonth,
+  summaryLines,
+} from './report-summary.ts'
 import { uncountedAmong } from './unlogged-rows.ts'
 
 export const reportAnswer = figuresAnswer.extend({
@@ -68,8 +78,6 @@ export const reportAnswer = figuresAnswer.extend({
 
 const EXAMPLE = '/slo report last month'
 const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter', 'this year']
-/** The chat shows only this many charts. The attached file has all of them. */
-const MOST_CHARTS = 4
 const MOST_RECURRING = 20
 
 /** The figures of each month of a period that has begun. */
@@ -134,11 +142,13 @@ async function gather(name: string | undefined, asked: string, context: Context)
       unit,
       clock,
       decisions,
-      budgetStatuses: worstFirst(budgetStatuses),
+      budgetStatuses: inOrderOfResults(worstFirst(budgetStatuses)),
+      incidents,
       figures,
       before,
       months: unit === 'half' || unit === 'year' ? monthsOf(period, incidents, clock) : [],
       planned: incidents.filter(({ planned }) => planned === 1).length,
+      unlogged,
       uncounted: uncountedAmong(unlogged, all, period).filter((each) => !each.isDismissed && !each.isUnrelated),
       recurring: await recurringCauses(figures.began, before.began, context),
       open,
@@ -183,6 +193,18 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
   }
 }
 
+/** They're for the team, so they stay out of the file, which gets passed on. */
+function questionBlocks({ budgetStatuses }: ReliabilityReport): Block[] {
+  const questions = openQuestions(budgetStatuses)
+  return questions.length > 0 ? [text('Still to settle:'), list(questions.map((each) => spans(each)))] : []
+}
+
+function pictureBlocks(report: ReliabilityReport): Block[] {
+  const { id, budgetStatuses: statuses, figures, incidents, clock } = report
+  const title = `Error budget used in ${periodName(figures)}${isRunning(report) ? ' so far' : ''}`
+  return overviewBlocks({ name: `reliability-${id}`, title, statuses, period: figures.period, incidents, clock })
+}
+
 export const report = subcommand({
   about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
   noun: 'the report',
@@ -199,14 +221,10 @@ export const report = subcommand({
   async run({ name, period = 'this month' }, context): Promise<Reply> {
     const [gathered, logged] = await gather(name, period, context)
     const { id, unit, budgetStatuses, overdue, before } = gathered
-    const charts = new Map(
-      budgetStatuses
-        .filter((each): each is SloStatus => 'met' in each)
-        .map((each): [SloRow, readonly Block[]] => [each.slo, budgetChart(each, 'document')]),
-    )
     const causes = gathered.recurring.slice(0, MOST_RECURRING).map((each) => each.name)
     const named = await loadMentionReplacer(context.asker, [
       ...causes,
+      ...tabledIncidents(gathered).flatMap(({ lines }) => lines.map(({ text }) => text)),
       ...gathered.decisions.lines,
       ...gathered.open.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
@@ -214,21 +232,21 @@ export const report = subcommand({
     const missed = await missedTalkText(slos, gathered.figures.period, gathered.clock, context)
     const markdown = reportPage(
       gathered,
-      charts,
       named,
       compact([pendingText(budgetStatuses, { saysWhatCounts: true }), missed]).join(' '),
     )
-    const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())
     return {
       blocks: [
         text(
           bold(headline(gathered)),
+          originText(gathered),
           budgetStatuses[0] && correctedNameText(name, budgetStatuses[0].slo),
           ...compact([...summaryLines(gathered), missed]).map((line) => `\n${line}`),
         ),
+        ...questionBlocks(gathered),
+        ...pictureBlocks(gathered),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },
-        ...drawn.slice(0, MOST_CHARTS).flatMap(([, blocks]) => blocks),
         ...buttons([
           context.button(periodName(before), sloCall('report', { name, period: earlier })),
           overdue.length > 0 &&
@@ -236,12 +254,6 @@ export const report = subcommand({
           gathered.unreviewed.length > 0 &&
             context.button('Without a review', sloCall('incidents', { name, period: id, missing: 'review' })),
         ]),
-        ...menu(
-          'More charts',
-          drawn
-            .slice(MOST_CHARTS, MOST_CHARTS + 25)
-            .map(([slo]) => context.button(slo.name, sloCall('report', { name: slo.name, period: id }))),
-        ),
       ],
       answer: reportJson(logged, markdown),
       budgets: budgetStatuses,

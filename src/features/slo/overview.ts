@@ -1,0 +1,145 @@
+// The picture of a report or a weekly post: a bar for each SLO, and a strip of days with their outages.
+
+import type { BudgetStatus, Period, SloStatus } from '../../declarations/domain/budget.ts'
+import type { Overview, OverviewBar, OverviewDay, OverviewRow } from '../../declarations/overview.ts'
+import { type Block, compact, smallText } from '../../declarations/reply.ts'
+import type { Clock } from '../../declarations/values.ts'
+import { plural } from '../../format/numbers.ts'
+import { listText } from '../../format/text.ts'
+import { div, sign, toNumber } from '../../math/rational.ts'
+import { canDraw } from '../../replies/svg.ts'
+import type { Ms } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import { dateText } from '../../values/day.ts'
+import { localOf } from '../../values/time.ts'
+import { trackedSince } from './ledger.ts'
+import { isMeasured, notableBurns } from './measured.ts'
+import { hasReview } from './pending/impact.ts'
+import { withFigures } from './pending/text.ts'
+import { assessmentOf } from './pending/verdict.ts'
+import { splitIntoPhases } from './phases.ts'
+import { estimateOf, inOrderOfResults, resultLabel, resultOf, type SloResult, usageOf } from './result.ts'
+
+const MOST_ROWS = 12
+const MOST_DAYS_NAMED = 8
+
+const TONES: Record<SloResult, OverviewRow['tone']> = {
+  missed: 'bad',
+  'probably-missed': 'bad',
+  close: 'unsure',
+  open: 'unsure',
+  'probably-met': 'good',
+  met: 'good',
+  unknown: 'none',
+  untracked: 'none',
+}
+
+/** A target of 100% has no budget, so any downtime is off the scale. Unlike Infinity, this survives JSON. */
+const OFF_THE_SCALE = Number.MAX_SAFE_INTEGER
+
+const shareSpent = ({ spent, budget }: SloStatus): number =>
+  sign(budget) > 0 ? toNumber(div(spent, budget)) : sign(spent) * OFF_THE_SCALE
+
+function barOf(status: SloStatus): OverviewBar {
+  const { best, worst } = assessmentOf(status)
+  const estimate = estimateOf(status)
+  return { least: shareSpent(best), estimate: estimate && shareSpent(estimate), most: worst && shareSpent(worst) }
+}
+
+function figuresText(status: SloStatus): string {
+  const { used, allowed, unit } = usageOf(status)
+  return `${used === 'unknown' ? 'an unknown part' : used} of ${unit ? `${allowed} ${unit}s` : 'its budget'}`
+}
+
+function rowOf(status: BudgetStatus): OverviewRow {
+  const row = { name: status.slo.name, result: resultLabel(status), tone: TONES[resultOf(status)] }
+  if ('problem' in status || row.tone === 'none') return { ...row, figures: '' }
+  return { ...row, figures: figuresText(status), bar: barOf(status) }
+}
+
+type TimeSpan = Pick<Period, 'from' | 'to'>
+
+/** A vague outage only marks the days on which it was surely down. */
+function spansOf(incident: Incident, now: Ms): TimeSpan[] {
+  return splitIntoPhases(incident.size?.least ?? incident).map(({ startsAt, endsAt, clocked }) => ({
+    from: startsAt,
+    to: clocked ? (endsAt ?? now) : startsAt,
+  }))
+}
+
+/** The outages that are no incidents: those without a size, and those that only Prometheus saw. */
+function otherSpans(status: SloStatus): TimeSpan[] {
+  const unsized = assessmentOf(status).uncounted.filter(hasReview)
+  const burns = isMeasured(status) ? notableBurns(status) : []
+  return [...unsized.map(({ startsAt }) => ({ from: startsAt, to: startsAt })), ...burns]
+}
+
+function wasTracked(status: SloStatus, day: TimeSpan): boolean {
+  if (!status.measured) return trackedSince(status) < day.to
+  return !status.measured.blind.some(({ from, to }) => from <= day.from && to >= day.to)
+}
+
+interface Pictured {
+  /** The file's name, without ".png". */
+  readonly name: string
+  readonly title: string
+  readonly statuses: readonly BudgetStatus[]
+  /** The strip's time, which may differ from that of the budgets, and its incidents. */
+  readonly period: TimeSpan
+  readonly incidents: readonly Incident[]
+  readonly clock: Clock
+}
+
+function daysOf({ statuses, period, incidents, clock }: Pictured): OverviewDay[] {
+  const now = clock.now.epochMilliseconds
+  const known = withFigures(statuses)
+  const unplanned = incidents.filter(({ planned }) => !planned)
+  const outages = [...unplanned.flatMap((each) => spansOf(each, now)), ...known.flatMap(otherSpans)]
+  function stateOf(day: TimeSpan): OverviewDay['state'] {
+    if (outages.some(({ from, to }) => from < day.to && (from >= day.from || to > day.from))) return 'outage'
+    return day.from <= now && known.some((each) => wasTracked(each, day)) ? 'quiet' : 'unknown'
+  }
+  const days: OverviewDay[] = []
+  let start = localOf(period.from, clock.zone)
+  while (start.epochMilliseconds < period.to) {
+    const from = start.epochMilliseconds
+    const next = start.add({ days: 1 }).startOfDay()
+    const state = stateOf({ from, to: next.epochMilliseconds })
+    days.push({ label: dateText(from, clock.zone), dayOfMonth: start.day, state })
+    start = next
+  }
+  return days
+}
+
+function altText({ title, rows, rowsNote, days, daysTitle }: Overview): string {
+  const results = rows.map(
+    ({ name, result, figures }) => `${name}: ${compact([result.toLowerCase(), figures]).join(', ')}`,
+  )
+  const dates = days.filter(({ state }) => state === 'outage').map(({ label }) => label)
+  const which = dates.length > 0 && dates.length <= MOST_DAYS_NAMED ? `: ${listText(dates)}` : ''
+  return `${compact([title, ...results, rowsNote, daysTitle + which]).join('. ')}.`
+}
+
+const standInName = (at: number): string => `SLO ${at + 1}`
+
+/** The picture, and a key to the names that its font can't draw. Empty if no SLO has figures. */
+export function overviewBlocks(pictured: Pictured): Block[] {
+  const { name, title, statuses } = pictured
+  const rows = inOrderOfResults(statuses).slice(0, MOST_ROWS).map(rowOf)
+  if (!rows.some(({ bar }) => bar)) return []
+  const days = daysOf(pictured)
+  const badDays = days.filter(({ state }) => state === 'outage').length
+  const overview: Overview = {
+    title,
+    rows,
+    rowsNote: statuses.length > MOST_ROWS ? `The worst ${MOST_ROWS} of ${statuses.length} SLOs` : '',
+    days,
+    daysTitle: badDays > 0 ? `${plural(badDays, 'day')} with an outage` : 'No outage counted',
+  }
+  const drawn = rows.map((row, at) => (canDraw(row.name) ? row : { ...row, name: standInName(at) }))
+  const key = rows.flatMap((row, at) => (canDraw(row.name) ? [] : `${standInName(at)} is ${row.name}`))
+  return [
+    { kind: 'picture', name: `${name}.png`, overview: { ...overview, rows: drawn }, alt: altText(overview) },
+    ...smallText(key.length > 0 && `In the picture, ${listText(key)}.`),
+  ]
+}
