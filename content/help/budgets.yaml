@@ -164,7 +164,7 @@ weekly:
 report:
   title: A monthly report
   answer: >-
-    `/slo report last month` gives you a file with each SLO, the costliest incidents, causes that came back and overdue actions.
+    `/slo report last month` gives you a picture and a file with each SLO, its outages, their causes and the open actions.
     It takes a quarter or a year too.
   buttons: [Last month's report: /slo report last month]
   keywords: [monthly, quarterly, qbr]

@@ -188,7 +188,8 @@ export interface KnownCalls {
       | 'name outages target period incident as instead apart deploy freeze recovery uptime imagined unsure open'
       | 'count alone again'
     >
-    write: Words<'for wish incident name'>
+    write: Words<'for wish incident name period'>
+    'write-period': Words<'for period wish name'>
     zoned: Words<'form said zone by values'>
   } & WithoutOptions<'add-lines delete-review list my-actions offer-lines own-budgets start-over start-review team-slo why'>
   calc: {

@@ -144,6 +144,8 @@ export interface LastDraft {
   readonly reader: string
   readonly wishes: readonly string[]
   readonly words: number
+  /** Set if it's about a whole period, such as "2027-04", of one SLO or of all. */
+  readonly scope?: { readonly period: string; readonly name: string | undefined }
 }
 
 /** Stored as JSON, so a field keeps its name. In an update, `undefined` clears a field. */

@@ -118,13 +118,14 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       for (const time of ['05-17 09:01', '05-18 09:00', '06-21 09:00']) expect(await remindersAt(time)).toEqual([])
 
       expect(await typed('/slo report last month')).toMatch(
-        /over budget.*1 of them come from chat.*16\.6 minutes below zero/s,
+        /checkout missed its target.*1 unconfirmed outage from chat/s,
       )
+      expect(JSON.stringify(team.payloads())).toContain('61.2 of 44.6 minutes')
       team.model.reads(picks({}))
       expect(textOf(await team.press(reminder, /^Log /))).toContain('Logged #2')
       await team.press(reminder, /^Log /)
       expect(await typed('/slo report last month')).toMatch(
-        /^(?!.*(?:nconfirmed|#3)).*over budget.*2 incidents logged \(78 minutes/s,
+        /^(?!.*(?:nconfirmed|#3)).*checkout missed its target.*2 incidents logged \(78 minutes/s,
       )
       expect(await team.gate()).toBe(200)
       expect(JSON.stringify(team.payloads()).match(/<!|[\ue000-\uf8ff]|\b(?:undefined|NaN)\b/g)).toBeNull()

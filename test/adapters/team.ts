@@ -58,6 +58,10 @@ export interface Team extends AsyncDisposable {
   screen(): Seen[]
   /** The text of the last file that the bot sent. */
   file(): Promise<string>
+  /** All files and pictures that the bot has shared. */
+  uploads(): Promise<Buffer[]>
+  /** The next upload isn't allowed. */
+  refuseUpload(): void
 }
 
 function screenOf(all: readonly Seen[], idOf: (seen: Seen) => string | undefined): Seen[] {
@@ -159,6 +163,16 @@ export async function onSlack(
       ),
     signs: () => slack.calls('assistant.threads.setStatus').length,
     reads: () => slack.calls('conversations.replies').length,
+    uploads() {
+      const files = slack
+        .calls('files.completeUploadExternal')
+        .flatMap(({ answer }) => answer.files as { url_private: string }[])
+      const headers = { authorization: `Bearer ${BOT_TOKEN}` }
+      return Promise.all(
+        files.map(async (each) => Buffer.from(await (await fetch(each.url_private, { headers })).bytes())),
+      )
+    },
+    refuseUpload: () => slack.api.next('files.getUploadURLExternal', { body: { ok: false, error: 'missing_scope' } }),
     async file() {
       const files = slack.calls('files.completeUploadExternal').at(-1)?.answer.files as [{ url_private: string }]
       return (await fetch(files[0].url_private, { headers: { authorization: `Bearer ${BOT_TOKEN}` } })).text()
@@ -249,6 +263,16 @@ export async function onDiscord(readsThreads = true, withModel?: WithModel, fold
     screen: () => screenOf(discord.effects.map(seen), (each) => handleOf(each).message?.id),
     signs: () => discord.requests.filter((request) => request.path.endsWith('/typing')).length,
     reads: () => discord.requests.filter((each) => each.method === 'GET' && path.test(each.path)).length,
+    uploads: async () =>
+      discord.effects
+        .flatMap((each) => ('message' in each ? each.message.uploads : []))
+        .map(({ data }) => Buffer.from(data)),
+    refuseUpload: () =>
+      discord.fail({
+        method: 'POST',
+        path,
+        answer: { status: 403, body: { message: 'Missing Permissions', code: 50013 } },
+      }),
     file: async () =>
       String(discord.effects.flatMap((each) => ('message' in each ? each.message.uploads : [])).at(-1)?.data),
     [Symbol.asyncDispose]: program[Symbol.asyncDispose],

@@ -74,7 +74,8 @@ test.each(PLATFORMS)('on %s, the record is right after three weeks without a pre
   expect(postsOf(await tickAt('05-18 11:01')).map(team.whereIs)).toEqual([lost])
 
   setClock('05-21 11:00')
-  expect(await type('/slo report')).toMatch(/over budget.*2 incidents.*unconfirmed.*17\.8 minutes below zero/s)
+  expect(await type('/slo report')).toMatch(/has missed its target.*2 unconfirmed.*2 incidents/s)
+  expect(JSON.stringify(team.payloads())).toContain('62.4 of 44.6 minutes')
   expect(await type('/slo incidents')).toContain(CAUSE)
   expect(await type('/slo actions')).toContain('No actions are open')
   expect(team.logged).toEqual([])

@@ -73,11 +73,12 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(Number(answer.totalEvents) / 4_320_000).toBeCloseTo(1, 2)
   })
 
-  test('the report has the measured budget, with a chart, and says how little data the month has', async () => {
+  test('the report has the measured budget, with a picture, and says how little data the month has', async () => {
     const { answer, blocks } = await (await connected('shop')).say('/slo report')
     expect(answer).toMatchObject({ slos: [{ source: 'prometheus', met: true }] })
-    expect(answer.markdown).toMatch(/Prometheus, only \d days.* of data[\s\S]*Error budget of checkout, % left/)
-    expect(blocks.map(({ kind }) => kind)).toContain('chart')
+    expect(answer.markdown).toMatch(/Prometheus, only \d days.* of data/)
+    expect(answer.markdown).toContain('| 99% | 12% | 100% |')
+    expect(blocks.map(({ kind }) => kind)).toContain('picture')
   })
 
   test('what was counted before the data begins is left out, and the answer says how little there is', async () => {

@@ -11,7 +11,7 @@ test("a report reads a calendar SLO in that SLO's zone", async () => {
   await chat.say('/slo set api 99.9 calendar month || /slo set web 99.9 || /slo log api 2026-11-01 01:00-02:00')
   const { text, answer } = await chat.say('^/slo report', inZone('America/Los_Angeles'))
 
-  expect(text).toContain('api is over budget')
+  expect(text).toContain('api has missed its target')
   expect(answer.markdown).toContain('api by Berlin time')
 })
 

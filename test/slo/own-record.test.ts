@@ -223,10 +223,10 @@ test('no yes to "on track?" goes past an outage that is running or unconfirmed',
   expect((await told.say('^/budget burn api 2%')).text).toMatch(/remaining 19%.*counting one unconfirmed outage/s)
 })
 
-test('a report has what is left once', async () => {
+test('a report has its budget once', async () => {
   const { answer } = await chat.say('^/slo report checkout this month')
 
-  expect(String(answer.markdown).match(/\d minutes left/g)).toHaveLength(1)
+  expect(String(answer.markdown).match(/^\| checkout \| Met so far /gm)).toHaveLength(1)
 })
 
 test.each(['/slo set latency 99% under 300ms', 'our checkout latency SLO is 99% under 300ms'])(

@@ -297,7 +297,7 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     await (await world.parts.store()).deleteExpired(now.epochMilliseconds)
     const { reply } = await world.say('/slo report name=orders period="November 2026"', { workspace, place, now })
 
-    expect(plainReply(reply)).toMatch(/over budget.*from chat, and are unconfirmed.*the queue was full/is)
+    expect(plainReply(reply)).toMatch(/missed its target.*unconfirmed outage from chat.*the queue was full/is)
     await world.parts.close()
   })
 

@@ -87,6 +87,6 @@ async function withOverheard(
  */
 function asMeantInWords(request: CallRequest, context: Context): CallRequest {
   const { call, message, ask } = request
-  const meant = message && !ask && findSubcommand(context.commands, call)?.inWords?.(call.raw, context)
+  const meant = message && !ask && findSubcommand(context.commands, call)?.inWords?.(call.raw, context, message.text)
   return meant ? { ...request, call: meant } : request
 }

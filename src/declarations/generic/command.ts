@@ -74,7 +74,7 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   /** The reply depends on neither the time nor the store, so it needs no time limit. */
   readonly timeless?: true
   /** Returns another call to make instead if this one came from a sentence, and not from a command or a button. */
-  inWords?(raw: Raw, context: C): Call | undefined
+  inWords?(raw: Raw, context: C, message?: string): Call | undefined
   /** It sets when something is posted, which is easy to change again. So the answer to a question back may stand in for a yes. */
   readonly schedules?: true
   /**

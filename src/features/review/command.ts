@@ -80,6 +80,7 @@ import { ended } from './offers/still-down.ts'
 import { suggestion } from './offers/suggestion.ts'
 import { waitingRows } from './offers/waiting-rows.ts'
 import { workingSubcommand, writeSubcommand } from './prose/write.ts'
+import { writePeriod } from './prose/write-period.ts'
 import { compareIncidents } from './questions/compare-incidents.ts'
 import { measureSubcommand } from './questions/measure.ts'
 import { measureAnswer } from './questions/measure-budget.ts'
@@ -193,6 +194,7 @@ export const sloWithReviews = command({
     similar: searchSubcommand,
     postmortem,
     write: writeSubcommand,
+    'write-period': writePeriod,
     working: workingSubcommand,
     ask: askSubcommand,
     measure: measureSubcommand,

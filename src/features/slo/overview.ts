@@ -76,7 +76,7 @@ function otherSpans(status: SloStatus): TimeSpan[] {
 
 function wasTracked(status: SloStatus, day: TimeSpan): boolean {
   if (!status.measured) return trackedSince(status) < day.to
-  return !status.measured.blind.some(({ from, to }) => from <= day.from && to >= day.to)
+  return day.to > status.period.from && !status.measured.blind.some(({ from, to }) => from <= day.from && to >= day.to)
 }
 
 interface Pictured {

@@ -84,8 +84,8 @@ test("the record begins where the free plan's history does", async () => {
   await team.orderPast(180)
 
   expect(await tickFor(team, 2)).toMatch(/1 message since 31 Jan.*begins on 31 Jan.*no longer shows older messages/s)
-  expect(textOf(await team.ask('team', '/slo report checkout 2026-12'))).not.toContain('within budget')
-  expect(textOf(await team.ask('team', '/slo report checkout 2027-02'))).toContain('within budget')
+  expect(textOf(await team.ask('team', '/slo report checkout 2026-12'))).not.toContain('met its target')
+  expect(textOf(await team.ask('team', '/slo report checkout 2027-02'))).toContain('met its target')
 })
 
 test("40 channels' past stays within the limit on looks at channels, and one that turns shared is left out", async () => {

@@ -255,15 +255,15 @@ describe('the report', () => {
   }
   const LATER = { now: Temporal.Instant.from('2026-11-28T12:00:00Z') }
 
-  test('has a short summary, a chart, and a page with every part', async () => {
+  test('has a short summary, and a page with every part', async () => {
     const { answer, text } = await (await reviewed()).say('^/slo report', LATER)
 
     expect(text).toMatch(
-      /^November 2026 so far: api is over budget\.\n4 incidents .*\n1 cause came back \(“Certificate expiry”\), 1 action is overdue and 2 incidents have no review/,
+      /^So far in November 2026, api has missed its target\.\n4 incidents .*\n1 cause came back \(“Certificate expiry”\), 1 action is overdue and 2 incidents have no review/,
     )
     expect(answer).toMatchObject({ type: 'slo-report', period: '2026-11', recurring: [{ count: 1, before: 1 }] })
     for (const part of [
-      'Error budget of api, minutes left',
+      '| api | Missed |',
       '| SEV2 | 2 | 30 minutes | 0 |',
       '| To detect | November 2026 | 9 minutes |',
       'too few to call a trend',
@@ -273,8 +273,8 @@ describe('the report', () => {
   })
 
   test.each([
-    ['nothing', 'start,minutes', '- No incidents logged.\n'],
-    ['one incident', 'start,minutes\n2026-11-02 10:00,70', '| api | 99.9% | 99.753% | 162% |'],
+    ['nothing', 'start,minutes', '\nNo incidents logged.\n'],
+    ['one incident', 'start,minutes\n2026-11-02 10:00,70', '| api | Missed | 99.753% | 99.9% | 70 | 43.2 |'],
     ['only an earlier one', 'start,minutes\n2026-10-02 10:00,70', 'No incidents logged, against 1 (70 minutes down)'],
     [
       'times on one side',
@@ -295,7 +295,7 @@ describe('the report', () => {
   })
 
   test('calls no month good that was over before its SLO was saved', async () => {
-    expect((await (await reviewed()).say('/slo report June')).text).toMatch(/^June 2026: nothing is logged for api/)
+    expect((await (await reviewed()).say('/slo report June')).text).toMatch(/^I have no record of api in June 2026/)
   })
 
   test("keeps people's text as text", async () => {

@@ -295,7 +295,7 @@ describe('an update of logged figures', () => {
     expect(offer.text).toContain('counting one unconfirmed update')
     expect(firstLine(await team.aside('/slo'))).toMatch(/over budget.*unconfirmed/i)
     await team.wait(24 * 70)
-    expect(firstLine(await team.aside('/slo report period=2026-11'))).toMatch(/may have been over budget/)
+    expect(firstLine(await team.aside('/slo report period=2026-11'))).toMatch(/may have missed its target/)
   })
 
   test('is in a list once, and leaves its JSON as it is', async () => {

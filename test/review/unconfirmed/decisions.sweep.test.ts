@@ -220,7 +220,7 @@ describe('an exclusion', () => {
       new RegExp(`without ${number} \\(2 hours.*excluded: “our contract`),
     )
     await team.aside(`/slo include ${number}`)
-    expect(firstLine(await team.aside('/slo report November 2026'))).toContain('over budget')
+    expect(firstLine(await team.aside('/slo report November 2026'))).toContain('checkout missed its target')
   })
 
   test.each([TOLD, 'checkout was down for 50 minutes today'])(
@@ -322,7 +322,7 @@ test('a target can begin on a later day, but not on an earlier one', async () =>
   await team.wait(12 * 24)
   await team.aside('/slo set checkout shared=no')
   expect(await team.gate()).toBe('enough')
-  expect(firstLine(await team.aside('/slo report November 2026'))).toContain('over budget')
+  expect(firstLine(await team.aside('/slo report November 2026'))).toContain('checkout missed its target')
 })
 
 test.each(['audit', 'override', 'exclude', 'include', 'rename', 'confirm'])(

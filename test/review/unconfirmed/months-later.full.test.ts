@@ -35,15 +35,18 @@ describe.each(Object.entries(DOUBTS))('%s', (_, raise) => {
     await team.wait(100 * 24)
     const thread = team.thread().plain
     let report = await thread.say(REPORT)
-    expect([firstLine(report), await team.gate()]).toEqual([expect.stringContaining('over budget'), 'enough'])
+    expect([firstLine(report), await team.gate()]).toEqual([
+      expect.stringContaining('checkout missed its target'),
+      'enough',
+    ])
     expect(await team.dump()).not.toMatch(/okapi|zebra|down again/)
     // A thread that was read in part has a guess too.
-    for (let presses = 0; presses < 2 && firstLine(report).includes('over budget'); presses++) {
+    for (let presses = 0; presses < 2 && firstLine(report).includes('checkout missed its target'); presses++) {
       await thread.press(report, "Don't count")
       report = await thread.say(REPORT)
     }
     await team.wait(100 * 24)
-    expect(firstLine(await thread.say(REPORT))).toContain('within budget')
+    expect(firstLine(await thread.say(REPORT))).toContain('met its target')
   })
 })
 
@@ -52,7 +55,7 @@ test('logging an old guess settles it', async () => {
   await team.thread(HOUR).plain.count()
   await team.wait(100 * 24)
   await team.aside('/slo log checkout 2026-11-20 14:00-14:20')
-  expect(firstLine(await team.aside(REPORT))).toContain('within budget')
+  expect(firstLine(await team.aside(REPORT))).toContain('met its target')
 })
 
 test.each([true, false])('an excluded outage stays in the history, with a model: %s', async (hasModel) => {
@@ -101,5 +104,5 @@ test('a guess that a command has logged stays, and counts again if that incident
   await team.aside('/slo log checkout 14:00-14:20')
   await team.wait(100 * 24)
   await team.aside('/slo remove checkout 1')
-  expect(firstLine(await team.aside(REPORT))).toContain('may have been over budget')
+  expect(firstLine(await team.aside(REPORT))).toContain('may have missed its target')
 })

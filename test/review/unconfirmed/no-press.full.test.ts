@@ -29,7 +29,7 @@ describe.each(['counted', 'told'])('an outage that was %s', (how) => {
     const { team, thread } = await open()
     await thread.say('/slo note action: add a llama probe')
     for (const days of [3, 25, 10, 162]) await team.wait(24 * days)
-    expect(firstLine(await team.aside('/slo report period=2026-11'))).toMatch(/checkout was over budget/)
+    expect(firstLine(await team.aside('/slo report period=2026-11'))).toMatch(/checkout missed its target/)
     expect((await team.aside('/slo actions')).text).toContain('llama')
     expect([team.posts.length, await team.gate()]).toEqual([1, 'enough'])
   })
@@ -183,7 +183,7 @@ test.each(['14:00-running 100%', '14:00-?'])('“%s” only affects the windows 
   expect([await team.gate(), reminderOf(team).labels[0]]).toEqual(['unconfirmed', 'Log…'])
   await team.wait(40 * 24)
   expect(await team.gate()).toBe('enough')
-  expect(firstLine(await team.aside('/slo report period=2026-11'))).not.toContain('within budget')
+  expect(firstLine(await team.aside('/slo report period=2026-11'))).not.toMatch(/within budget|met its target/)
 })
 
 test('a guess has no size, so whatever somebody logs of its time settles it', async () => {

@@ -78,7 +78,7 @@ describe('the history', () => {
     await team.wait(5 * 7 * 24)
     const report = await team.aside('/slo report November')
 
-    expect(report.text).toMatch(/2 incidents.*are unconfirmed.*1 cause came back \(“the okapi disk filled up”\)/s)
+    expect(report.text).toMatch(/2 unconfirmed.*2 incidents.*1 cause came back \(“the okapi disk filled up”\)/s)
     expect(report.answer).toMatchObject({ count: 0, recurring: [], slos: [{ spentSeconds: 0, met: true }] })
     expect((await team.aside('/slo incidents period="this month" compare=yes')).text).toMatch(
       /against 2 \(20 minutes down\) in November 2026, counting 2 unconfirmed/,

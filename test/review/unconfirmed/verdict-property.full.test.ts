@@ -124,7 +124,7 @@ async function check(mix: readonly (readonly [Story, number, number])[], isOpen:
     question: /^Yes/.test(await lead('can we deploy?')),
     breach: /^No\b/.test(await lead('did we breach?')),
     overview: !/over budget|depend/i.test(await lead('/slo')),
-    report: /within budget/.test(await lead('/slo report period=2026-11')),
+    report: /within budget|met its target/.test(await lead('/slo report period=2026-11')),
     weekly: team.posts.some((post) => /is met/.test(firstLine(post))),
   }
   const wrong = Object.entries(saysYes).flatMap(([surface, isYes]) => (isYes === worst < BUDGET ? [] : surface))

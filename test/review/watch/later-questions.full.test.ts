@@ -63,6 +63,23 @@ describe.each(['t1', ''])('if it was handled in thread "%s"', (thread) => {
   })
 })
 
+test.each([
+  ['incidents', 't1', true],
+  ['incidents', 't2', true],
+  ['team', 't2', false],
+])("a postmortem in #%s (%s) says if the team's channel has more lines", async (place, thread, hasMore) => {
+  const team = await withOutage({ place: 'incidents', thread: 't1' })
+  team.model.says(calls(DRAFT), wrote('Here it is.'))
+  const drafted = await team.ask('tell us about that outage please', { place, thread })
+  await team.press(team.cards()[0]?.reply, /^Log/)
+  const logged = await team.ask('/slo postmortem 1 checkout', { place })
+
+  expect([drafted, logged].map((each) => each.includes('Ask there for the whole postmortem'))).toEqual([
+    hasMore,
+    hasMore,
+  ])
+})
+
 test('the words of somebody who has deleted their data stay out', async () => {
   const team = await withOutage({ place: 'incidents', thread: 't1' })
   await team.send('/nines privacy delete', { by: 'U3' })

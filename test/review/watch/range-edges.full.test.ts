@@ -364,7 +364,7 @@ test('a report ranks a vague night above a short stated outage', async () => {
   const team = await openTeam()
   await tell(team, ['01:00-01:10 100%', '02:00..09:00-09:05 100%'], 'down 01:00-01:10, and again at night until 09:05')
 
-  expect(await documentOf(team, '/slo report')).toMatch(/5 to 425 minutes.*\| 10 minutes/s)
+  expect(await documentOf(team, '/slo report')).toMatch(/about 220 minutes.*\| 10 minutes/s)
 })
 
 test("a report lists the other open actions beside an overdue one, which names its outage's day", async () => {

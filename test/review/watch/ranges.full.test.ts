@@ -63,8 +63,8 @@ describe('a vague outage', () => {
     expect(textOf(team.card)).not.toContain('Still missing')
     expect(await team.ask('/slo incidents')).toMatch(/cost 2 to 90 minutes.*Stuck uploads/s)
     const { markdown } = (await team.send('/slo report')).answer as { markdown?: string }
-    expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining("Can't tell")])
-    expect(markdown).toContain(QUESTION)
+    expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining('about 30 (2 to 90)')])
+    expect(await team.ask('/slo report')).toContain(QUESTION)
     expect(markdown).not.toMatch(/April|to repair/)
   })
 
@@ -170,7 +170,7 @@ test('Go ahead frees deploys until the outage grows, and leaves its range', asyn
   expect(plainReply(pressed)).toContain('@Ada')
   expect(await team.gate()).toMatchObject({ verdict: 'yes', message: expect.stringContaining('go-ahead') })
   expect(await spent(team)).toEqual([2, 18, 90])
-  expect(await team.ask('/slo report')).toContain('may be over budget')
+  expect(await team.ask('/slo report')).toContain('may have missed its target')
   await team.press(pressed, 'Undo')
   expect(await team.gate()).toMatchObject({ verdict: 'depends' })
   await team.press(verdict, 'Go ahead')

@@ -138,7 +138,7 @@ test.each([
   await team.press(reply, label)
   expect((await team.gate()).verdict).toBe(verdict)
   expect(await team.ask('/slo report')).toMatch(
-    label === 'Yes' ? /^.*without U1.*excluded as planned/ : /^.*over budget/,
+    label === 'Yes' ? /^.*without U1.*excluded as planned/ : /^.*has missed its target/,
   )
 })
 

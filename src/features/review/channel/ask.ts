@@ -34,7 +34,7 @@ const QUESTIONS = ['review', 'postmortem', 'write', 'ask', 'recall', 'measure', 
 const MOST_CHOICES = 4
 
 export const asksAboutReview = ({ command, form, raw }: Call): boolean =>
-  command === 'slo' && QUESTIONS.includes(form) && raw.part !== 'card'
+  command === 'slo' && QUESTIONS.includes(form) && raw.part !== 'card' && !(form === 'write' && raw.period)
 
 /** Whether a call that names no incident is about one anyway, and not about the whole channel. */
 const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>

@@ -15,7 +15,7 @@ import { tookText } from '../../slo/incident.ts'
 import { incidentLength, isCalendar, isLogged, periodDowntime, trackedSince } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
 import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
-import { countingText } from '../../slo/pending/text.ts'
+import { countingText, pendingText } from '../../slo/pending/text.ts'
 import { resultOf } from '../../slo/result.ts'
 import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
 import { pastOutageLine } from '../record/channel.ts'
@@ -291,14 +291,17 @@ function section(title: string, blocks: readonly Maybe<Block>[]): Block[] {
   return shown.length > 0 ? [heading(title), ...shown] : []
 }
 
-/** @param caveats says what the figures leave out */
-export function reportPage(report: ReliabilityReport, named: Named, caveats: string): string {
+/** @param missed says which talk wasn't read */
+export function reportPage(report: ReliabilityReport, named: Named, missed: string | undefined): string {
   const { figures, clock } = report
   const blocks = [
     heading(`Reliability report: ${periodName(figures)}`),
     text(bold(named(headline(report))), originText(report)),
     ...compact(budgetBlocks(report)),
-    ...compact([sentences(...summaryLines(report).map(named)), sentences(named(caveats))]),
+    ...compact([
+      sentences(...summaryLines(report).map(named)),
+      sentences(named(pendingText(report.budgetStatuses, { saysWhatCounts: true })), missed),
+    ]),
     ...section('Outages', outageBlocks(report, named)),
     ...section('Decisions', decisionBlocks(report, named)),
     ...section('Open actions', actionBlocks(report, named)),

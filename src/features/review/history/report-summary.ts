@@ -77,8 +77,9 @@ function resultClause(result: SloResult, names: readonly string[], isSoFar: bool
     'probably-missed': `${subject} probably missed ${target}`,
     close: `${who} ${is} too close to call`,
     open: `${who} may have missed ${target}`,
-    'probably-met': `${subject} probably met ${target}`,
-    met: `${subject} met ${target}`,
+    // Early in a period, the uptime so far may be below the target although the budget still holds.
+    'probably-met': isSoFar ? `${who} ${is} probably within budget` : `${who} probably met ${target}`,
+    met: isSoFar ? `${who} ${is} within budget` : `${who} met ${target}`,
     unknown: `I have no numbers for ${who}`,
     untracked: `I have no record of ${who}`,
   }

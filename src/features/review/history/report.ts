@@ -9,6 +9,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { replaceMentions } from '../../../format/mentions.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { isOverdue } from '../../../replies/action-text.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -25,7 +26,7 @@ import { isCalendar, isLogged, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
 import { overviewBlocks } from '../../slo/overview.ts'
 import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
-import { pendingText, statusForJson } from '../../slo/pending/text.ts'
+import { statusForJson } from '../../slo/pending/text.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { inOrderOfResults } from '../../slo/result.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
@@ -74,6 +75,8 @@ export const reportAnswer = figuresAnswer.extend({
   overdue: z.number(),
   unreviewed: z.number(),
   markdown: z.string(),
+  /** What a language model drafted from it, if that was asked for. */
+  draft: z.string().optional(),
 })
 
 const EXAMPLE = '/slo report last month'
@@ -193,6 +196,25 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
   }
 }
 
+function missedText(
+  { budgetStatuses, figures, clock }: ReliabilityReport,
+  context: Context,
+): Promise<string | undefined> {
+  const slos = budgetStatuses.map(({ slo }) => slo)
+  return missedTalkText(slos, figures.period, clock, context)
+}
+
+/** The report as a language model may get it, with "somebody" for each person who is mentioned. */
+export async function loadUnnamedReport(
+  name: string | undefined,
+  period: string,
+  context: Context,
+): Promise<z.infer<typeof reportAnswer>> {
+  const [gathered, logged] = await gather(name, period, context)
+  const unnamed = (words: string): string => replaceMentions(words, () => 'somebody')
+  return reportJson(logged, reportPage(gathered, unnamed, await missedText(gathered, context)))
+}
+
 /** They're for the team, so they stay out of the file, which gets passed on. */
 function questionBlocks({ budgetStatuses }: ReliabilityReport): Block[] {
   const questions = openQuestions(budgetStatuses)
@@ -228,13 +250,8 @@ export const report = subcommand({
       ...gathered.decisions.lines,
       ...gathered.open.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
-    const slos = budgetStatuses.map(({ slo }) => slo)
-    const missed = await missedTalkText(slos, gathered.figures.period, gathered.clock, context)
-    const markdown = reportPage(
-      gathered,
-      named,
-      compact([pendingText(budgetStatuses, { saysWhatCounts: true }), missed]).join(' '),
-    )
+    const missed = await missedText(gathered, context)
+    const markdown = reportPage(gathered, named, missed)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())
     return {
       blocks: [

@@ -21,6 +21,7 @@ import { threadAfter } from '../record/thread.ts'
 import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
 import { loadPostmortem } from '../views/postmortem.ts'
 import { documentText, fileName } from '../views/postmortem-parts.ts'
+import { withheldText } from '../views/postmortem-withheld.ts'
 import { findRestricted } from '../views/restricted.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
 import { withExpiryNote } from '../wording/expiry-note.ts'
@@ -100,16 +101,23 @@ async function asPostmortem(written: Written, review: Review, context: Context):
   }
 }
 
-async function asText(written: Written, name: string, answer: Answer, context: Context): Promise<Shown> {
+export async function asShortText(written: Written, answer: Answer, context: Context): Promise<Shown> {
   const blocks = await withBareNames(written.blocks, context)
-  if (wantsStory(name)) {
-    const draft = postmortemText(blocks, written)
-    const title = name === BLOG ? 'Draft of a postmortem for outsiders.' : `Draft for ${name}.`
-    return { title, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
-  }
   const draft = blocks.map(plainBlock).join('\n\n')
   return { title: '', text: markdownReply({ blocks }), answer: { ...answer, draft } }
 }
+
+async function asText(written: Written, name: string, answer: Answer, context: Context): Promise<Shown> {
+  if (!wantsStory(name)) return asShortText(written, answer, context)
+  const draft = postmortemText(await withBareNames(written.blocks, context), written)
+  const title = name === BLOG ? 'Draft of a postmortem for outsiders.' : `Draft for ${name}.`
+  return { title, text: draft, file: 'public-postmortem.md', answer: { ...answer, draft } }
+}
+
+export const privateOffer = (name: string, show: Button | undefined): Block[] => [
+  text(`Only you should see a draft for ${name} until you share it.`),
+  ...buttons([show]),
+]
 
 /** The fields of the text that Nines writes for this reader without a model. */
 export const answerFor = async (name: string, review: Review, context: Context): Promise<Answer> =>
@@ -125,7 +133,7 @@ export interface Order {
   readonly which: Which
 }
 
-const lastDraft = ({ name, wishes }: Order, prose: string): LastDraft => ({
+export const lastDraft = ({ name, wishes }: Pick<Order, 'name' | 'wishes'>, prose: string): LastDraft => ({
   reader: name,
   wishes,
   words: prose.split(/\s+/).length,
@@ -172,7 +180,10 @@ export async function draftReply(written: Written, order: Order, context: Contex
     : asText(written, name, await answerFor(name, record, context), context))
   // Under a short text, the model's note is only for a wish that it couldn't meet.
   const remark = (shown.file ?? order.wishes[0]) && written.note
-  const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), remark]).join(' ')
+  const withheld = shown.file && (await withheldText(record, context))
+  const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), withheld, remark]).join(
+    ' ',
+  )
   const words: ModelWords = { kind: 'draft', ...shown, remarks, cites: written.versions }
   const { blocks, parts = [] } = await marked(words)
   const prose = written.blocks.map(plainBlock).join('\n')

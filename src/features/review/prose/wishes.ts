@@ -1,6 +1,7 @@
 // The wishes for a draft, such as "shorter". Each ends in a mention of its author, so that it goes with their data, from a button too.
 
 import type { ValueKind } from '../../../declarations/option.ts'
+import type { LastDraft } from '../../../declarations/thread.ts'
 import { MENTION, mention, withoutMentions } from '../../../format/mentions.ts'
 import { oneLine } from '../../../format/text.ts'
 import { plainText } from '../../../values/literals.ts'
@@ -45,3 +46,13 @@ export function shorterWish(wishes: readonly string[]): string {
   const all = [...wishes.filter((each) => wordsOf(each) !== SHORTER), SHORTER].slice(-MOST_WISHES)
   return printWishes(all.map(wordsOf)).length > LONGEST_WISH ? shorterWish(wishes.slice(1)) : printWishes(all)
 }
+
+export const WISHES = `Meet the asker's wishes, of which a later one overrules an earlier one. If you can't meet one, say so in the note.`
+
+/** Tells the model what to draft, and how. */
+export const requestText = (what: string, wishes: readonly string[], last: LastDraft | undefined): string =>
+  [
+    `Draft: ${what}`,
+    ...wishes.map((each) => `Wish: ${wordsOf(each)}`),
+    ...(last ? [`Your last draft had ${last.words} words.`] : []),
+  ].join('\n')

@@ -1,6 +1,6 @@
 // /slo write: the language model drafts the postmortem, or a short text for some reader. A draft never changes the record.
 
-import { type Call, sloCall } from '../../../declarations/call.ts'
+import { type Call, defined, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Model, Task } from '../../../declarations/model.ts'
 import { optional, type ValueKind } from '../../../declarations/option.ts'
@@ -14,10 +14,12 @@ import { shortened } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { plainText } from '../../../values/literals.ts'
+import { periodIn } from '../../../values/period.ts'
 import { isSubject } from '../../documents/query.ts'
 import { hasAnyOf, termsOf } from '../../documents/terms.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
+import { period as periodKind } from '../../slo/options.ts'
 import { answerInWords } from '../questions/model-answer.ts'
 import {
   findReview,
@@ -39,8 +41,8 @@ import { costSection } from '../views/postmortem-parts.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
 import { withOutageTalk } from '../watch/outage-talk.ts'
 import { assumedText } from '../wording/caveats.ts'
-import { answerFor, asDraft, draftReply, isPrivateFor, type Order, wantsStory } from './draft-reply.ts'
-import { LONGEST_WISH, printWishes, wishKind, withWish, wordsOf } from './wishes.ts'
+import { answerFor, asDraft, draftReply, isPrivateFor, type Order, privateOffer, wantsStory } from './draft-reply.ts'
+import { LONGEST_WISH, printWishes, requestText, WISHES, wishKind, withWish } from './wishes.ts'
 
 const readerName = plainText('reader', 80, SET_EXAMPLE)
 const reader: ValueKind<string> = {
@@ -51,8 +53,6 @@ const reader: ValueKind<string> = {
     return [MANAGERS, CUSTOMERS].find((each) => each === name.toLowerCase()) ?? name
   },
 }
-
-const WISHES = `Meet the asker's wishes, of which a later one overrules an earlier one. If you can't meet one, say so in the note.`
 
 const TASKS = {
   postmortem: `Write the team's blameless postmortem as a senior engineer would publish it, as "we", in about 400 words. Its readers weren't in the chat and will skim it, so use short bullets without sub-bullets, and say each thing once. If the asker names a reader, that reader's concerns and words come before this outline.
@@ -96,11 +96,7 @@ function taskFor(
   which: Which,
   hasOutage: boolean,
 ): Task {
-  const request = [
-    `Draft: ${name === POSTMORTEM ? 'the postmortem' : `a text for ${name}`}`,
-    ...wishes.map((each) => `Wish: ${wordsOf(each)}`),
-    ...(last ? [`Your last draft had ${last.words} words.`] : []),
-  ].join('\n')
+  const request = requestText(name === POSTMORTEM ? 'the postmortem' : `a text for ${name}`, wishes, last)
   if (name === POSTMORTEM)
     return { kind: 'document', instructions: TASKS.postmortem, request, which, followsLayout: true }
   const isPublic = isForCustomers(name)
@@ -189,10 +185,35 @@ function readersMeant(given: string | undefined, last: LastDraft | undefined): {
 async function offerPrivately({ name, wishes, record, which }: Order, context: Context): Promise<Reply> {
   const show = context.button('Show me the draft', sloCall('write', { ...which, for: name, wish: printWishes(wishes) }))
   return {
-    blocks: [text(`Only you should see a draft for ${name} until you share it.`), ...buttons([show])],
+    blocks: privateOffer(name, show),
     answer: await answerFor(name, record, context),
     thread: threadAfter(record, context),
   }
+}
+
+/** The period of "write up April for our investor". "The April outage" and "we move in April" are about something else. */
+function periodOrdered(message: string, raw: Raw): string | undefined {
+  const found = periodIn(message)
+  if (!found || namesIncident(message)) return undefined
+  const rest = message.slice(0, found.from) + message.slice(found.to)
+  return hasOwnSubject(rest, sloCall('write', raw)) ? undefined : found.period
+}
+
+function periodCall({ for: given, wish, name, period }: Raw, { thread }: Context): Call {
+  const { inside } = readersMeant(given, thread.drafted)
+  return sloCall('write-period', { for: inside === POSTMORTEM ? MANAGERS : inside, wish, name, period })
+}
+
+/** The call for words that order a draft on a whole period, or redo one. Undefined if the draft is about anything else. */
+function periodDraftCall(raw: Raw, context: Context, message = ''): Call | undefined {
+  if (raw.period) return periodCall(raw, context)
+  const { drafted } = context.thread
+  const { inside } = readersMeant(raw.for, drafted)
+  if (inside === POSTMORTEM || (raw.incident ?? 'last') !== 'last') return undefined
+  const period = periodOrdered(message, raw)
+  const isRedo = raw.wish && !raw.incident && inside === drafted?.reader
+  if (isRedo) return drafted.scope && periodCall({ ...defined(drafted.scope), ...raw, ...defined({ period }) }, context)
+  return period ? periodCall({ ...raw, period }, context) : undefined
 }
 
 export const writeSubcommand = subcommand({
@@ -210,9 +231,12 @@ export const writeSubcommand = subcommand({
     ),
     wish: optional(wishKind, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
+    period: optional(periodKind, 'For a text on a whole month, quarter or year'),
   },
   example: '/slo write managers',
-  async run({ for: given, wish: typedWish, ...asked }, context, raw): Promise<Reply> {
+  inWords: periodDraftCall,
+  async run({ for: given, wish: typedWish, period, ...asked }, context, raw): Promise<Reply> {
+    if (period) return delegateTo(periodCall(raw, context), context)
     const { asker, thread } = context
     const { name, inside } = readersMeant(given, thread.drafted)
     const meant = orLastIncident(asked, context)

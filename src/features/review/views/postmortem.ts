@@ -28,6 +28,7 @@ import { numbersText } from '../wording/what-happened.ts'
 import { draftButton, draftCall, POSTMORTEM } from './draft-calls.ts'
 import { buildDocument, missingParts } from './postmortem-document.ts'
 import { fileName, type Postmortem } from './postmortem-parts.ts'
+import { withheldText } from './postmortem-withheld.ts'
 import { fillButton } from './summary.ts'
 
 export const postmortemAnswer = z.strictObject({
@@ -47,10 +48,11 @@ export const postmortemAnswer = z.strictObject({
 })
 
 /** Says what the postmortem still lacks or leaves out. Returns '' if it's complete. */
-function gapsText(review: Review): string {
+function gapsText(review: Review, withheld: string): string {
   const missing = missingParts(review)
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
-  return [gaps, waitingText(review)].filter(Boolean).join(' ')
+  // What seems to be missing may be among the withheld lines.
+  return [withheld || gaps, waitingText(review)].filter(Boolean).join(' ')
 }
 
 /** Replaces mentions by people's names. That has to happen before the text is escaped. */
@@ -130,7 +132,8 @@ export const postmortem = subcommand({
     }
     const review = await findReview(which, context, sloCall('postmortem', raw))
     const { answer, costs } = await loadPostmortem(review, context)
-    const [numbers, gaps] = [numbersText(review), gapsText(review)]
+    const numbers = numbersText(review)
+    const gaps = gapsText(review, await withheldText(review, context))
     const reply: Reply = {
       blocks: [
         ...assumedText(review, { incident }, context),

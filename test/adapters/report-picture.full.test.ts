@@ -1,0 +1,51 @@
+// A report's picture and file, and the weekly post's picture, arrive through the real SDKs.
+
+import { describe, expect, test } from 'vitest'
+import { PLATFORMS, type Team } from './team.ts'
+
+const ALT = /"(?:alt_txt|description)":"Error budget used[^"]*checkout: missed, 50 of/
+
+async function withOutage(team: Team): Promise<void> {
+  await team.command('/slo set checkout 99.9 30d')
+  await team.command('/slo log checkout 50m')
+}
+
+async function weeklyPost(team: Team): Promise<string[]> {
+  const due = Temporal.Now.zonedDateTimeISO('UTC').add({ days: 2 }).withPlainTime('09:01')
+  await team.command(`/slo weekly ${due.toLocaleString('en', { weekday: 'short' })} 09:00 UTC`)
+  const posts = [...(await team.tick(due.toInstant())), ...(await team.tick(due.add({ minutes: 5 }).toInstant()))]
+  return posts.map(({ text }) => text).filter((text) => text.includes('Error budgets this week'))
+}
+
+const pictures = async (team: Team): Promise<Buffer[]> =>
+  (await team.uploads()).filter((data) => data.toString('latin1', 1, 4) === 'PNG')
+
+describe.each(PLATFORMS)('on %s', (_, open) => {
+  test.each(['say', 'command'] as const)('a report has one picture with alt text, and its file (%s)', async (how) => {
+    await using team = await open()
+    await withOutage(team)
+
+    expect(await team[how]('/slo report')).toMatchObject([{ text: expect.stringContaining('missed its target') }])
+    expect(await pictures(team)).toHaveLength(1)
+    expect(await team.file()).toContain('| checkout | Missed |')
+    expect(JSON.stringify(team.payloads())).toMatch(ALT)
+  })
+
+  test('the weekly post has its picture, once', async () => {
+    await using team = await open()
+    await withOutage(team)
+
+    expect(await weeklyPost(team)).toHaveLength(1)
+    expect(await pictures(team)).toHaveLength(1)
+    expect(JSON.stringify(team.payloads())).toMatch(ALT)
+  })
+
+  test('the weekly post goes out if uploads are refused', async () => {
+    await using team = await open()
+    await withOutage(team)
+    team.refuseUpload()
+
+    expect(await weeklyPost(team)).toHaveLength(1)
+    expect(await pictures(team)).toEqual([])
+  })
+})
