@@ -6,13 +6,14 @@ import { PLATFORMS, type Team } from './team.ts'
 const ALT = /"(?:alt_txt|description)":"Error budget used[^"]*checkout: missed, 50 of/
 
 async function withOutage(team: Team): Promise<void> {
-  await team.command('/slo set checkout 99.9 30d')
-  await team.command('/slo log checkout 50m')
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo log checkout 50m')
 }
 
-async function weeklyPost(team: Team): Promise<string[]> {
+async function weeklyPost(team: Team, beforePost?: () => void): Promise<string[]> {
   const due = Temporal.Now.zonedDateTimeISO('UTC').add({ days: 2 }).withPlainTime('09:01')
-  await team.command(`/slo weekly ${due.toLocaleString('en', { weekday: 'short' })} 09:00 UTC`)
+  await team.say(`/slo weekly ${due.toLocaleString('en', { weekday: 'short' })} 09:00 UTC`)
+  beforePost?.()
   const posts = [...(await team.tick(due.toInstant())), ...(await team.tick(due.add({ minutes: 5 }).toInstant()))]
   return posts.map(({ text }) => text).filter((text) => text.includes('Error budgets this week'))
 }
@@ -43,9 +44,8 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
   test('the weekly post goes out if uploads are refused', async () => {
     await using team = await open()
     await withOutage(team)
-    team.refuseUpload()
 
-    expect(await weeklyPost(team)).toHaveLength(1)
+    expect(await weeklyPost(team, team.refuseUpload)).toHaveLength(1)
     expect(await pictures(team)).toEqual([])
   })
 })

@@ -34,7 +34,7 @@ const TONES: Record<SloResult, OverviewRow['tone']> = {
   untracked: 'none',
 }
 
-/** A target of 100% has no budget, so any downtime is off the scale. Unlike Infinity, this survives JSON. */
+/** Without any budget, all downtime is off the scale. Unlike Infinity, this survives JSON. */
 const OFF_THE_SCALE = Number.MAX_SAFE_INTEGER
 
 const shareSpent = ({ spent, budget }: SloStatus): number =>

@@ -9,7 +9,7 @@ import { estimateBudget, twoDigits, wholeEstimate } from './pending/estimate.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { amountRangeText, atBound, isNarrow, percentRangeText, type SecondsRange, unitOf } from './range.ts'
 
-/** The worst comes first. It's `open` if the range spans the budget and there's no estimate. */
+/** The worst comes first. It's `open` if the range spans the budget and no estimate decides it. */
 export const RESULT_LABELS = {
   missed: 'Missed',
   'probably-missed': 'Probably missed',
@@ -54,7 +54,9 @@ function estimatedResult(status: SloStatus): SloResult {
   if (!partial.met && !isClose(partial) && !mayBeLess(status)) return 'probably-missed'
   const estimate = estimateOf(status)
   if (!estimate) return 'open'
-  return isClose(estimate) ? 'close' : 'probably-met'
+  if (isClose(estimate)) return 'close'
+  // An end that nobody has hinted at is too weak a ground for good news.
+  return likely.incidents.some(({ size }) => size && size.ending !== 'over') ? 'open' : 'probably-met'
 }
 
 export function resultOf(status: BudgetStatus): SloResult {

@@ -305,7 +305,7 @@ describe('an update of logged figures', () => {
     expect(text).toContain('counting one unconfirmed update, 1 hour down in total')
     expect(answer).toMatchObject({ count: 1, totalSeconds: 1200 })
     expect((await team.aside('/slo report period=2026-11')).text).toContain(
-      '#1: 1 hour, today 14:00 (unconfirmed update)',
+      '| #1 (unconfirmed update) | 20 Nov | checkout | 1 hour |',
     )
   })
 

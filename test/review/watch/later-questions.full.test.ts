@@ -72,7 +72,7 @@ test.each([
   team.model.says(calls(DRAFT), wrote('Here it is.'))
   const drafted = await team.ask('tell us about that outage please', { place, thread })
   await team.press(team.cards()[0]?.reply, /^Log/)
-  const logged = await team.ask('/slo postmortem 1 checkout', { place })
+  const logged = await team.ask('/slo postmortem incident=1 name=checkout', { place })
 
   expect([drafted, logged].map((each) => each.includes('Ask there for the whole postmortem'))).toEqual([
     hasMore,

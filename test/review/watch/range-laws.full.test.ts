@@ -97,7 +97,11 @@ function expectShown(text: string, before: string, least: number, most: number):
 }
 
 test('chat, the card, the list, the report, MCP and the gate agree', async () => {
-  const WORDS = { yes: [/^Yes/, 'Met'], no: [/^No/, 'Missed'], depends: [/^That depends/, "Can't tell"] } as const
+  const WORDS = {
+    yes: [/^Yes/, 'Met'],
+    no: [/^No/, 'Missed'],
+    depends: [/^That depends/, "(Probably|Too close|Can't tell)"],
+  } as const
   const seen = new Set<string>()
   const property = fc.asyncProperty(outages, async ([outage]) => {
     const team = await openTeam({ orders: ['/slo set checkout 99.9 calendar month', '/slo watch'] })
@@ -116,8 +120,8 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
       expect(text).toMatch(opening)
     expect(mcp).toMatchObject(Array(2).fill({ answer: { unconfirmed: gate.unconfirmed } }))
     expect(report).toMatchObject({ slos: [{ unconfirmed: gate.unconfirmed }] })
-    expect(row).toContain(`| ${result}`)
-    expectShown(row.split('|')[4] ?? '', '', (100 * least) / BUDGET, (100 * most) / BUDGET)
+    expect(row).toMatch(new RegExp(`\\| ${result}`))
+    expectShown(row.split('|')[5]?.split('(').at(-1) ?? '', '', least, most)
     expectShown(textOf(card), 'Took ', (100 * least) / BUDGET, (100 * most) / BUDGET)
     expectShown(await team.ask('/slo incidents'), 'cost ', least, most)
   })

@@ -130,10 +130,11 @@ export const OUTAGE_HEAD = ['Outage', 'Day', 'Service', 'Length', 'Cause', 'Budg
 
 export function outageRow(incident: PastIncident, statuses: readonly BudgetStatus[], clock: Clock): string[] {
   const { startsAt, owner, severity } = incident
+  const marks = compact([severity, isLogged(incident) && incident.proposed && 'unconfirmed update']).join(', ')
   const [cause = ''] = CAUSES.flatMap((kind) => lineTexts(incident, [kind]))
   const status = withFigures(statuses).find(({ slo }) => slo.place === owner.place && slo.key === owner.key)
   return [
-    `${outageTitle(incident)}${severity ? ` (${severity})` : ''}`,
+    `${outageTitle(incident)}${marks && ` (${marks})`}`,
     dateText(startsAt, clock.zone),
     owner.name,
     lengthCell(incident, clock),

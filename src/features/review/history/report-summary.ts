@@ -103,7 +103,8 @@ export function headline(report: ReliabilityReport): string {
 export function originText({ incidents }: ReliabilityReport): string {
   const unconfirmed = incidents.filter(({ proposed, planned }) => proposed && !planned)
   if (unconfirmed.length === 0) return ''
-  const outages = plural(countedOnce(unconfirmed).length, 'unconfirmed outage')
+  const what = unconfirmed.every(isLogged) ? 'unconfirmed update' : 'unconfirmed outage'
+  const outages = plural(countedOnce(unconfirmed).length, what)
   if (!unconfirmed.some(({ size }) => size?.isVague)) return ` That counts ${outages} from chat.`
   const isAll = incidents.every(({ proposed, planned }) => proposed || planned)
   return ` That's ${isAll ? '' : 'partly '}estimated from ${outages} that came up in chat.`

@@ -210,6 +210,9 @@ function periodDraftCall(raw: Raw, context: Context, message = ''): Call | undef
   const { drafted } = context.thread
   const { inside } = readersMeant(raw.for, drafted)
   if (inside === POSTMORTEM || (raw.incident ?? 'last') !== 'last') return undefined
+  // A text for colleagues already gets a report that the same message has made, and takes its place.
+  const hasReport = context.exchange?.results.some(({ reply }) => reply.answer.type === 'slo-report')
+  if (hasReport && !isForCustomers(inside)) return undefined
   const period = periodOrdered(message, raw)
   const isRedo = raw.wish && !raw.incident && inside === drafted?.reader
   if (isRedo) return drafted.scope && periodCall({ ...defined(drafted.scope), ...raw, ...defined({ period }) }, context)
