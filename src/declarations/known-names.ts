@@ -57,7 +57,7 @@ export interface KnownCalls {
     'compare-incidents': Words<'incident other'>
     connect: Words<'name errors good total up from'>
     continue: Words<'name number review start match'>
-    'count-listed': Words<'review counts guessed of until undoes'>
+    'count-listed': Words<'review counts guessed of until part undoes'>
     deploy: 'name'
     disconnect: 'name'
     discover: 'name'

@@ -252,6 +252,52 @@ describe('an exclusion', () => {
     expect((await thread.say('can we deploy?')).text).toMatch(/^No.*50 spent/)
   })
 
+  test('by button is only for the outage that the button was shown for', async () => {
+    const team = await teamAfter('/slo set search 99 30d')
+    const thread = team.thread()
+    await thread.say('checkout was down from 10:00 to 12:00')
+    await thread.say('search was down from 13:00 to 13:10')
+    const other = team.thread()
+    expect((await other.press(await other.say('/slo deploy search'), "Don't count it")).text).toContain('U2')
+    expect(await team.gate()).not.toBe('enough')
+  })
+
+  test.each(['nothing failed', 'planned'])('of a running incident (%s) hides no later outage', async (reason) => {
+    const team = await teamAfter('/slo log checkout since 16:50', `/slo exclude 1 ${reason}`)
+    await team.wait(72)
+    await team.aside(TOLD)
+    expect(await team.gate()).not.toBe('enough')
+  })
+
+  test('ends if a bare length grows', async () => {
+    const team = await teamAfter('checkout was down for 5 minutes today', '/slo exclude U1 tiny', '/slo edit U1 3h')
+    expect(await team.gate()).not.toBe('enough')
+  })
+
+  test('leaves no time behind once a correction is undone', async () => {
+    const team = await teamAfter()
+    const thread = team.thread()
+    for (const words of [TOLD, '/slo exclude U1 tiny', '/slo edit end=16:00']) await thread.say(words)
+    expect(await team.gate()).not.toBe('enough')
+    await thread.say('undo')
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test.each(['search U1 is beta', '1 hour of maintenance yesterday'])('“%s” leaves out nothing', async (rest) => {
+    const team = await teamAfter('/slo set search 99 30d', LOGGED, TOLD, `/slo exclude ${rest}`)
+    expect(await actsOf(team)).not.toContain('exclude')
+  })
+
+  test("in another channel can be reversed by the SLO's, whose own outlasts a new name", async () => {
+    const team = await teamAfter()
+    for (const words of [TOLD, '/slo exclude U1']) await team.aside(words, 'other')
+    expect(await team.gate()).toBe('enough')
+    await team.aside('/slo include U1')
+    expect(await team.gate()).not.toBe('enough')
+    for (const words of ['/slo exclude U1 the CDN', '/slo rename checkout pay']) await team.aside(words)
+    expect(await team.gate()).toBe('enough')
+  })
+
   test("leaves a review's other outage in the budget", async () => {
     const team = await teamAfter()
     const thread = team.thread()
@@ -296,6 +342,23 @@ test.each([
   const report = await team.aside('/slo report')
   expect(firstLine(report)).toMatch(lead)
   expect(report.text).toMatch(/leaves out #2 .*which was planned/)
+})
+
+test('an override covers no second outage of the same length', async () => {
+  const team = await teamAfter('/slo log checkout 50m today', OVERRIDE)
+  await team.wait(1.5)
+  await team.aside('/slo log checkout 50m today')
+  expect([await team.logged(), await team.gate()]).toEqual([100, 'budget'])
+})
+
+test.each(['start over', 'Undo'])("a guest's “%s” leaves a member's outage in the budget", async (words) => {
+  const team = await teamAfter()
+  const thread = team.thread()
+  await thread.say(TOLD)
+  const edited = await thread.say('/slo edit end=14:30')
+  const refused = await (words === 'Undo' ? thread.guest.press(edited, words) : thread.guest.say(words))
+  expect(refused.text).toContain('Only a member')
+  expect(await team.gate()).not.toBe('enough')
 })
 
 test('a renamed SLO keeps its threads, its old buttons and its old name', async () => {

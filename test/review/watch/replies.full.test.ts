@@ -49,6 +49,38 @@ test.each([
   expect((await team.gate()).allowed).toBe(true)
 })
 
+test("saying a shorter length twice doesn't settle a dispute, but the other member's word does", async () => {
+  const team = await withCard()
+  const shorter = (by: string) => team.reply('08:00 to 08:15, 100%', '', { phases: '08:00-08:15 100%' }, { by })
+  await team.reply('08:00 to 09:50, 100% failed', '', { phases: '08:00-09:50 100%' }, { by: 'U7' })
+  await shorter('U8')
+  await shorter('U8')
+  expect((await team.gate()).allowed).toBe(false)
+  await shorter('U7')
+  expect((await team.gate()).allowed).toBe(true)
+})
+
+test('the audit log names a member who lowers an outage in another thread', async () => {
+  const team = await withCard('08:00-10:00 100%')
+  await team.reply('the outage ended at 08:15', '', { phases: '08:00-08:15 100%' }, { by: 'U7', thread: 't9' })
+  expect((await team.send('/slo audit U1')).answer).toMatchObject({ entries: [{ act: 'edit', person: 'U7' }] })
+})
+
+test("a finding under an SLO's old name counts", async () => {
+  const team = await openTeam()
+  await team.send('/slo rename checkout pay')
+  await team.say('05-03 10:00', 'checkout was down 08:00 to 10:00, 100%', { place: 'incidents', thread: 't1' })
+  team.model.reads(finds({ outages: [{ id: 'o1', slo: 'checkout', phases: '08:00-10:00 100%' }] }), '{}')
+  expect(await team.ask('/slo deploy pay')).toMatch(/^No/)
+})
+
+test("an exclusion doesn't follow its outage to another SLO", async () => {
+  const team = await withCard('08:00-10:00 100%')
+  for (const line of ['/slo set mail 99.9 30d', '/slo exclude U1 checkout is a beta']) await team.send(line)
+  await team.reply('sorry, it was mail', '', { slo: 'mail', phases: '08:00-10:00 100%' })
+  expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
+})
+
 test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(

@@ -7,6 +7,7 @@ import { ranked, withParts } from '../../../declarations/parts.ts'
 import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { listText } from '../../../format/text.ts'
 import { actingAs } from '../../../store/decisions.ts'
 import type { OutageRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -19,15 +20,17 @@ import { linesReply } from '../editing/save-and-reply.ts'
 import { countElsewhere, countRow } from '../outages/exclusion.ts'
 import { findRow } from '../outages/rows.ts'
 import { findListed } from '../record/channel.ts'
+import { changedSince } from '../record/edits.ts'
 import { freeText } from '../record/options.ts'
 import { noticeOf, reasonButtons } from './exclude.ts'
 
-function countedText(listed: UnloggedOutage | undefined, isCounted: boolean, clock: Clock): string {
+function countedText(outages: readonly UnloggedOutage[], isCounted: boolean, clock: Clock): string {
+  const [listed] = outages
   if (listed?.unread)
     return isCounted
       ? 'OK, that unread talk holds up deploys again.'
       : "OK, that unread talk no longer holds up deploys. Anything later that I can't read still will."
-  const what = listed ? `${listed.label ?? 'that'} (${outageText(listed, clock)})` : 'this review'
+  const what = listText(outages.map((each) => `${each.label ?? 'that'} (${outageText(each, clock)})`)) || 'this review'
   if (isCounted) return `OK, I'll count ${what} again.`
   if (!listed) return `OK, I won't count ${what} outside its own thread.`
   return `OK, I won't count ${what}.${listed.label ? ' It stays in the history, and reports list it as excluded. Why is that?' : ''}`
@@ -53,15 +56,15 @@ async function findToCount(review: string, row: OutageRow | undefined, context: 
 }
 
 async function countedReply(
-  review: string,
+  which: { readonly review: string; readonly part: string | undefined },
   outages: readonly UnloggedOutage[],
   isCounted: boolean,
   context: Context,
 ): Promise<Reply> {
-  const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes', undoes: 'yes' })
+  const undo = sloCall('count-listed', { ...which, counts: isCounted ? 'no' : 'yes', undoes: 'yes' })
   const labels = compact(outages.map(({ label }) => label))
   const reasons = isCounted || labels.length === 0 ? [] : reasonButtons({ incident: labels.join(',') }, context)
-  const words = countedText(outages[0], isCounted, await clockOf(context))
+  const words = countedText(outages, isCounted, await clockOf(context))
   const reply = {
     public: true,
     blocks: [text(words), ...buttons([...reasons, context.answerButton('Undo', undo)])],
@@ -83,18 +86,26 @@ export const countListed = subcommand({
     guessed: optional(yesOrNo, 'Whether it only sounds like no real outage'),
     of: optional(freeText, 'The review that a counted outage may have become since'),
     until: optional(freeText, 'The time up to which the button was shown for it'),
+    part: optional(freeText, "Which of the review's outages, if not all"),
     undoes: optional(yesOrNo, 'Whether it takes back the opposite'),
   },
-  async run({ review: given, of = given, counts, guessed, until }, context): Promise<Reply> {
+  async run({ review: given, of = given, counts, guessed, until, part }, context): Promise<Reply> {
     if (guessed) return leaveOutDrill(given, context)
     const row = (await findRow(given, context)) ?? (await findRow(of, context))
     const review = row?.review ?? given
-    const outages = await findToCount(review, row, context)
+    const all = await findToCount(review, row, context)
+    const outages = all.filter((each) => part === undefined || each.part === Number(part))
+    if (all.length > 0 && outages.length === 0) throw changedSince()
     const isCounted = counts === 'yes'
     const isChanged = outages[0]?.isElsewhere
       ? await countElsewhere(outages[0], isCounted, context)
-      : !row || (await countRow(row, { isCounted, until: Number(until) || undefined }, context))
+      : !row ||
+        (await countRow(
+          row,
+          { isCounted, until: Number(until) || undefined, part: Number(part) || undefined },
+          context,
+        ))
     if (!isChanged) return alreadyDecided(isCounted ? 'I count that already.' : "I've left that out already.")
-    return countedReply(review, outages, isCounted, context)
+    return countedReply({ review, part }, outages, isCounted, context)
   },
 })

@@ -19,10 +19,11 @@ import { EXCLUDED } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { placeOf } from '../../../values/slo-names.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadBudgetStatusForPeriod, loadIncidents } from '../../slo/budget-status.ts'
 import {
   checkMember,
+  loadSlos,
   mayLog,
   OPEN,
   requireChannelSlo,
@@ -92,6 +93,22 @@ const isOfThread = (found: NumberedOutage, { thread: { subject }, asker }: Conte
     ? subject?.slo === found.slo.name && subject.incidents.includes(found.incident.number)
     : found.outage.review === subject?.review || found.outage.thread === asker.conversation?.id
 
+/** Throws a Refusal if a call's number and its SLO don't agree, since either may be the typo. */
+async function checkedOnSlo(
+  all: NumberedOutage[],
+  name: string | undefined,
+  context: Context,
+): Promise<NumberedOutage[]> {
+  const slo = findName(name ?? '', await loadSlos(context))
+  const other = slo && all.find((each) => nameIn(each) !== '' && nameIn(each) !== slo.name)
+  if (!other) return all
+  throw new Refusal(
+    'no-incident',
+    `${numberOf(other)} is on ${nameIn(other)}, not on ${slo.name}, so I've changed nothing.`,
+    '/slo incidents',
+  )
+}
+
 /** The outages that a call names, or else the one of its thread or its day. Throws a Refusal that asks which. */
 async function findMeant(call: Call, isCounted: boolean, context: Context): Promise<NumberedOutage[]> {
   const { incident = '', name } = call.raw
@@ -100,7 +117,8 @@ async function findMeant(call: Call, isCounted: boolean, context: Context): Prom
     throw new Refusal('over-limit', `I can do that for ${MOST_AT_ONCE} outages at once.`, EXAMPLE)
   const findOne = (which: string): Promise<NumberedOutage> =>
     outageNumberIn(which) ? findNumbered(outageNumberIn(which) ?? 0, name, context) : findIncident(which, name, context)
-  if (numbers.every((each) => /^[#u]?\d+$/i.test(each))) return Promise.all(numbers.map(findOne))
+  if (numbers.every((each) => /^[#u]?\d+$/i.test(each)))
+    return checkedOnSlo(await Promise.all(numbers.map(findOne)), name, context)
   const all = await loadCandidates(call.raw, isCounted, context)
   if (all.length === 0)
     throw new Refusal(

@@ -19,6 +19,7 @@ import { placeKey, withStore } from '../../slo/command-context.ts'
 import { nextRevisionColumns, untilWritten } from '../../slo/history.ts'
 import { loadPrivateRows } from '../../slo/pending/channel-list.ts'
 import { doubtsKey } from '../outages/doubt-rows.ts'
+import { checkMayTakeBack } from '../outages/review-rows.ts'
 import { threadRow } from '../outages/rows.ts'
 import { isShown, readUnlogged, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
@@ -81,6 +82,7 @@ export async function planRemoval(context: Context, { keepsOutages, isForAll }: 
   const outages = storedOutages.flatMap((row) =>
     row.removed || keepsOutages ? [] : revisedUnlogged(row, { removed: 1 }),
   )
+  if (!keepsOutages) await checkMayTakeBack(review, context)
   const counts = countsText(outages, shown)
   const logged = listText(subject.incidents.map((number) => `#${number}`))
   const sentences = [
@@ -128,6 +130,7 @@ export async function clearThread(context: Context, reach?: Reach): Promise<Repl
   const { said, undo, lines } = await untilWritten(async () => {
     const removal = await planRemoval(context, reach)
     const unlisted = await waitingRowsOf(context, reach)
+    for (const key of unlisted) await checkMayTakeBack(key.review, context)
     if (review === undefined && unlisted.length === 0) return removal
     const writes = { ...removal, unlisted, thread: subject && context.subjectWrite(subject) }
     return (await withStore(context, ({ reviews }) => reviews.commit(writes))) ? removal : undefined

@@ -32,6 +32,7 @@ import {
   undoneIncidents,
   undoneReply,
 } from '../../slo/undo.ts'
+import { checkMayTakeBack } from '../outages/review-rows.ts'
 import { changedSince, MOST_LINES } from '../record/edits.ts'
 import { loadReview, readUnlogged } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -210,6 +211,7 @@ export const undoLines = subcommand({
     const [subject, lines] = [await earlierSubject(values, context), await earlierLines(values, context)]
     const [logged, unlogged] = [await earlierLogged(values, context), await earlierUnlogged(values, context)]
     const isUnlogging = unlogged.length > 0 && logged.some(({ next }) => next.removed)
+    if (unlogged.length > 0 && !isUnlogging) await checkMayTakeBack(values.review, context)
     // Once it isn't logged, only its thread would lead to the review, and that has moved on.
     if (isUnlogging && context.thread.subject && !subject) throw changedSince()
     if (values.sure !== 'yes') {

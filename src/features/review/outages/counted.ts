@@ -30,7 +30,10 @@ export const figuresOf = (incident: Incident, clock: Clock): Outage[] =>
     each.running ? { ...each, seconds: 0 } : each,
   )
 
-type Source = Partial<Pick<UnloggedOutage, 'key' | 'review' | 'thread' | 'link' | 'origin' | 'seenAt'>>
+type Source = Partial<Pick<UnloggedOutage, 'key' | 'review' | 'thread' | 'link' | 'origin' | 'seenAt'>> & {
+  /** The excluded review that has gained this time. */
+  readonly gainedBy?: string | undefined
+}
 
 /**
  * Its key is a digest of its figures, so two replicas store it once, and "Don't count it" never covers other times.
@@ -45,11 +48,16 @@ async function buildCounted(
 ): Promise<OutageWrite> {
   const figures = { reported: figuresOf(outage, clock) }
   const review = hash('sha256', JSON.stringify([slo?.name, figures]), 'base64url').slice(0, 12)
-  const { origin = originOf(context.asker), thread = origin.thread, link, seenAt } = source
+  const { origin = originOf(context.asker), thread = origin.thread, link, seenAt, gainedBy } = source
   const { remindAt = nextWeekdayMorning(clock) } = (source.key && (await findRow(source.key, context))) || {}
   const ofReview = source.review === source.key ? null : source.review
   const columns = { review, thread, ofReview, remindAt, isLasting: 1, toldBy: 'members' } as const
-  return buildRow(columns, { kind: 'counted', ...figures, zone: clock.zone, origin, link, seenAt }, slo, context)
+  return buildRow(
+    columns,
+    { kind: 'counted', ...figures, zone: clock.zone, origin, link, seenAt, gainedBy },
+    slo,
+    context,
+  )
 }
 
 const isOf =
@@ -103,12 +111,13 @@ export async function planGainedTime(
         ...compact(rows.map((row) => row.isDismissed && row.incident)),
       ]
       const gained = compact(incidents.map((each) => uncoveredPart(each, excluded, review.clock, FULLY_COVERED)))
-      const listed = await Promise.all(gained.map((each) => buildCounted(each, slo, {}, review.clock, context)))
-      const isOutdated = ({ key, isDismissed, incident }: UnloggedOutage) =>
+      const listed = await Promise.all(
+        gained.map((each) => buildCounted(each, slo, { gainedBy: review.key.review }, review.clock, context)),
+      )
+      const isOutdated = ({ key, isDismissed, incident, gainedBy }: UnloggedOutage) =>
         !isDismissed &&
         listed.every((row) => row.review !== key) &&
-        incident &&
-        incidents.some((each) => overlap(each, incident))
+        (gainedBy === review.key.review || (incident && incidents.some((each) => overlap(each, incident))))
       return { listed, unlisted: rows.filter(isOutdated).map(({ key }) => ({ ...placeKey(asker), review: key })) }
     },
   )

@@ -6,7 +6,7 @@ import type { Entry } from '../../../store/decisions.ts'
 import { type Exclusion, keyOf } from '../../../store/outage-writes.ts'
 import type { Act, Ms, OutageRow, StoredOutage } from '../../../store/schema.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { placeKey, withStore } from '../../slo/command-context.ts'
+import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
 import { barePhase, sortedPhases } from '../../slo/phases.ts'
@@ -78,12 +78,26 @@ export function auditEntryFor({ slo, label, numberedIn, kind }: UnloggedOutage, 
   return { ...here, act, slo: slo?.place === here.place ? slo.key : null, outage: outage ?? null, details: { kind } }
 }
 
+/** An open SLO's channel has the last word, so it can count again what another channel has excluded. False if none has. */
+async function overruleExclusion({ slo, label }: UnloggedOutage, context: Context): Promise<boolean> {
+  const here = placeKey(context.asker)
+  if (slo?.shared !== OPEN || slo.place !== here.place) return false
+  return withStore(context, async ({ outages, reviews }) => {
+    const rows = await outages.open(here, context.asker.now.epochMilliseconds)
+    const row = rows.find(({ numberedIn, number }) => numberedIn === here.place && number === outageNumberIn(label))
+    if (!row || row.isCounted) return false
+    const { place, review, part } = row
+    return reviews.commit({ exclusion: { ...here, place, review, part, to: { isCounted: 1 } } })
+  })
+}
+
 /** Another channel mustn't learn of this one, so its row stays as it is, and the decision only holds here. */
 export async function countElsewhere(outage: UnloggedOutage, isCounted: boolean, context: Context): Promise<boolean> {
   const entry = auditEntryFor(outage, isCounted ? 'include' : 'exclude', context)
+  const isOverruled = isCounted && (await overruleExclusion(outage, context))
   return withStore(context, async ({ decisions }) => {
     const replaces = (await decisions.inForce(entry)).find(({ governs }) => governs === outage.key)
-    if (isCounted === (replaces === undefined)) return false
+    if (isCounted === (replaces === undefined)) return isOverruled
     return (await decisions.decide(entry, { governs: outage.key, replaces, isEnd: isCounted })) !== undefined
   })
 }

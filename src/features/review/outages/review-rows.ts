@@ -11,7 +11,8 @@ import type { OutageRow, StoredOutage } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { isMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { checkMember, isMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import {
   gatheredIn,
@@ -197,6 +198,18 @@ function retentionOf(
   return { isLasting: found?.isLasting ?? 0 }
 }
 
+/** An exclusion doesn't follow its outage to another SLO, or to a greater length. With times of day, what it gains has its own row. */
+export function hasOutgrownExclusion(before: Snapshot, after: Snapshot): boolean {
+  const now = after.clock.now.epochMilliseconds
+  return unloggedIncidents(before).some((old) => {
+    const next = after.incidents.find(({ id }) => id === old.id)
+    if (!next) return false
+    const { slo } = affectedService(before, old)
+    const isMoved = slo !== undefined && slo.key !== affectedService(after, next).slo?.key
+    return isMoved || (!old.clocked && incidentLength(next, now) > incidentLength(old, now))
+  })
+}
+
 async function buildReviewRow(
   found: OutageRow | undefined,
   revision: Revision,
@@ -224,7 +237,7 @@ async function buildReviewRow(
     toldBy,
     isCounted: 1,
     // "Don't count it" was said of a guess, and now somebody has told of that outage.
-    setsCounted: !known,
+    setsCounted: !known || hasOutgrownExclusion(revision.before, after),
     listedAt: now,
     changedAt: known && act === 'calculates' ? known.changedAt : now,
     ...revision.columns,
@@ -286,6 +299,12 @@ async function planGuestsHold(
       )
     })
   return { listed: compact(await Promise.all(rows)) }
+}
+
+/** Throws a Refusal if a guest would remove or take back figures that the channel counts. */
+export async function checkMayTakeBack(review: string, context: Context): Promise<void> {
+  const row = await findRow(review, context)
+  if (row?.audience === 'channel' && row.state === 'open' && row.isCounted) await checkMember(context)
 }
 
 async function planOwnRows(revision: Revision, context: Context): Promise<OutageWrites> {

@@ -153,9 +153,9 @@ export const openButton = (outage: UnloggedOutage, label: string, context: Conte
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
 /** A review and unread talk can grow, so a late press only covers what there was when its button was shown. */
-export function dismissCall({ key, kind, unread }: UnloggedOutage, { asker }: Context): Call {
+export function dismissCall({ key, kind, unread, part }: UnloggedOutage, { asker }: Context): Call {
   const until = kind === 'review' || unread ? `${asker.now.epochMilliseconds}` : undefined
-  return sloCall('count-listed', { review: key, counts: 'no', until })
+  return sloCall('count-listed', { review: key, counts: 'no', until, part: part ? `${part}` : undefined })
 }
 
 /** The choices for the figures that a reading has found for an outage which people have set. */

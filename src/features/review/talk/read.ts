@@ -106,7 +106,7 @@ function keptApart(later: Findings, earlier: Findings): Findings {
  * @param earlier messages that were read before, for context
  */
 export async function readTalk(
-  record: Findings & Pick<Shown, 'slos' | 'remark'>,
+  record: Findings & Pick<Shown, 'slos' | 'sloRows' | 'remark'>,
   earlier: readonly Said[],
   fresh: readonly Said[],
   reader: Reader,

@@ -6,8 +6,9 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { hasMention, mention } from '../../../format/mentions.ts'
 import { cut, oneLine } from '../../../format/text.ts'
-import type { Ms } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
 import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
+import { formerKeysOf } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
 import { saidAt } from '../imports/message-quotes.ts'
 import type { Findings, Said, TalkLine, TalkOutage } from './findings.ts'
@@ -224,7 +225,9 @@ function lineText({ kind, text, happenedAt, action, isDropped }: TalkLine, id: s
 
 /** What one request shows the model. It names an item by its place in these lists, as in "o2", "l7" or 12. */
 export interface Shown extends Findings {
-  readonly slos: readonly string[]
+  readonly slos: readonly string[] /** For the earlier names of renamed SLOs, which people go on using. */
+  readonly sloRows?: readonly SloRow[] | undefined
+
   /** What else the model has to know of this talk. */
   readonly remark?: string | undefined
   readonly items: readonly Said[]
@@ -261,7 +264,7 @@ function fitRecord({ about, outages, lines }: Findings, wanted: Wanted, room: nu
 }
 
 export function fitRequest(
-  record: Findings & Pick<Shown, 'slos' | 'remark'>,
+  record: Findings & Pick<Shown, 'slos' | 'sloRows' | 'remark'>,
   earlier: readonly Said[],
   fresh: readonly Said[],
   { model, wanted, clock }: { readonly model: Model; readonly wanted: Wanted; readonly clock: Clock },
@@ -269,10 +272,13 @@ export function fitRequest(
   const before = within(earlier.toReversed(), roomOf(model) * SHARE.earlier, (item) => sizeForModel([item])).reverse()
   const items = [...before, ...fresh]
   const fitted = fitRecord(record, wanted, roomOf(model) - sizeForModel(items), clock)
-  return { ...fitted, slos: record.slos, remark: record.remark, items, earlier: before.length }
+  return { ...fitted, slos: record.slos, sloRows: record.sloRows, remark: record.remark, items, earlier: before.length }
 }
 
-export function printRequest({ about, slos, remark, outages, lines, items, earlier }: Shown, clock: Clock): string {
+export function printRequest(
+  { about, slos, sloRows = [], remark, outages, lines, items, earlier }: Shown,
+  clock: Clock,
+): string {
   const now = clock.now.epochMilliseconds
   const linesWhere = (isMeant: (outage: string) => boolean): string[] =>
     lines.flatMap((each, at) => (isMeant(each.outage) ? lineText(each, `l${at + 1}`, clock) : []))
@@ -282,6 +288,9 @@ export function printRequest({ about, slos, remark, outages, lines, items, earli
   return compact([
     `Now: ${weekdayText(now, clock.zone)} ${minuteText(now, clock.zone)}. Times are in ${clock.zone}.`,
     `SLOs: ${slos.join(', ') || 'none'}`,
+    ...sloRows
+      .filter(({ name }) => slos.includes(name))
+      .flatMap((slo) => formerKeysOf(slo).map((old) => `${old} is now called ${slo.name}.`)),
     `\nRECORD${outages[0] || lines[0] ? '' : '\nEmpty.'}`,
     ...outages.flatMap((each, at) => [
       outageText(each, `o${at + 1}`, clock, names.get(each.with)),

@@ -6,7 +6,7 @@ import { compact } from '../../../declarations/reply.ts'
 import { hasMention } from '../../../format/mentions.ts'
 import { oneLine } from '../../../format/text.ts'
 import { readSeverity } from '../../../values/review/severity.ts'
-import { nameKey } from '../../../values/slo-names.ts'
+import { formerKeysOf, nameKey } from '../../../values/slo-names.ts'
 import { findUnbacked, findUnbackedObjective, hasCount, isShareStated } from './backing.ts'
 import type { Figures, Said, TalkOutage, TalkPhase } from './findings.ts'
 import { acceptWording, hasWhole, isTimeTold, type Material, pastTime, readPerson, sourcesOf } from './material.ts'
@@ -57,9 +57,10 @@ function readService(
   written: WrittenOutage,
   { material, sources, complain }: Evidence,
 ): Pick<TalkOutage, 'slo'> & Partial<TalkOutage> {
-  const { slos, items } = material
+  const { slos, sloRows = [], items } = material
   const name = written.slo
-  const slo = findSlo(name, slos)
+  const renamed = sloRows.find((each) => slos.includes(each.name) && findSlo(name, formerKeysOf(each)))
+  const slo = findSlo(name, slos) ?? renamed?.name
   if (slo) return { slo }
   const service = !isUntold(name) && hasWhole(material, name) && !hasMention(name) ? name : undefined
   const given = { target: Number.parseFloat(written.target) || undefined, window: written.window || undefined }

@@ -133,6 +133,7 @@ async function thankForFigures(reply: Answering, saved: Saved<undefined>): Promi
   const plan = saved.reviews.get(old.review)
   const list = (await loadChannelList(context)).filter(({ isDismissed }) => !isDismissed)
   const outage = list.find(({ label }) => label === which)
+  if (isDisputed) await remember({ answered: 'disputed' }, reply)
   if (!reply.finding || !plan || !saved.plan.drafts.get(old.review)?.finding || !outage) return undefined
   const figures = outageText(outage, await clockOf(context))
   if (isDisputed)

@@ -102,7 +102,12 @@ export async function readForTeam(
   const outages = record.outages.filter(({ slo }) => slo === '' || slos.includes(slo))
   const lines = record.lines.filter(({ outage }) => outages.some(({ id }) => id === outage))
   const reader = { model, wanted: 'worded', clock: record.clock, context } as const
-  const found = await readTalk({ slos, outages, lines, remark: REMARK }, earlier, fresh, reader)
+  const found = await readTalk(
+    { slos, sloRows: record.sloRows, outages, lines, remark: REMARK },
+    earlier,
+    fresh,
+    reader,
+  )
   return found && { ...found, lines: found.lines.map((line) => withCheckedOwner(line, lines)) }
 }
 
@@ -150,7 +155,7 @@ async function savePart(
       return {
         ...asWatchedWrites(writes, findings, plan, [...part.earlier, ...part.fresh], team),
         cursors,
-        actors: actorsOf(replies, team),
+        actors: actorsOf(replies, plan, team),
       }
     }
     return { plan, amend, result: undefined }

@@ -1,11 +1,14 @@
 // Works out what members have replied below a card or a question, and what that may change of a reading's findings.
 
+import type { Snapshot } from '../../../declarations/domain/review.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { personOf } from '../../../format/mentions.ts'
 import type { Actor } from '../../../store/decisions.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { hasRange, rangesOf } from '../../slo/size.ts'
+import { weightedMs } from '../facts/doubts.ts'
 import { type Findings, lengthOf, type ReadReply, type Said, type TalkOutage } from '../talk/findings.ts'
+import type { Draft, Plan } from '../talk/plan.ts'
 import type { RecordOutage } from '../talk/record.ts'
 import type { Team } from './channels.ts'
 import { type Heard, isIn } from './fetch-unread.ts'
@@ -44,9 +47,22 @@ function spanningBoth(finding: TalkOutage, known: RecordOutage): TalkOutage | un
   return { ...finding, phases: [{ ...old, ...range }] }
 }
 
-async function wasSetByAnother({ label }: UnloggedOutage, person: string, team: Team): Promise<boolean> {
-  const [last] = label ? await team.store.decisions.latest(team, { outage: outageNumberIn(label) }, 1) : []
-  return last?.act === 'edit' && last.person !== person
+/** What counts if a reply contradicts another member's figures. Saying it twice doesn't settle that. */
+async function disputedFigures(
+  finding: TalkOutage,
+  { outage, known }: AskedThread,
+  person: string,
+  team: Team,
+): Promise<TalkOutage | undefined> {
+  const [last] = outage.label
+    ? await team.store.decisions.latest(team, { outage: outageNumberIn(outage.label) }, 1)
+    : []
+  if (last?.act !== 'edit') return undefined
+  if (last.person !== person) return spanningBoth(finding, known)
+  const total = ({ phases }: Pick<TalkOutage, 'phases'>): number =>
+    phases.reduce((sum, each) => sum + lengthOf(each), 0)
+  const insists = outage.answered === 'disputed' && known.phases.some(hasRange) && total(finding) < total(known)
+  return insists ? { ...finding, phases: known.phases } : undefined
 }
 
 async function replyIn(
@@ -65,7 +81,7 @@ async function replyIn(
   if (!message || !person) return undefined
   const says = read?.says ?? (message.ownWords?.trim() ? saidByState(finding, known) : undefined)
   const asking = says === 'yes' ? talk.earlier.find(({ at }) => at === outage.toExclude?.at) : message
-  const range = finding && (await wasSetByAnother(outage, person, team)) ? spanningBoth(finding, known) : undefined
+  const range = finding && (await disputedFigures(finding, thread, person, team))
   return {
     ...thread,
     person,
@@ -102,7 +118,29 @@ export function withRepliesApplied(findings: Findings, replies: readonly MemberR
   return { ...findings, outages }
 }
 
-export const actorOf = ({ person }: MemberReply, { place, now }: Team): Actor => ({ person, place, at: now })
+export const actorOf = ({ person }: Pick<MemberReply, 'person'>, { place, now }: Team): Actor => ({
+  person,
+  place,
+  at: now,
+})
 
-export const actorsOf = (replies: readonly MemberReply[], team: Team): Map<string, Actor> =>
-  new Map(replies.filter(({ finding }) => finding).map((each) => [each.outage.review, actorOf(each, team)]))
+/** The member whose words have lowered an outage that had exact figures. That may lift a hold, wherever they wrote it. */
+function whoLowered({ entry, review, finding }: Draft): string | undefined {
+  const costOf = ({ incidents, clock }: Snapshot): number =>
+    incidents.reduce((sum, each) => sum + weightedMs(each, clock), 0)
+  const wasExact = entry.review.incidents.every((each) => each.endsAt !== null && !rangesOf(each))
+  const isLowered = wasExact && review.incidents.length > 0 && costOf(review) < costOf(entry.review)
+  const message = finding?.sources.findLast(({ ownWords }) => ownWords !== undefined)
+  return isLowered && message ? personOf(message.author) : undefined
+}
+
+/** Whom the audit log names for each review that a reading changes. */
+export function actorsOf(replies: readonly MemberReply[], { drafts }: Plan, team: Team): Map<string, Actor> {
+  const actors = new Map<string, Actor>()
+  for (const [review, draft] of drafts) {
+    const person = whoLowered(draft)
+    if (person) actors.set(review, actorOf({ person }, team))
+  }
+  for (const reply of replies) if (reply.finding) actors.set(reply.outage.review, actorOf(reply, team))
+  return actors
+}

@@ -26,7 +26,9 @@ function readOutages(words: Words): {
 } {
   const [name, text] = splitName(words)
   const day = valuesIn(text).find(({ from, kind }) => from === 0 && kind === 'day')?.text
-  const numbers = day ?? NUMBERS.exec(text)?.[0] ?? ''
+  // "1 hour of maintenance" doesn't begin with #1.
+  const isLength = scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
+  const numbers = day ?? ((!isLength && NUMBERS.exec(text)?.[0]) || '')
   const incident = day ?? numbers.replace(' and ', ' ').split(/[ ,]+/).join(',')
   return { name, incident, rest: text.slice(numbers.length).trim() }
 }

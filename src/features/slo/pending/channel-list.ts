@@ -7,7 +7,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
-import { placeOf, readable } from '../../../values/slo-names.ts'
+import { formerKeysOf, placeOf, readable } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
 import { isLogged } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
@@ -26,7 +26,9 @@ const withoutChannelNames = (impact: UnloggedOutage): UnloggedOutage =>
 function withoutWords({ incident, link, origin, posted, title, lowered, ...outage }: UnloggedOutage): UnloggedOutage {
   const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
   const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
-  const identity = [outage.name, incident ? figures : [outage.key, outage.startsAt, outage.seenAt]]
+  // Renaming the SLO changes no key.
+  const [name = outage.name] = outage.slo ? formerKeysOf(outage.slo) : []
+  const identity = [name, incident ? figures : [outage.key, outage.startsAt, outage.seenAt]]
   return {
     ...withoutChannelNames(outage),
     key: hash('sha256', JSON.stringify(identity), 'base64url').slice(0, 12),

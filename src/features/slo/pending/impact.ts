@@ -39,6 +39,8 @@ export interface UnloggedOutage
   readonly askedIn?: readonly string[] | undefined
   readonly answered?: ReviewListing['answered']
   readonly toExclude?: ReviewListing['toExclude']
+  /** The excluded review that has gained this time since. */
+  readonly gainedBy?: string | undefined
   /** For a held cost: its outage as that is now, if it's still listed. */
   readonly lowered?: UnloggedOutage | undefined
   /** Only its own channel gets this. */

@@ -93,8 +93,11 @@ const review = common.extend({
   /** Its card has asked for its size in a way that notifies people. */
   isAsked: maybe(z.literal(true)),
   askedIn: maybe(z.array(z.string()).readonly()),
-  /** A reply below its card has changed nothing, and has had its answer. With `unknown`, nobody is asked for its size again. */
-  answered: maybe(z.enum(['noted', 'unknown'])),
+  /**
+   * A reply below its card has had its answer. With `unknown`, nobody is asked for its size again. With `disputed`, two members have
+   * given different lengths.
+   */
+  answered: maybe(z.enum(['noted', 'unknown', 'disputed'])),
   /** A member's reply has asked to exclude it, and that waits for a yes. `at` is the time of that message, whose words aren't kept. */
   toExclude: maybe(z.object({ says: z.string(), at: instant })),
   /** Only from 1.10: for each SLO whose outage has no end, that outage up to its last sign of trouble. */
@@ -122,7 +125,7 @@ const LISTING = z.discriminatedUnion('kind', [
   review,
   update,
   common.extend({ kind: z.enum(['held-cost', 'larger-share']), of, reported }),
-  common.extend({ kind: z.literal('counted'), reported, during, percent }),
+  common.extend({ kind: z.literal('counted'), gainedBy: maybe(z.string()), reported, during, percent }),
   common.extend({ kind: z.literal('guess'), during, besides, parts }),
   common.extend({ kind: z.literal('report'), reported, besides }),
   common.extend({ kind: z.literal('talk'), corrects: maybe(span), parts }),

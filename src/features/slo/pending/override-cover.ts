@@ -58,14 +58,18 @@ export function knownTrouble(assessment: Assessment): KnownTrouble[] {
   ]
 }
 
-/** Whether it's the known trouble, perhaps logged or corrected since. */
-function isSameTrouble(now: KnownTrouble, then: KnownTrouble, since: Ms): boolean {
+/**
+ * Whether it's the known trouble, perhaps logged or corrected since.
+ * @param isGone nothing has the known trouble's number any more, as when it has been logged
+ */
+function isSameTrouble(now: KnownTrouble, then: KnownTrouble, since: Ms, isGone: boolean): boolean {
   const lengthOf = ({ from, to }: KnownTrouble): Ms => (to ?? Number.NaN) - from
-  if (!now.isTimed)
-    return now.id === then.id || (lengthOf(now) === lengthOf(then) && Math.abs(now.from - then.from) < DAY_MS / 2)
+  const isAlike = lengthOf(now) === lengthOf(then) && Math.abs(now.from - then.from) < DAY_MS / 2
+  const isItself = now.id === then.id || (isGone && isAlike)
+  if (!now.isTimed) return isItself
   const hasComeBack = then.to !== null && (now.to ?? Infinity) > Math.max(since, then.to)
   if (now.from > since || hasComeBack) return false
-  return then.isTimed ? now.from <= (then.to ?? Infinity) && then.from <= (now.to ?? Infinity) : now.id === then.id
+  return then.isTimed ? now.from <= (then.to ?? Infinity) && then.from <= (now.to ?? Infinity) : isItself
 }
 
 /** A burn that was going on is covered until it stops. */
@@ -79,8 +83,11 @@ function hasNewFastBurn(status: SloStatus, since: Ms): boolean {
 
 /** Whether another outage, a relapse or a new fast burn has come up since. */
 export function hasNewTrouble(assessment: Assessment, { known, since }: Override): boolean {
-  const isNew = (trouble: KnownTrouble): boolean => !known.some((each) => isSameTrouble(trouble, each, since))
-  return knownTrouble(assessment).some(isNew) || hasNewFastBurn(assessment.logged, since)
+  const all = knownTrouble(assessment)
+  const isGone = ({ id }: KnownTrouble): boolean => all.every((each) => each.id !== id)
+  const isNew = (trouble: KnownTrouble): boolean =>
+    !known.some((each) => isSameTrouble(trouble, each, since, isGone(each)))
+  return all.some(isNew) || hasNewFastBurn(assessment.logged, since)
 }
 
 /** Talk that was written since and couldn't be read. It only holds deploys until it has been read. */

@@ -67,6 +67,7 @@ function bareImpact(row: ListedOutage, listing: Listing, reader: ListReader, str
     origin,
     watched,
     isPast: listing.isPast,
+    gainedBy: listing.kind === 'counted' ? listing.gainedBy : undefined,
     name,
     slo,
     startsAt: about ?? row.listedAt,
