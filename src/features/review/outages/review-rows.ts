@@ -199,7 +199,7 @@ function retentionOf(
 }
 
 /** An exclusion doesn't follow its outage to another SLO, or to a greater length. With times of day, what it gains has its own row. */
-export function hasOutgrownExclusion(before: Snapshot, after: Snapshot): boolean {
+function hasOutgrownExclusion(before: Snapshot, after: Snapshot): boolean {
   const now = after.clock.now.epochMilliseconds
   return unloggedIncidents(before).some((old) => {
     const next = after.incidents.find(({ id }) => id === old.id)

@@ -101,7 +101,7 @@ export function matchOutage(finding: TalkOutage, { outages, about }: TalkRecord)
 function dismissedPhases(finding: TalkOutage, { named, known }: Match, record: TalkRecord): TalkPhase[] {
   const isNewer = (gone: RecordOutage): boolean => !areComparable(gone, finding) && lastSourceAt(finding) > gone.since
   return [...record.outages, ...record.gone]
-    .filter((each) => each.holder === 'gone' && (each === named || (mayShareSlo(each, finding) && !isNewer(each))))
+    .filter((each) => each.holder === 'gone' && mayShareSlo(each, finding) && (each === named || !isNewer(each)))
     .filter(({ phases }) => !known || !areAtOnce(phases, known.phases))
     .flatMap(({ phases }) => phases)
 }

@@ -3,7 +3,6 @@
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { actingAs, currentActor } from '../../../store/decisions.ts'
-import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import type { Ms, OutageRow } from '../../../store/schema.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
@@ -16,7 +15,7 @@ import {
   type ReviewListing,
 } from '../../slo/pending/listing.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
-import { hasOutgrownExclusion, listingOf } from '../outages/review-rows.ts'
+import { listingOf } from '../outages/review-rows.ts'
 import { findOwner, findRow, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
@@ -46,10 +45,10 @@ function newRow(review: string, { asker }: Context) {
 
 /** The review's row on the channel's list, which is all that lets other threads count it. */
 async function reviewRow(
-  { entry, review, finding }: Draft,
+  { review, finding }: Draft,
   { clock }: TalkRecord,
   context: Context,
-): Promise<OutageWrite | undefined> {
+): Promise<OutageRow | undefined> {
   if (!finding) return undefined
   const found = await findRow(review.key.review, context)
   const listed = found?.kind === 'guess' ? undefined : found
@@ -72,7 +71,6 @@ async function reviewRow(
   return {
     ...newRow(review.key.review, context),
     toldBy: listed?.toldBy ?? 'members',
-    setsCounted: hasOutgrownExclusion(entry.review, review),
     ...(listed?.toldBy === 'guests' && { audience: 'thread' }),
     countsIn,
     remindAt: nextWeekdayMorning(clock),
