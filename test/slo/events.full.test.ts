@@ -24,7 +24,9 @@ test.each([
   const { text, answer } = (await played(`${LOGGED} || ${asked}`)).reply
   const said = String(answer.markdown ?? text)
 
-  expect(said).toMatch(/over budget by 111,400 events/i)
+  expect(said).toMatch(
+    asked === '/slo report' ? /Events used.*Missed.*171,400 \| 60,000/s : /over budget by 111,400 events/i,
+  )
   expect(said).not.toMatch(/minutes left|budget by [\d.]+ minutes|estimate|full outage/)
 })
 

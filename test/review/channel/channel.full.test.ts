@@ -111,8 +111,9 @@ describe('a budget', () => {
       expect(JSON.stringify(answer)).toContain(
         '"unconfirmed":{"count":1,"bestRemainingSeconds":-408,"remainingSeconds":-408,',
       )
-      expect(text).toMatch(/^.*over budget/i)
-      expect(text).toMatch(/\b(?:7|6\.8) minutes/)
+      const isReport = line === '/slo report'
+      expect(text).toMatch(isReport ? /^.*has missed its target/ : /^.*over budget/i)
+      expect(text).toMatch(isReport ? /50 of 43\.2 minutes/ : /\b(?:7|6\.8) minutes/)
       expect(text).toMatch(/unconfirmed|going by chat/)
       expect(text).not.toMatch(/^Yes/)
     },

@@ -35,13 +35,10 @@ describe.each(Object.entries(DOUBTS))('%s', (_, raise) => {
     await team.wait(100 * 24)
     const thread = team.thread().plain
     let report = await thread.say(REPORT)
-    expect([firstLine(report), await team.gate()]).toEqual([
-      expect.stringContaining('checkout missed its target'),
-      'enough',
-    ])
+    expect([firstLine(report), await team.gate()]).toEqual([expect.stringContaining('missed its target'), 'enough'])
     expect(await team.dump()).not.toMatch(/okapi|zebra|down again/)
     // A thread that was read in part has a guess too.
-    for (let presses = 0; presses < 2 && firstLine(report).includes('checkout missed its target'); presses++) {
+    for (let presses = 0; presses < 2 && firstLine(report).includes('missed its target'); presses++) {
       await thread.press(report, "Don't count")
       report = await thread.say(REPORT)
     }

@@ -170,7 +170,7 @@ test('Go ahead frees deploys until the outage grows, and leaves its range', asyn
   expect(plainReply(pressed)).toContain('@Ada')
   expect(await team.gate()).toMatchObject({ verdict: 'yes', message: expect.stringContaining('go-ahead') })
   expect(await spent(team)).toEqual([2, 18, 90])
-  expect(await team.ask('/slo report')).toContain('may have missed its target')
+  expect(await team.ask('/slo report')).toContain('is probably within budget')
   await team.press(pressed, 'Undo')
   expect(await team.gate()).toMatchObject({ verdict: 'depends' })
   await team.press(verdict, 'Go ahead')
