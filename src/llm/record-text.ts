@@ -19,7 +19,7 @@ import {
 import { extentText } from '../features/slo/incident.ts'
 import { isShareOpen, splitIntoPhases } from '../features/slo/phases.ts'
 import { sizeOutage, vagueSizeOf } from '../features/slo/size.ts'
-import { sizeText } from '../features/slo/size-text.ts'
+import { estimatedSizeText, sizeText } from '../features/slo/size-text.ts'
 import { DETAILS, type Ms, type ReviewLine } from '../store/schema.ts'
 import { EXCLUDED, type Incident, type Size } from '../store/slos.ts'
 import { LINE_KINDS } from '../values/review/kinds.ts'
@@ -47,7 +47,7 @@ function phaseText(phase: Incident, clock: Clock): string {
 }
 
 const vagueText = (size: Size, clock: Clock): string =>
-  `${timeText(size.least.startsAt, clock).slice(0, 10)}, only known as a range: it lasted ${sizeText(size, clock.zone)}`
+  `${timeText(size.least.startsAt, clock).slice(0, 10)}, ${estimatedSizeText(size)}. Its limits are a guess from chat, and no fact: ${sizeText(size, clock.zone)}`
 
 export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident

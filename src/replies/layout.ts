@@ -129,6 +129,14 @@ function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
   return FROM_THE_LEFT.flatMap((rank) => inRow.filter(({ part }) => part.rank === rank)).map(({ button }) => button)
 }
 
+const isWorking = ({ label }: Button): boolean => label === 'Show the working'
+
+/** **Show the working**, if answers such as **Override…** have left it no room. Nothing else leads to a verdict's working. */
+function displacedWorking(parts: readonly ButtonPart[], shown: readonly Button[]): Button[] {
+  if (shown.some(isWorking) || !parts.some(({ rank }) => rank === 'answer')) return []
+  return compact([parts.flatMap((part) => part.buttons).find(isWorking)])
+}
+
 function keepButtons(blocks: readonly Block[], isKept: (button: Button) => boolean): Block[] {
   return blocks.flatMap((block) => mapButtons(block, (button) => (isKept(button) ? button : undefined)))
 }
@@ -152,12 +160,14 @@ function arrange(reply: Draft): Block[] {
   const ownCount = ownRow?.buttons.length ?? 0
   const isList = ownCount > 0 && words.at(-1)?.kind === 'list'
   const room = isList ? ownCount + MOST_BUTTONS : Math.max(MOST_BUTTONS, ownCount)
+  const shown = mainRow(row, room)
   return withoutRepeats([
     ...orderedWords(texts),
     ...smallPrint(texts),
-    ...buttons(mainRow(row, room)),
+    ...buttons(shown),
     ...rows.filter((each) => each !== ownRow),
     ...menus.flatMap((part) => menu(part.menu ?? '', part.buttons)),
+    ...menu('More', asksBack(reply) ? [] : displacedWorking(row, shown)),
     ...blocksWith('aside', texts),
   ])
 }

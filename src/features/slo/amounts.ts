@@ -33,9 +33,10 @@ import {
 } from '../../math/rational.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { isUpperBound } from './assumptions.ts'
+import { shownCase, shownLeftText, shownSpentText } from './estimate-text.ts'
 import type { BudgetStatus, SloPeriod, SloStatus } from './ledger.ts'
 import { countsRequests } from './measured.ts'
-import { amountRangeText, leftRangeText, rangeOf, roughAmountText, spentRange } from './range.ts'
+import { rangeOf, roughAmountText } from './range.ts'
 
 export type Precision = 'chat' | 'document'
 
@@ -114,8 +115,8 @@ export function gapText(status: Spending | SloStatus, precision: Precision = 'ch
  */
 export function leftText(status: Spending | BudgetStatus, precision: Precision = 'chat', ofWhat = ''): string {
   if ('problem' in status) return 'Budget unknown'
-  const range = rangeOf(status)
-  if (range) return leftRangeText(range)
+  const shown = shownCase(status)
+  if (shown) return shownLeftText(shown)
   const gap = gapText(status, precision)
   if (isBounded(status)) return status.met ? `At least ${gap}${ofWhat} left` : `Up to ${gap} over budget`
   if (!status.met) return `Over budget by ${gap}`
@@ -142,12 +143,8 @@ const eventCounts = ({ budget }: SloStatus, part: Ratio, traffic: Ratio): readon
 
 /** What was spent and what is allowed, for a sentence that has begun with what's left: "47 spent" and "43". */
 export function balanceWords(status: SloStatus): { readonly spent: string; readonly allowed: string } {
-  const range = rangeOf(status)
-  if (range)
-    return {
-      spent: `${amountRangeText(spentRange(range), status)} spent`,
-      allowed: roughAmountText(status.budget, status),
-    }
+  const shown = shownCase(status)
+  if (shown) return { spent: `${shownSpentText(shown)} spent`, allowed: roughAmountText(status.budget, status) }
   if (status.traffic) {
     const [failed, allowed] = eventCounts(status, status.spent, status.traffic)
     return { spent: `${isEstimated(status) ? 'an estimated ' : ''}${failed} failed`, allowed }

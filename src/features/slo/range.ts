@@ -52,10 +52,15 @@ export function rangeOf(status: Spending | SloStatus): BudgetRange | undefined {
 
 export type SecondsRange = readonly [least: Ratio, most: Ratio]
 
+/** The status as if there had been no other incidents, and no measurements. */
+export function withOnly(incidents: readonly Incident[], status: SloStatus): SloStatus {
+  const { measured, ...unmeasured } = status
+  return withIncidents(unmeasured, incidents)
+}
+
 /** The seconds of a status's budget that these incidents have spent by themselves. */
 export function costRange(incidents: readonly Incident[], status: SloStatus): SecondsRange {
-  const { measured, ...unmeasured } = status
-  const alone = withIncidents(unmeasured, incidents)
+  const alone = withOnly(incidents, status)
   return [atBound(alone, 'least').spent, atBound(alone, 'most').spent]
 }
 
@@ -71,7 +76,7 @@ export function unitOf({ traffic, budget }: SloStatus): { name: string; perSecon
 }
 
 /** A whole number from 10 on, and never 0 for something. */
-function roughCount(value: Ratio): string {
+export function roughCount(value: Ratio): string {
   if (compare(value, ratio(10)) >= 0) return countText(round(value))
   return sign(value) > 0 && toFixed(value, 1) === '0' ? '0.1' : toFixed(value, 1)
 }

@@ -1,13 +1,14 @@
 // Words what is known of a vague outage's length, times and share, and asks for the rest.
 
 import { type Amount, aboutText, amountsText, countText, pairText } from '../../format/numbers.ts'
-import { ratio } from '../../math/rational.ts'
+import { mul, ratio } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Size, ToldPhase } from '../../store/slos.ts'
 import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { clockText } from './incident-time.ts'
-import { incidentLength } from './ledger.ts'
+import { incidentLength, meanShare } from './ledger.ts'
+import { twoDigits } from './pending/estimate.ts'
 import { timeSpread } from './size.ts'
 
 /** A time that is known this closely counts as known. */
@@ -19,10 +20,13 @@ export const hasVagueTimes = (phases: readonly ToldPhase[]): boolean =>
 export const hasVagueShare = (phases: readonly ToldPhase[]): boolean =>
   phases.some(({ percent }) => percent === undefined)
 
+export const TIMES_QUESTION = 'From when to when was it?'
+export const SHARE_QUESTION = 'Roughly what share of requests failed?'
+
 /** One question for all that is missing. Without phases, that's everything. */
 export function sizeQuestion(phases: readonly ToldPhase[] | undefined): string {
-  if (phases && !hasVagueShare(phases)) return 'From when to when was it?'
-  if (phases && !hasVagueTimes(phases)) return 'Roughly what share of requests failed?'
+  if (phases && !hasVagueShare(phases)) return TIMES_QUESTION
+  if (phases && !hasVagueTimes(phases)) return SHARE_QUESTION
   return 'From when to when was it, and roughly what share failed?'
 }
 
@@ -84,4 +88,22 @@ export function timeRangesText(phases: readonly ToldPhase[], zone: string): stri
 export function sizeText(size: Size, zone: string): string {
   const times = timeRangesText(size.phases, zone)
   return `${sizeLengthText(size)} at ${shareRangeText(size.phases)}${times && ` (${times})`}`
+}
+
+/** Such as "an estimated 31 minutes" or "an estimated 5.8 hours". */
+export function estimatedLengthText(length: Ms): string {
+  const isLong = length >= 100 * 60_000
+  const count = twoDigits(ratio(length, isLong ? HOUR_MS : 60_000))
+  return `an estimated ${count} ${isLong ? 'hour' : 'minute'}${count === '1' ? '' : 's'}`
+}
+
+/** Such as "an estimated 31 minutes at 13%". Without an estimate, it says what's missing. */
+export function estimatedSizeText({ estimate, ending, phases }: Size): string {
+  if (ending === 'running') return 'not over yet, going by chat'
+  if (estimate) {
+    const percent = twoDigits(mul(meanShare(estimate, 0), ratio(100)))
+    return `${estimatedLengthText(incidentLength(estimate, 0))} at ${percent}%`
+  }
+  if (!hasVagueShare(phases)) return 'length unknown'
+  return hasVagueTimes(phases) ? 'exact length and share unknown' : 'share unknown'
 }

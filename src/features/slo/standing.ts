@@ -6,11 +6,12 @@ import { capitalized, possessive } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
 import { choice } from '../../values/choice.ts'
 import { bareAmountText, isBounded, leftText, partText } from './amounts.ts'
+import { shownCase, shownPartText, shownShareText } from './estimate-text.ts'
 import { hasBegun, isUntracked, type SloStatus } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText, reasonText } from './pending/text.ts'
 import { assessmentOf, currentTrouble, holdsEitherWay } from './pending/verdict.ts'
-import { partRangeText, percentRangeText, rangeOf, spentRange } from './range.ts'
+import { rangeOf } from './range.ts'
 import { promiseText } from './set.ts'
 import { basisText, lateStartText, showsUptime, statusLine, uptimeOf, uptimeText } from './status.ts'
 
@@ -43,8 +44,8 @@ export const uptimeInPeriod = (status: SloStatus): string =>
 
 /** Such as "22 of 40 minutes used", or the share if Prometheus counts requests. */
 export function usedText(status: SloStatus): string {
-  const range = rangeOf(status)
-  if (range) return `${partRangeText(spentRange(range), status)} used`
+  const shown = shownCase(status)
+  if (shown) return `${shown.hedge} ${shownPartText(shown)} used`
   return `${atMost(status)}${partText(status, status.spent) || `${aboutShare(shareUsed(status))} of the budget`} used`
 }
 
@@ -63,9 +64,8 @@ const isOnTrack = (status: SloStatus): boolean => compare(spentAtThisPace(status
 /** Words where the pace so far leads, as in "at this pace it uses 45 of 216 minutes in September 2026". */
 export function paceText(status: SloStatus): string {
   const when = isRunning(status) ? status.period.text : 'in each window'
-  const range = rangeOf(status)
-  if (range)
-    return `at this pace it uses ${percentRangeText([spentAtThisPace(range.best), spentAtThisPace(range.worst)], status)} of the budget ${when}`
+  const shown = shownCase(status)
+  if (shown) return `at this pace it uses ${shownShareText(shown, spentAtThisPace(shown.status))} of the budget ${when}`
   const projected = { ...status, spent: spentAtThisPace(status) }
   const share = `${aboutShare(shareUsed(projected))} of the budget`
   const amount = isMeasured(status) ? share : `${bareAmountText(status, projected.spent)} (${share})`
@@ -90,8 +90,8 @@ export function trackText(status: SloStatus): string {
 export function burnText(status: SloStatus): string {
   const rateOf = (each: SloStatus): string =>
     numberText(sign(each.budget) === 0 ? ONE : div(spentAtThisPace(each), each.budget), 2)
-  const range = rangeOf(status)
-  return range ? `${rateOf(range.best)} to ${rateOf(range.worst)}` : `${atMost(status)}${rateOf(status)}`
+  const shown = shownCase(status)
+  return shown ? `${shown.hedge} ${rateOf(shown.status)}` : `${atMost(status)}${rateOf(status)}`
 }
 
 function paceLine(status: SloStatus, figure: Figure): Span[] {
@@ -112,12 +112,8 @@ function paceLine(status: SloStatus, figure: Figure): Span[] {
 
 /** Words a share of the budget, as in "15% of the budget is used", and the same in the SLO's own unit. */
 export function shareText(status: SloStatus, figure: 'used' | 'left', whose = 'the'): readonly [string, string] {
-  const range = rangeOf(status)
-  if (range)
-    return [
-      `${percentRangeText(spentRange(range), status)} of ${whose} budget is used`,
-      ` (${partRangeText(spentRange(range), status)})`,
-    ]
+  const shown = shownCase(status)
+  if (shown) return [`${shownShareText(shown)} of ${whose} budget is used`, ` (${shownPartText(shown)})`]
   const isLeft = figure === 'left' && status.met
   const share = isLeft ? sub(ONE, shareUsed(status)) : shareUsed(status)
   const bound = isLeft && isBounded(status) ? 'at least ' : atMost(status)
@@ -128,7 +124,7 @@ export function shareText(status: SloStatus, figure: 'used' | 'left', whose = 't
 function shareLine(status: SloStatus, figure: 'used' | 'left'): Span[] {
   const [share, part] = shareText(status, figure, possessive(status.slo.name))
   return [
-    bold(isBounded(status) ? capitalized(share) : share),
+    bold(isBounded(status) || rangeOf(status) ? capitalized(share) : share),
     plain(`${part}${countingText(status)}. Its uptime is ${uptimeInPeriod(status)} (target ${status.target}%).`),
   ]
 }

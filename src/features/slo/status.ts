@@ -27,6 +27,7 @@ import { DAY_MS } from '../../values/time.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
 import { isUpperBound } from './assumptions.ts'
 import { budgetChart } from './chart.ts'
+import { otherSideText, shownCase, shownUptimeText } from './estimate-text.ts'
 import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
@@ -59,7 +60,7 @@ import {
 import { WHOLE_LEDGER } from './options.ts'
 import { countedText, countingText, statusForJson, unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from './phases.ts'
-import { rangeOf, uptimeRangeText } from './range.ts'
+import { rangeOf } from './range.ts'
 
 /** Set if an incident counts as a full outage because nobody has given its share, so that less may have been spent. */
 export const upperBound = z.literal(true).optional()
@@ -149,8 +150,9 @@ export function uptimeOf(status: SloStatus): Ratio {
 }
 
 /** Such as "99.945%". It's never rounded to the other side of the target. */
-export function uptimeText(status: SloStatus, range = rangeOf(status)): string {
-  if (range) return uptimeRangeText(uptimeOf(range.worst), uptimeOf(range.best), status.target)
+export function uptimeText(status: SloStatus): string {
+  const shown = shownCase(status)
+  if (shown) return shownUptimeText(shown, uptimeOf(shown.status))
   return achievedText(uptimeOf(status), targetAsRatio(status.target))
 }
 
@@ -189,7 +191,9 @@ export function statusLine(status: SloStatus): Span[] {
       : `${used}, ${shown.allowed} allowed`
   return [
     bold(leftText(status)),
-    plain(`${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${basisText(status)}`),
+    plain(
+      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${otherSideText(shownCase(status))}${basisText(status)}`,
+    ),
   ]
 }
 
@@ -286,6 +290,7 @@ function loggedWorking(status: SloStatus): Block[] {
       `overlapping incidents ${traffic ? 'without a count ' : ''}count once, at the larger share`,
       isUpperBound(status) && 'all requests failed where nobody has given a share',
       rangeOf(status) && 'this sum takes a vague outage from its first sign until it was over, at its highest share',
+      rangeOf(status) && 'an estimate takes the middle of its start, its end and its share instead',
       'planned work spends nothing',
     ]),
     sources: ['workbook-slo'],

@@ -4,16 +4,17 @@ import type { Context } from '../../declarations/context.ts'
 import type { BudgetStatus, Override, SloStatus } from '../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../declarations/domain/pending.ts'
 import { quoted } from '../../declarations/refusal.ts'
-import { bold, link, spans, type Text } from '../../declarations/reply.ts'
+import { bold, compact, link, spans, type Text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { mention } from '../../format/mentions.ts'
 import { aboutShare, shareBeside } from '../../format/numbers.ts'
 import { capitalized, listText, possessive } from '../../format/text.ts'
-import { compare, div, ratio, sign } from '../../math/rational.ts'
+import { compare, div, mul, ratio, sign } from '../../math/rational.ts'
 import { dateText } from '../../values/day.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { bareAmountText, gapText } from './amounts.ts'
 import { maySeeNames } from './command-context.ts'
+import { knownAndAsked } from './depends-text.ts'
 import { clockText, onDayText, shortTimeText } from './incident-time.ts'
 import type { Assessment } from './pending/assessment.ts'
 import { isUpdate, type UnloggedOutage } from './pending/impact.ts'
@@ -21,7 +22,7 @@ import { hasNewTrouble } from './pending/override-cover.ts'
 import { countingText, reasonText, standingText, withFigures } from './pending/text.ts'
 import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdict } from './pending/verdict.ts'
 import type { Policy } from './policy.ts'
-import { costRange, leftRangeText, partRangeText, roughAmountText } from './range.ts'
+import { rangeOf, roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
 import { sizeQuestion } from './size-text.ts'
 
@@ -99,23 +100,25 @@ function overByChatText({ certain, worst }: Assessment): string {
   return `${nameOf(certain)} ${standing}${until}, going by chat.`
 }
 
-/** Such as "api has 28 to 41 of 45 minutes left in May 2027, after 3 outages that I read in chat." */
-function leftByChatText({ best, worst, certain, counted }: Assessment): string {
+/** Such as "api has an estimated 36 minutes left in May 2027, after 3 outages that I read in chat." */
+function leftByChatText({ best, likely, worst, certain, counted }: Assessment): string {
   const outages = `${counted.length > 1 ? `${counted.length} outages` : 'one outage'} that I read in chat`
   const rest = `${best.period.text}, after ${counted.every(isUpdate) ? 'a correction that I read in chat' : outages}.`
   if (!worst) return `${nameOf(best)} has at most ${roughAmountText(certain.left, best)} left ${rest}`
-  if (!worst.met)
-    return `${nameOf(best)} ${best.met ? 'has' : 'is'} ${leftRangeText({ certain, best, worst }).toLowerCase()} ${rest}`
-  return `${nameOf(best)} has ${partRangeText([worst.left, best.left], best)} left ${rest}`
+  if (rangeOf(likely) || !worst.met) return `${standingText(likely)} ${rest}`
+  const bound = compare(worst.left, best.left) === 0 ? '' : 'at least '
+  const left = roughCount(mul(worst.left, unitOf(best).perSecond))
+  return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(best.budget, best)} left ${rest}`
 }
 
-/** Such as "“Stuck uploads” (12 May)", or "the outage of 12 May" for those who may not see its title. */
+/** Such as "U2, “Stuck uploads” (12 May)". Those who may see neither its number nor its title get "the outage of 12 May". */
 export function outageName(
-  { title, startsAt }: Pick<UnloggedOutage, 'title' | 'startsAt'>,
+  { label, title, startsAt }: Pick<UnloggedOutage, 'label' | 'title' | 'startsAt'>,
   clock: Pick<Clock, 'zone'>,
 ): string {
   const day = dateText(startsAt, clock.zone)
-  return title ? `${quoted(title, 80)} (${day})` : `the outage of ${day}`
+  const name = compact([label, title && quoted(title, 80)]).join(', ')
+  return name ? `${name} (${day})` : `the outage of ${day}`
 }
 
 /** Where Nines doesn't watch, it only gets the messages that mention it. */
@@ -124,12 +127,8 @@ export const howToAnswer = (isHeard: boolean): string => (isHeard ? ' Reply here
 export const hearsReplies = ({ asker, watcher }: Context): boolean =>
   asker.direct || (!asker.isPrivateThread && watcher?.isWatched(asker.workspace, placeOf(asker)) === true)
 
-function sizeWords(
-  outage: UnloggedOutage,
-  { likely }: Assessment,
-  { isForGate }: VerdictStyle,
-  context: Context,
-): Text {
+function sizeWords(outage: UnloggedOutage, verdict: Verdict, { isForGate }: VerdictStyle, context: Context): Text {
+  const { likely } = verdict.assessment
   const { incident, slo, link: address } = outage
   const which = outageName(isForGate ? { startsAt: outage.startsAt } : outage, likely.clock)
   const lead = spans(
@@ -146,10 +145,10 @@ function sizeWords(
       `, because I don't know if ${(!isForGate && outage.name) || 'it'} hit ${nameOf(likely)}.`,
       asked('Which service was it?'),
     )
-  const cost = incident
-    ? `, which cost ${nameOf(likely)} ${partRangeText(costRange([incident], likely), likely, 'of its')}.`
-    : `, because I don't know how long ${nameOf(likely)} was hit.`
-  return spans(...lead, cost, asked(sizeQuestion(incident?.size?.phases)))
+  if (!incident?.size)
+    return spans(...lead, `, because I don't know how long ${nameOf(likely)} was hit.`, asked(sizeQuestion(undefined)))
+  const { known, question } = knownAndAsked(verdict, incident.size, nameOf(likely))
+  return spans(...lead, `. ${known}`, asked(question))
 }
 
 /** The words for a verdict that rests on one unconfirmed outage, or on unread talk. */
@@ -182,7 +181,7 @@ function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context:
       )
     }
     default:
-      return sizeWords(impact, assessment, style, context)
+      return sizeWords(impact, verdict, style, context)
   }
 }
 

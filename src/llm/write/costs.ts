@@ -3,6 +3,7 @@
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
+import { costText } from '../../features/review/cost/cost-text.ts'
 import {
   byService,
   costAnswers,
@@ -19,10 +20,11 @@ import {
 import { leftText } from '../../features/slo/amounts.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import type { Cost } from '../../features/slo/cost.ts'
+import { shownCost, shownShareText, shownSpentText } from '../../features/slo/estimate-text.ts'
 import { atRiskText } from '../../features/slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../features/slo/phases.ts'
 import { ownPolicyText } from '../../features/slo/policy.ts'
-import { amountRangeText, costRange, percentRangeText, rangeOf } from '../../features/slo/range.ts'
+import { rangeOf } from '../../features/slo/range.ts'
 import { promiseText } from '../../features/slo/set.ts'
 import { uptimeInPeriod } from '../../features/slo/standing.ts'
 import { runsOutText } from '../../features/slo/status.ts'
@@ -35,10 +37,11 @@ import { fieldsText, leftOf, lookUp } from './results.ts'
 const MOST_BUDGETS = 4
 
 /** A cost or a balance that is a range has no exact fields. */
-function vagueCostLine({ slo, target, period, incidents, end }: Cost): string {
-  const range = costRange(incidents, end)
-  const cost = `${amountRangeText(range, end)} (${percentRangeText(range, end)} of the budget)`
-  return `${slo.name} ${period.text}, target ${target}%: it took ${cost}. ${leftText(end)} after it.`
+function vagueCostLine(cost: Cost): string {
+  const { slo, target, period, incidents, end } = cost
+  const shown = shownCost(incidents, end)
+  const took = shown ? `${shownSpentText(shown)} (${shownShareText(shown)} of the budget)` : costText(cost, [cost])
+  return `${slo.name} ${period.text}, target ${target}%: it took ${took}. ${leftText(end)} after it.`
 }
 
 export async function costLines(review: Review, context: Context): Promise<string[]> {

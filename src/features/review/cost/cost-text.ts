@@ -11,12 +11,12 @@ import { dateText } from '../../../values/day.ts'
 import { amountText, isEstimated, leftText, openShareText, type Precision, partText } from '../../slo/amounts.ts'
 import { atShare, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
 import type { Cost } from '../../slo/cost.ts'
+import { type ShownCase, shownCost, shownPartText, shownShareText } from '../../slo/estimate-text.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
 import { countedImpactText } from '../../slo/measured-text.ts'
 import { isShareOpen, sortedPhases } from '../../slo/phases.ts'
-import { costRange, partRangeText, percentRangeText, type SecondsRange } from '../../slo/range.ts'
 import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
@@ -44,12 +44,11 @@ function eitherShareText(cost: Cost, name: string): string | undefined {
 }
 
 /** Undefined unless one of its outages is vague. */
-export const vagueCostOf = ({ incidents, end }: Cost): SecondsRange | undefined =>
-  incidents.some(({ size }) => size?.isVague) ? costRange(incidents, end) : undefined
+export const vagueCostOf = ({ incidents, end }: Cost): ShownCase | undefined => shownCost(incidents, end)
 
 function shareOf(cost: Cost, name: string): string {
-  const range = vagueCostOf(cost)
-  if (range) return `${percentRangeText(range, cost.end)} of ${name}`
+  const shown = vagueCostOf(cost)
+  if (shown) return `${shownShareText(shown)} of ${name}`
   return eitherShareText(cost, name) ?? costShare(cost, name)
 }
 
@@ -92,8 +91,8 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
   if (sign(end.budget) === 0) return `${amountText(end, spent, precision)}, with no budget`
   const part = partText(end, spent, precision)
   const name = budgetName(cost, all)
-  const range = vagueCostOf(cost)
-  if (range) return `${shareOf(cost, name)} (${partRangeText(range, end)})`
+  const shown = vagueCostOf(cost)
+  if (shown) return `${shareOf(cost, name)} (${shownPartText(shown)})`
   const soFar = isCostBounded(cost) && isRunning(cost) ? ' so far' : ''
   return eitherShareText(cost, name) ?? `${costShare(cost, name)}${soFar}${part && ` (${part})`}`
 }

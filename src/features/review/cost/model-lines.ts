@@ -9,10 +9,17 @@ import { plainBlock } from '../../../replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { amountText, isBounded, roundedLeft } from '../../slo/amounts.ts'
+import {
+  otherSideText,
+  shownCase,
+  shownCost,
+  shownLeftText,
+  shownShareText,
+  shownSpentText,
+} from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength, isLogged, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { amountRangeText, costRange, leftRangeText, percentRangeText, rangeOf, spentRange } from '../../slo/range.ts'
 import { hasVagueStart, vagueSizeOf } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
@@ -58,21 +65,18 @@ export function standingLines(status: SloStatus): string[] {
   const counted = measured ? [] : incidents.filter(({ planned }) => !planned)
   const listed = counted.slice(-MOST_LISTED).map((incident) => {
     const exact = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
-    const took = incident.size?.isVague
-      ? amountRangeText(costRange([incident], status), status)
-      : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
+    const cost = shownCost([incident], status)
+    const took = cost ? shownSpentText(cost) : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
+    const what = cost ? `an outage of ${dateText(incident.startsAt, clock.zone)}` : incidentText(incident, clock)
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
-    return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${incidentText(incident, clock)}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
+    return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
   })
   const gap = amount(traffic || measured ? left : roundedLeft(status))
   const rest = sign(left) < 0 ? `${gap} over` : `${gap} left${share(left)}`
-  const range = rangeOf(status)
-  const used =
-    range &&
-    `${amountRangeText(spentRange(range), status)} spent (${percentRangeText(spentRange(range), status)} of the budget)`
+  const shown = shownCase(status)
   return compact([
-    range
-      ? `${amount(budget)} allowed, ${used}. ${leftRangeText(range)}.`
+    shown
+      ? `${amount(budget)} allowed, ${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget). ${shownLeftText(shown)}.${otherSideText(shown)}`
       : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(budget)} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
     listed[0] && `${plural(counted.length, 'incident')} in the window:`,
     ...listed,

@@ -35,6 +35,8 @@ export interface PeriodStats {
   readonly downtime: Ms
   /** The same with vague outages at their shortest and their longest. */
   readonly downtimeRange: readonly [Ms, Ms]
+  /** The same with each at its estimate. Undefined if one has none. */
+  readonly downtimeEstimate: Ms | undefined
   /** The times to repair, from an outage's first start to its last end. Running and vague ones are left out. */
   readonly repair: Spread | undefined
   readonly detect: Spread | undefined
@@ -64,7 +66,7 @@ export function periodFigures(incidents: readonly PastIncident[], period: Period
       ? []
       : [Math.max(...all.map((each) => each.startsAt - all[0].startsAt + timeToRecover(each, now)))]
   const downtime = periodDowntime(incidents, period, now)
-  const downtimeAt = (bound: 'least' | 'most'): Ms =>
+  const downtimeAt = (bound: 'least' | 'estimate' | 'most'): Ms =>
     periodDowntime(inOrder(incidents.map((each) => each.size?.[bound] ?? each)), period, now)
   return {
     period,
@@ -75,6 +77,9 @@ export function periodFigures(incidents: readonly PastIncident[], period: Period
     downtimeRange: incidents.some(({ size }) => size?.isVague)
       ? [downtimeAt('least'), downtimeAt('most')]
       : [downtime, downtime],
+    downtimeEstimate: incidents.some(({ size }) => size?.isVague && !size.estimate)
+      ? undefined
+      : downtimeAt('estimate'),
     repair: summarizeTimes(outages.flatMap(repairTime)),
     detect: summarizeTimes(
       outages.flatMap((all) => all.find((each) => each.timeToDetect !== undefined)?.timeToDetect ?? []),

@@ -12,7 +12,7 @@ import { correctedNameText } from '../../slo/command-context.ts'
 import { incidentLine, tookText } from '../../slo/incident.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { countingText } from '../../slo/pending/text.ts'
-import { lengthRangeText } from '../../slo/size-text.ts'
+import { estimatedLengthText, lengthRangeText } from '../../slo/size-text.ts'
 import { pastOutageParts, reasonsText } from '../record/channel.ts'
 import { comparedText, outagesText, type PeriodStats, periodFigures, type ResponseMetric, TIMES } from './figures.ts'
 import { hiddenText, unjudgedText } from './filter.ts'
@@ -91,17 +91,28 @@ function headline({ figures: { began, period }, before, filtered, only, clock }:
   ]).join(' ')
 }
 
+/** Such as "47 minutes". With vague outages it's an estimate, or else the least. */
+function downtimeText({
+  downtimeRange,
+  downtimeEstimate,
+}: Pick<PeriodStats, 'downtimeRange' | 'downtimeEstimate'>): string {
+  const [shortest, longest] = downtimeRange
+  if (shortest === longest) return lengthRangeText(shortest, longest)
+  return downtimeEstimate === undefined ? lengthRangeText(shortest, undefined) : estimatedLengthText(downtimeEstimate)
+}
+
 /** Words the comparison with the period before, as in ", against 4 (2 hours down) in October 2026". */
-const againstText = ({ began, downtime, downtimeRange, period }: PeriodStats): string =>
-  `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${lengthRangeText(...downtimeRange)} down)` : ''} ${period.text}${countingText({ incidents: began })}`
+const againstText = ({ began, downtime, period, ...figures }: PeriodStats): string =>
+  `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${downtimeText(figures)} down)` : ''} ${period.text}${countingText({ incidents: began })}`
 
 /** The rest of the headline's sentence, such as ", 47 minutes down in total." */
-function totalsText({ figures: { downtime, downtimeRange, began }, before, filtered, among, rows }: Listing): string {
+function totalsText({ figures, before, filtered, among, rows }: Listing): string {
+  const { downtime, began } = figures
   const planned = rows.filter((each) => each.planned).length
   return compact([
     filtered && `, of ${countText(among.length)}${among.every(isLogged) ? ' logged' : ''}`,
     countingText({ incidents: began }),
-    downtime > 0 && `, ${lengthRangeText(...downtimeRange)} down in total`,
+    downtime > 0 && `, ${downtimeText(figures)} down in total`,
     planned > 0 &&
       `, not counting ${planned} ${rows.some((each) => each.planned === EXCLUDED) ? 'excluded' : 'planned'}`,
     before && againstText(before),
@@ -125,10 +136,7 @@ function servicesText({ rows, figures: { period }, clock }: Listing): string {
   const counts = [...Map.groupBy(rows, ({ owner }) => owner.name)]
     .map(([name, own]) => ({ name, ...periodFigures(own, period, clock.now.epochMilliseconds) }))
     .sort((a, b) => b.began.length - a.began.length)
-    .map(
-      ({ name, began, downtimeRange }) =>
-        `${name} had ${countText(began.length)} (${lengthRangeText(...downtimeRange)} down)`,
-    )
+    .map(({ name, began, ...figures }) => `${name} had ${countText(began.length)} (${downtimeText(figures)} down)`)
   const others = counts.length - MOST_NUMBERED
   const more = others > 0 ? ` I've left out ${plural(others, 'service')}.` : ''
   return `${listText(counts.slice(0, MOST_NUMBERED))}.${more}`

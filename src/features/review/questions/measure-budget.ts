@@ -16,13 +16,14 @@ import { isUpperBound } from '../../slo/assumptions.ts'
 import { requireData } from '../../slo/budget-status.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import type { Cost } from '../../slo/cost.ts'
+import { shownCase, shownShareText, shownUptimeText } from '../../slo/estimate-text.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, leavesAt, periodDowntime, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { countsRequests } from '../../slo/measured.ts'
 import { dependsText } from '../../slo/pending/text.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { percentRangeText, rangeOf, spentRange, uptimeRangeText } from '../../slo/range.ts'
+import { rangeOf } from '../../slo/range.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, leftText, remainingAnswer, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { budgetToday, isOfToday, type RequestedObjective, sloOfIncident } from '../cost/cost.ts'
@@ -188,9 +189,9 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
 }
 
 function usedToday(today: SloStatus): Measurement {
-  const range = rangeOf(today)
+  const shown = shownCase(today)
   const exact = `${isBounded(today) ? 'At most ' : ''}${partOfBudget(div(today.spent, today.budget))}`
-  const used = range ? capitalized(`${percentRangeText(spentRange(range), today)} of the budget`) : exact
+  const used = shown ? capitalized(`${shownShareText(shown)} of the budget`) : exact
   return { status: today, sentence: [bold(`${used} is used.`), todayText(today)] }
 }
 
@@ -231,9 +232,9 @@ function checkTargetMet(
   const isOpen = period.to > review.clock.now.epochMilliseconds
   const unless = isRunning(review) ? 'it ends now' : 'nothing else happens'
   const caveat = isOpen && !status.measured ? `, if ${unless}` : ''
-  const range = rangeOf(status)
+  const vague = shownCase(status)
   const exact = `${isBounded(status) ? 'at least ' : ''}${achievedText(availability, targetAsRatio(target))}`
-  const share = range ? uptimeRangeText(range.worst.availability, range.best.availability, target) : exact
+  const share = vague ? shownUptimeText(vague, vague.status.availability) : exact
   const achieved = `${share} ${period.text}`
   const fields = {
     status,

@@ -9,6 +9,7 @@ import { type Button, compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut, shortened } from '../../../format/text.ts'
+import { equal } from '../../../math/rational.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -18,6 +19,7 @@ import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { computeSpending, periodAt, periodTraffic } from '../../slo/ledger.ts'
@@ -25,19 +27,19 @@ import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadPrivateRows, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import {
+  briefOutageText,
   hasReview,
   isAccountedFor,
   isHeldCost,
   isOnSlo,
   isUpdate,
   mayBeChanged,
-  outageText,
   referenceTo,
   referredKey,
   sizedIncident,
   type UnloggedOutage,
 } from '../../slo/pending/impact.ts'
-import { amountRangeText, costRange } from '../../slo/range.ts'
+import { costRange, roughAmountText } from '../../slo/range.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
 import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
@@ -120,7 +122,7 @@ export const reasonsText = (all: readonly (string | undefined)[]): string =>
 export const pastOutageLine = (outage: PastOutage, clock: Clock, quote?: string): string =>
   pastOutageParts(outage, clock, quote).join('')
 
-/** What an outage has cost by itself, such as "10 to 86 minutes". Empty if it counts on no budget, or if Prometheus has counted it. */
+/** What an outage has cost by itself, such as "an estimated 30 minutes". Empty if it counts on no budget, or if Prometheus has counted it. */
 export function outageCostText(outage: PendingImpact & { readonly isDismissed?: boolean }, clock: Clock): string {
   const { slo, isDismissed } = outage
   const now = clock.now.epochMilliseconds
@@ -129,7 +131,12 @@ export function outageCostText(outage: PendingImpact & { readonly isDismissed?: 
   const window = periodAt(slo, Temporal.Instant.fromEpochMilliseconds(incident.startsAt))
   const of = { slo, target: slo.target, period: window, traffic: periodTraffic(slo, window, now), incidents: [], clock }
   const always = { ...of, ...computeSpending(of), period: { ...window, from: 0, to: now + 1 } }
-  return amountRangeText(costRange([incident], always), always)
+  const shown = shownCost([incident], always)
+  if (shown) return shownSpentText(shown)
+  const [least, most] = costRange([incident], always)
+  const amount = roughAmountText(most, always)
+  if (!equal(least, most)) return `at most ${amount}`
+  return incident.size.phases.some(({ isEstimate }) => isEstimate) ? `an estimated ${amount}` : amount
 }
 
 /** The same as what happened, and its `reasonsText`. */
@@ -139,7 +146,7 @@ export function pastOutageParts(outage: PastOutage, clock: Clock, quote?: string
   // A full outage costs its length, which needn't be said twice.
   const cost = outageCostText(outage.update ?? outage, clock)
   const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
-  const what = outage.update ? `${outageText(outage.update, clock)} (unconfirmed update)` : outageText(outage, clock)
+  const what = `${briefOutageText(outage.update ?? outage, clock)}${outage.update ? ' (unconfirmed update)' : ''}`
   return [
     `${outage.label ? `${outage.label} · ` : ''}${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${what}${cost && !what.includes(` ${cost},`) ? `, cost ${cost} of budget` : ''}`,
     why,

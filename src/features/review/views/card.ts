@@ -41,7 +41,7 @@ import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { countsPending } from '../../slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../slo/phases.ts'
 import { isEndless, vagueSizeOf } from '../../slo/size.ts'
-import { sizeText } from '../../slo/size-text.ts'
+import { estimatedSizeText, sizeText } from '../../slo/size-text.ts'
 import { doneButton } from '../actions/actions.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { type Costs, costsOfReview, knownCosts } from '../cost/cost.ts'
@@ -99,7 +99,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
   const size = vagueSizeOf(incident, now.epochMilliseconds)
-  if (size) return [capitalized(sizeText(size, zone)), ...detailTexts(incident)].join(' · ')
+  if (size) return [capitalized(estimatedSizeText(size)), ...detailTexts(incident)].join(' · ')
   const first = review.incidents[0]?.startsAt ?? startsAt
   const milestones = [
     [startsAt, 'started'],
@@ -117,12 +117,17 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   )
 }
 
+/** Whether a vague outage's figure would still grow. An estimate stops soon after the last sign of trouble. */
+function waitsForEnd({ size }: Incident): boolean {
+  if (!size?.isVague || size.ending === 'over') return false
+  return size.ending === 'running' || !size.estimate
+}
+
 function budgetLines(costs: Costs, precision: Precision): string {
   if (costs.length === 0) return "I'll know what it took of the budget once I know its SLO."
   const lines = costs.map((cost) => {
     if ('problem' in cost) return 'The budget is unknown right now.'
-    if (cost.incidents.some(({ size }) => size?.isVague && size.ending !== 'over'))
-      return "I'll know its cost once it has an end."
+    if (cost.incidents.some(waitsForEnd)) return "I'll know its cost once it has an end."
     // The card is only edited after a change, so it has no figure that grows by itself.
     if (cost.incidents.some(({ endsAt }) => endsAt === null))
       return "It's spending the budget until you tell me that it's back."
@@ -191,6 +196,12 @@ function headerFacts(review: Review): string[] {
     numbers.join(', '),
     first && !isUndated(review) && `${dateText(first.startsAt, zone)}, ${zoneLabel(zone)}`,
   ])
+}
+
+/** Such as "U2", by which verdicts, lists and commands name the review's outages. */
+async function unconfirmedNumbers({ key }: Review, context: Context): Promise<string[]> {
+  const own = (await loadChannelList(context)).filter(({ review }) => review === key.review)
+  return [...new Set(compact(own.map(({ label }) => label)))]
 }
 
 const isDismissedReading = async (review: Review, context: Context): Promise<boolean> =>
@@ -272,9 +283,17 @@ async function withOtherOutages(costs: Costs, review: Review, context: Context):
 
 function untimedLine(review: Review): string {
   const [size] = sizesOf(review)
-  return size
-    ? `${capitalized(sizeText(size, review.clock.zone))}.`
-    : knownFactsText(toldOutageOf(review).facts, review.clock)
+  return size ? `${capitalized(estimatedSizeText(size))}.` : knownFactsText(toldOutageOf(review).facts, review.clock)
+}
+
+/** The ranges behind the card's estimates. */
+function rangeSentences(review: Review): string[] {
+  const services = hasSeveralServices(review) ? byService(review) : [{ name: '', incidents: review.incidents }]
+  return services.flatMap(({ name, incidents }) =>
+    sizesOf({ ...review, incidents: incidents.slice(0, name ? 1 : MOST_INCIDENTS) })
+      .filter(({ isVague }) => isVague || incidents.length === 0)
+      .map((size) => `${name ? `For ${name}, chat` : 'Chat'} suggests ${sizeText(size, review.clock.zone)}.`),
+  )
 }
 
 export const card = subcommand({
@@ -306,12 +325,13 @@ export const card = subcommand({
     return {
       blocks: [
         heading(shortened(reviewTitle(review), 120)),
-        ...smallText(headerFacts(review).join(' · ')),
+        ...smallText([...(await unconfirmedNumbers(stored, context)), ...headerFacts(review)].join(' · ')),
         ...paragraph(
           !first && untimedLine(review),
           ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, balances, precisionFor(context)),
         ),
         ...smallPrint(
+          ...rangeSentences(review),
           knownCosts(balances).some(({ end, incidents }) => countsPending(end) && !incidents.some(isEndless)) &&
             "That counts the channel's earlier unconfirmed outages.",
           ...doubts,

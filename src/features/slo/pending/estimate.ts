@@ -6,7 +6,7 @@ import { abs, compare, equal, mul, ONE, type Ratio, sign, toFixed, toPrecision }
 import type { Incident } from '../../../store/slos.ts'
 import { withIncidents } from '../measured.ts'
 import { isShareOpen } from '../phases.ts'
-import { atBound, costRange, unitOf } from '../range.ts'
+import { atBound, costRange, unitOf, withOnly } from '../range.ts'
 
 export interface Estimate {
   /** The budget with each outage at its estimate. Those in `unsized` count at their least. */
@@ -39,8 +39,7 @@ export function wholeEstimate(status: SloStatus): SloStatus | undefined {
 
 /** The seconds of a budget that these outages have probably spent by themselves. Undefined unless each has an estimate. */
 export function estimateCost(incidents: readonly Incident[], status: SloStatus): Ratio | undefined {
-  const { measured, ...unmeasured } = status
-  return wholeEstimate(withIncidents(unmeasured, incidents))?.spent
+  return wholeEstimate(withOnly(incidents, status))?.spent
 }
 
 /** Such as "1,200", "63", "4.5" or "0.3". It has no sign, and is never 0 for something. */

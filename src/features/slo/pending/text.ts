@@ -9,10 +9,12 @@ import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { leftText } from '../amounts.ts'
+import { shownCase } from '../estimate-text.ts'
 import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
 import { lengthRangeText } from '../size-text.ts'
 import type { Assessment } from './assessment.ts'
+import { wholeEstimate } from './estimate.ts'
 import { hasReview, isHeldCost, isListed, outageText, sizedIncident, type UnloggedOutage } from './impact.ts'
 import { type Assessed, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
@@ -80,7 +82,7 @@ function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
 
 /** Such as "api has 33 minutes left". */
 export function standingText(status: SloStatus): string {
-  const hasSomeLeft = (rangeOf(status)?.best ?? status).met
+  const hasSomeLeft = (shownCase(status)?.status ?? status).met
   return `${status.slo.name || 'The service'} ${hasSomeLeft ? 'has' : 'is'} ${leftText(status).toLowerCase()}`
 }
 
@@ -189,15 +191,22 @@ export function pendingText(
   ]).join(' ')
 }
 
-/** Only there if something unconfirmed affects the budget. The worst figure is null if it has no bound. */
+/** Only there if something unconfirmed affects the budget. The worst figure is null if it has no bound, and the estimate if an outage has none. */
 export const unconfirmedAnswer = z
   .strictObject({
     count: z.number(),
     bestRemainingSeconds: z.number(),
     remainingSeconds: z.number(),
+    estimatedRemainingSeconds: z.number().nullable(),
     worstRemainingSeconds: z.number().nullable(),
   })
   .optional()
+
+function estimatedSecondsLeft({ likely, uncounted }: Assessment): number | null {
+  const lacksLength = uncounted.some((each) => !each.incident && !each.isOnlyMentioned)
+  const estimate = lacksLength ? undefined : wholeEstimate(likely)
+  return estimate ? toNumber(estimate.left) : null
+}
 
 export function unconfirmedFields({ assessment }: Pick<Assessed, 'assessment' | 'met'>): {
   unconfirmed?: z.infer<typeof unconfirmedAnswer>
@@ -217,6 +226,7 @@ export function unconfirmedFields({ assessment }: Pick<Assessed, 'assessment' | 
           count,
           bestRemainingSeconds: toNumber(best.left),
           remainingSeconds: toNumber(likely.left),
+          estimatedRemainingSeconds: estimatedSecondsLeft(assessment),
           worstRemainingSeconds,
         },
       }

@@ -21,9 +21,9 @@ import { cut, listText } from '../../../../format/text.ts'
 import { channelsOf, wholeFrom } from '../../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
+import { isEstimate, shownCost, shownSpentText } from '../../../slo/estimate-text.ts'
 import type { BudgetStatus } from '../../../slo/ledger.ts'
 import { type Assessed, decideVerdict, vagueOutages } from '../../../slo/pending/verdict.ts'
-import { costRange, partRangeText } from '../../../slo/range.ts'
 import { loadAssessedStatus, overviewRow, worstFirst } from '../../../slo/remaining.ts'
 import { outageName } from '../../../slo/verdict-text.ts'
 import { KEPT_MS, tokenFor } from '../../actions/post.ts'
@@ -82,9 +82,8 @@ async function questionBlocks(statuses: readonly BudgetStatus[], team: Team): Pr
   })
   const asked: Row[] = []
   for (const { outage, status } of open.sort((a, b) => a.rank - b.rank).slice(0, MOST.questions)) {
-    const cost = outage.incident
-      ? partRangeText(costRange([outage.incident], status), status, 'of its')
-      : 'an unknown time'
+    const shown = shownCost(compact([outage.incident]), status)
+    const cost = shown && isEstimate(shown) ? shownSpentText(shown) : 'an unknown part of its budget'
     const log = mayLogByForm(outage, team.context) && (await lastingButton('Log…', logFormCall(outage), team))
     asked.push({
       text: spans(`${status.slo.name} lost ${cost} to ${outageName(outage, status.clock)}.`),
