@@ -12,6 +12,7 @@ import { isReview, type Thread } from '../../declarations/thread.ts'
 import { hasQuestionMark } from '../../format/text.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
 import { buttonsOf, isUndo } from '../../replies/layout.ts'
+import { plainLabel } from '../../replies/outage-labels.ts'
 import { unreadableOptions } from '../thread/ask-back.ts'
 import { WAIT_MS } from '../thread/waiting.ts'
 import type { Input } from '../turn/input.ts'
@@ -34,18 +35,19 @@ function labelKey(label: string): string {
 
 const isLogLabel = (label: string): boolean => label.startsWith('Log ') && /\d:\d/.test(label)
 
-/**
- * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more", any Undo as "undo", and "Log 14:05–14:41" as "log it". A label that two buttons
- * share is left out, since it could mean either.
- */
+/** "More: Quorum" may also be typed as "more", any Undo as "undo", and "Log 14:05–14:41" or "Log U2" as "log it". */
+function shortLabel(label: string): string {
+  if (isUndo({ label })) return 'Undo'
+  return isLogLabel(label) ? 'Log it' : plainLabel(label.split(': ')[0] ?? label)
+}
+
+/** Maps hashed labels to their buttons' tokens. A label that two buttons share is left out, since it could mean either. */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
-    [label, isUndo({ label }) ? 'Undo' : isLogLabel(label) ? 'Log it' : (label.split(': ')[0] ?? label)].map(
-      (each) => ({
-        key: labelKey(each),
-        token,
-      }),
-    ),
+    [label, shortLabel(label)].map((each) => ({
+      key: labelKey(each),
+      token,
+    })),
   )
   const byKey = Map.groupBy(named, ({ key }) => key)
   const isClear = ({ key, token }: (typeof named)[number]) => byKey.get(key)?.every((each) => each.token === token)

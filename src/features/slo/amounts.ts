@@ -144,7 +144,8 @@ const eventCounts = ({ budget }: SloStatus, part: Ratio, traffic: Ratio): readon
 /** What was spent and what is allowed, for a sentence that has begun with what's left: "47 spent" and "43". */
 export function balanceWords(status: SloStatus): { readonly spent: string; readonly allowed: string } {
   const shown = shownCase(status)
-  if (shown) return { spent: `${shownSpentText(shown)} spent`, allowed: roughAmountText(status.budget, status) }
+  if (shown)
+    return { spent: `${shownSpentText(shown, 'about')} spent`, allowed: roughAmountText(status.budget, status) }
   if (status.traffic) {
     const [failed, allowed] = eventCounts(status, status.spent, status.traffic)
     return { spent: `${isEstimated(status) ? 'an estimated ' : ''}${failed} failed`, allowed }

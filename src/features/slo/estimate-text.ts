@@ -46,10 +46,14 @@ export const isEstimate = ({ hedge }: ShownCase): boolean => hedge === 'an estim
 
 const countOf = (value: Ratio, shown: ShownCase): string => (isEstimate(shown) ? twoDigits(value) : roughCount(value))
 
-/** Such as "an estimated 63 minutes". */
-export function shownSpentText(shown: ShownCase): string {
-  const print = isEstimate(shown) ? estimateText : roughAmountText
-  return `${shown.hedge} ${print(shown.status.spent, shown.status)}`
+/**
+ * Such as "an estimated 63 minutes".
+ * @param estimated "about" will do in a sentence that has called it an estimate already
+ */
+export function shownSpentText(shown: ShownCase, estimated = 'an estimated'): string {
+  const { status, hedge } = shown
+  if (isEstimate(shown)) return `${estimated} ${estimateText(status.spent, status)}`
+  return `${hedge} ${roughAmountText(status.spent, status)}`
 }
 
 /** Such as "63 of 45 minutes". The sentence has to have the hedge. */

@@ -17,7 +17,7 @@ import { isMeasured } from './measured.ts'
 import { gapsText, unloggedGaps } from './measured-text.ts'
 import { sloName } from './options.ts'
 import { likelyStatus, loadPendingImpacts } from './pending/load.ts'
-import { pendingText, statusForJson } from './pending/text.ts'
+import { pendingNotes, statusForJson } from './pending/text.ts'
 import { answerOf, assessmentOf, decideDeploy, decideVerdict, type Verdict } from './pending/verdict.ts'
 import { loadPolicy } from './policy.ts'
 import { balanceInSeconds, secondsAnswer, statusLine } from './status.ts'
@@ -68,7 +68,8 @@ function gateMessage(status: SloStatus, verdict: Verdict, context: Context): str
     endedOverrideText(verdict),
     running && `#${running.number} on ${status.slo.name} is still running.`,
     isMeasured(status) && gapsText(unloggedGaps(status), status),
-    pendingText([status], { saysWhatCounts: true, named: verdict.impact }),
+    // A log has no working to open.
+    ...pendingNotes([status], { saysWhatCounts: true, named: verdict.impact }),
     answerOf(verdict) === 'depends' && settle,
   ]).join(' ')
 }

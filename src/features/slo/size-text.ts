@@ -107,3 +107,11 @@ export function estimatedSizeText({ estimate, ending, phases }: Size): string {
   if (!hasVagueShare(phases)) return 'length unknown'
   return hasVagueTimes(phases) ? 'exact length and share unknown' : 'share unknown'
 }
+
+/** One figure for its length: the exact one, its estimate, or else the least. */
+export function likelyLengthText({ least, estimate, most, ending }: Size): string {
+  const shortest = incidentLength(least, 0)
+  if (ending === 'over' && shortest === incidentLength(most, 0)) return lengthRangeText(shortest, shortest)
+  if (ending === 'running' || !estimate) return lengthRangeText(shortest, undefined)
+  return estimatedLengthText(incidentLength(estimate, 0))
+}

@@ -58,7 +58,7 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { WHOLE_LEDGER } from './options.ts'
-import { countedText, countingText, statusForJson, unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
+import { countingText, pendingNotes, statusForJson, unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from './phases.ts'
 import { rangeOf } from './range.ts'
 
@@ -189,10 +189,12 @@ export function statusLine(status: SloStatus): Span[] {
     isMeasured(status) && countsRequests(status)
       ? `${countsText(status, status.measured.bad, status.measured.total)}, and you're at ${achievedText(status.availability, targetAsRatio(target))}`
       : `${used}, ${shown.allowed} allowed`
+  // If the likely figure is met, `atRiskText` says that it may not be.
+  const doubt = status.met ? '' : otherSideText(shownCase(status))
   return [
     bold(leftText(status)),
     plain(
-      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${otherSideText(shownCase(status))}${basisText(status)}`,
+      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${doubt}${basisText(status)}`,
     ),
   ]
 }
@@ -311,7 +313,7 @@ function details(status: SloStatus): Block[] {
     ...(lines.length > 0 ? [list(earlier > 0 ? [spans(`${earlier} earlier`), ...lines] : lines)] : []),
     ...budgetChart(status),
     ...(isMeasured(status) ? measuredWorking(status) : loggedWorking(status)),
-    ...smallText(countedText(status)),
+    ...smallText(pendingNotes([status]).join(' ')),
   ]
 }
 

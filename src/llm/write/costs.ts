@@ -21,7 +21,7 @@ import { leftText } from '../../features/slo/amounts.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import type { Cost } from '../../features/slo/cost.ts'
 import { shownCost, shownShareText, shownSpentText } from '../../features/slo/estimate-text.ts'
-import { atRiskText } from '../../features/slo/pending/text.ts'
+import { atRiskText, pendingNotes } from '../../features/slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../features/slo/phases.ts'
 import { ownPolicyText } from '../../features/slo/policy.ts'
 import { rangeOf } from '../../features/slo/range.ts'
@@ -92,6 +92,8 @@ async function budgetOf(name: string, review: Review, context: Context): Promise
     risk && `${risk}.`,
     ...standingLines(status),
     ...caveats,
+    // The reply only has the first of these.
+    ...pendingNotes([status], { saysWhatCounts: true }).slice(1),
   ])
 }
 

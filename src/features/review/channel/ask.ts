@@ -16,7 +16,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { exclusiveEnd } from '../../slo/ledger.ts'
-import { hasReview, isInPeriod, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { hasReview, isInPeriod, numberedOutageText, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { withConditions } from '../offers/conditions.ts'
 import {
   loadListed,
@@ -147,6 +147,6 @@ export async function askElsewhere(
     hasOtherReviews: !drafted,
   }
   const which = context.asker.direct ? 'an earlier review' : 'a review in another thread'
-  const source = `That's from ${which}, which isn't logged (${outageText(outage, review.clock)}).`
+  const source = `That's from ${which}, which isn't logged (${numberedOutageText(outage, review.clock)}).`
   return withParts(answered, caveat(source), ranked('last', ...settlingButtons(outage, context)))
 }

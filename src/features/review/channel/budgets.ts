@@ -5,6 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, type Part, ranked, withParts } from '../../../declarations/parts.ts'
 import { compact, link, type Maybe, main, type Reply } from '../../../declarations/reply.ts'
 import { cut } from '../../../format/text.ts'
+import { namingOutage, plainLabel } from '../../../replies/outage-labels.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
@@ -91,8 +92,8 @@ function pendingButtons(all: readonly Assessment[], toLog: UnloggedOutage | unde
   if (held) return [ranked('first', ...settlingButtons(held, context))]
   const row = settlingRow(all, call, context)
   const isAsked = toLog && all.flatMap(doubtedDuplicates).some(({ key }) => key === toLog.key)
-  if (!toLog || isAsked || ['Log it', 'Log…'].includes(row?.buttons[0]?.label ?? '')) return [row]
-  return [ranked('first', context.button('Log…', logFormCall(toLog))), row]
+  if (!toLog || isAsked || ['Log it', 'Log…'].includes(plainLabel(row?.buttons[0]?.label ?? ''))) return [row]
+  return [ranked('first', context.button(namingOutage('Log…', toLog.label), logFormCall(toLog))), row]
 }
 
 const OF_A_GUEST = "The deploy gate and other threads won't know of this until a member logs it."

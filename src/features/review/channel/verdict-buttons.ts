@@ -8,6 +8,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { type Button, buttons, type Part, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
+import { namingOutage } from '../../../replies/outage-labels.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { checkMember, withStore } from '../../slo/command-context.ts'
@@ -34,7 +35,7 @@ export const goAheadCall = (outage: UnloggedOutage): Call =>
 export function goAheadButton(outage: UnloggedOutage, context: Context): Button | undefined {
   if (!isOwnedHere(outage, context)) return undefined
   if (outage.unread) return context.answerButton('Go ahead', dismissCall(outage, context))
-  return context.answerButton('Go ahead', goAheadCall(outage))
+  return context.answerButton(namingOutage('Go ahead', outage.label), goAheadCall(outage))
 }
 
 /** What a button knows of an outage, so that a late press accepts no more than it showed. */
@@ -44,8 +45,9 @@ const shownSize = (outage: UnloggedOutage): string => `${finalMostMs(outage) ?? 
 function backButton(outage: UnloggedOutage, context: Context): Button | undefined {
   const isRead = !outage.isElsewhere && (outage.ranges ?? outage.incident?.read)
   const phases = rangesOf(outage.incident) ?? outage.ranges
-  if (isRead) return context.answerButton("It's back", backCall(outage.review, outage.name, phases))
-  return mayLogByForm(outage, context) ? context.button("It's back", logFormCall(outage)) : undefined
+  const label = namingOutage("It's back", outage.label)
+  if (isRead) return context.answerButton(label, backCall(outage.review, outage.name, phases))
+  return mayLogByForm(outage, context) ? context.button(label, logFormCall(outage)) : undefined
 }
 
 /** Undefined unless one outage, or unread talk, decides the verdict. */
@@ -53,7 +55,7 @@ export function verdictButtons({ state, impact }: Verdict, context: Context): Pa
   if (!impact || context.asker.readOnly || (impact.isElsewhere && !isOwnedHere(impact, context))) return undefined
   const goAhead = state !== 'failing' && goAheadButton(impact, context)
   if (state === 'unread') return ranked('answer', goAhead)
-  const log = mayLogByForm(impact, context) && context.button('Log…', logFormCall(impact))
+  const log = mayLogByForm(impact, context) && context.button(namingOutage('Log…', impact.label), logFormCall(impact))
   const [, dismiss] = settlingButtons(impact, context)
   return ranked('answer', state === 'size' ? log : backButton(impact, context), goAhead, dismiss)
 }

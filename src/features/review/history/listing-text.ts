@@ -13,7 +13,7 @@ import { incidentLine, tookText } from '../../slo/incident.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { countingText } from '../../slo/pending/text.ts'
 import { estimatedLengthText, lengthRangeText } from '../../slo/size-text.ts'
-import { pastOutageParts, reasonsText } from '../record/channel.ts'
+import { outageRowParts, reasonsText } from '../record/channel.ts'
 import { comparedText, outagesText, type PeriodStats, periodFigures, type ResponseMetric, TIMES } from './figures.ts'
 import { hiddenText, unjudgedText } from './filter.ts'
 import { type Entry, type Listing, standoutIncident, unloggedOf, worstIncidents } from './listing.ts'
@@ -36,7 +36,7 @@ export const pastLine = (incident: PastIncident, clock: Clock, name: string | un
   pastParts(incident, clock, name).join('')
 
 function pastParts(incident: PastIncident, clock: Clock, name: string | undefined): [string, string] {
-  if (incident.unlogged) return pastOutageParts(incident.unlogged, clock)
+  if (incident.unlogged) return outageRowParts(incident.unlogged, clock)
   const line = incidentLine({ ...incident, note: '', proposed: undefined }, clock, name)
   const reasons = reasonsText([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)])
   const marks = compact([incident.severity, incident.proposed && 'unconfirmed update']).join(', ')
@@ -69,13 +69,15 @@ function timeText(time: ResponseMetric, figures: PeriodStats): string {
 
 function numbersText(incidents: readonly PastIncident[]): string {
   const numbers = listText(
-    incidents.slice(-MOST_NUMBERED).map(({ number }) => (number ? `#${number}` : 'an unconfirmed one')),
+    incidents
+      .slice(-MOST_NUMBERED)
+      .map(({ number, unlogged }) => (number ? `#${number}` : (unlogged?.label ?? 'an unconfirmed one'))),
   )
   return `${incidents.length > MOST_NUMBERED ? 'The latest are' : "They're"} ${numbers}.`
 }
 
 export const listedParts = (entry: Entry, { clock, only }: Pick<Listing, 'clock' | 'only'>): [string, string] =>
-  'owner' in entry ? pastParts(entry, clock, only ? undefined : entry.owner.name) : pastOutageParts(entry, clock)
+  'owner' in entry ? pastParts(entry, clock, only ? undefined : entry.owner.name) : outageRowParts(entry, clock)
 
 export const listedLine = (entry: Entry, listing: Pick<Listing, 'clock' | 'only'>): string =>
   listedParts(entry, listing).join('')

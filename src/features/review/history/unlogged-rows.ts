@@ -2,10 +2,11 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
-import { type Button, type Maybe, main, type Reply } from '../../../declarations/reply.ts'
+import { type Button, compact, type Maybe, main, type Reply } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { namingOutage } from '../../../replies/outage-labels.ts'
 import type { Period } from '../../../values/period.ts'
-import { isInPeriod, outageText } from '../../slo/pending/impact.ts'
+import { isInPeriod, numberedOutageText } from '../../slo/pending/impact.ts'
 import { onePerReview, openButton, type PastOutage, settlingButtons } from '../record/channel.ts'
 import { type Filter, passes } from './filter.ts'
 import type { PastIncident } from './load-period.ts'
@@ -34,7 +35,7 @@ const ownReviews = (all: readonly PastOutage[]): PastOutage[] =>
 export function unloggedRowButtons(outage: PastOutage, all: readonly PastOutage[], context: Context): Maybe<Button>[] {
   const [first, second] = ownReviews(all)
   const [log, dismiss] = outage === first && !second ? settlingButtons(outage.update ?? outage, context) : []
-  return [openButton(outage, 'Open', context), main(log), dismiss]
+  return [openButton(outage, compact(['Open', outage.label]).join(' '), context), main(log), dismiss]
 }
 
 /** Adds the same buttons under the reply, for when its list isn't shown. The layout drops those that a row has already. */
@@ -47,9 +48,9 @@ export function withUnloggedButtons<R extends Reply>(
   if (!all[0]) return reply
   const reviews = ownReviews(all)
   const [first, second] = reviews
-  const opening = reviews.slice(-MOST_IN_MENU).map((each) => openButton(each, outageText(each, clock), context))
+  const opening = reviews.slice(-MOST_IN_MENU).map((each) => openButton(each, numberedOutageText(each, clock), context))
   const [log, dismiss] = first ? settlingButtons(first.update ?? first, context) : []
-  const summary = first && openButton(first, 'Its summary', context)
+  const summary = first && openButton(first, namingOutage('Its summary', first.label), context)
   // People press the first button, so that's never the one that drops an outage.
   const row = second
     ? { ...ranked('extra', ...opening.reverse()), menu: 'Open or log one' }

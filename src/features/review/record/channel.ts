@@ -10,6 +10,7 @@ import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut, shortened } from '../../../format/text.ts'
 import { equal } from '../../../math/rational.ts'
+import { namingOutage } from '../../../replies/outage-labels.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -139,10 +140,34 @@ export function outageCostText(outage: PendingImpact & { readonly isDismissed?: 
   return incident.size.phases.some(({ isEstimate }) => isEstimate) ? `an estimated ${amount}` : amount
 }
 
-/** The same as what happened, and its `reasonsText`. */
+const causesOf = ({ lines }: PastOutage): string[] =>
+  CAUSES.flatMap((kind) => lines.filter((line) => line.kind === kind).map(({ text }) => text)).slice(0, 2)
+
+/**
+ * A list's row, such as "U3 on shop: 10 Dec · Stuck uploads · cost an estimated 30 minutes", and its `reasonsText`. Times that are known
+ * stand beside the day, as in a logged incident's row.
+ */
+export function outageRowParts(outage: PastOutage, clock: Clock): [string, string] {
+  const { label, name, update, isDismissed, isElsewhere, lines } = outage
+  if (!label) return pastOutageParts(outage, clock)
+  const title = lines.find(isTitle)?.text
+  const when = briefOutageText({ ...(update ?? outage), name: '' }, clock)
+  const cost = outageCostText(update ?? outage, clock)
+  const cells = compact([
+    when,
+    title && shortened(title, 80),
+    cost && !when.startsWith(`${cost},`) && `cost ${cost}`,
+    isDismissed && 'not counted',
+    update && 'unconfirmed update',
+    isElsewhere && 'from another channel',
+  ])
+  const causes = causesOf(outage).filter((cause) => cause !== title)
+  return [`${label}${name && ` on ${name}`}: ${cells.join(' · ')}`, reasonsText(causes)]
+}
+
+/** `pastOutageLine` as what happened, and its `reasonsText`. */
 export function pastOutageParts(outage: PastOutage, clock: Clock, quote?: string): [string, string] {
-  const causes = CAUSES.flatMap((kind) => outage.lines.filter((line) => line.kind === kind)).map(({ text }) => text)
-  const why = reasonsText([outage.lines.find(isTitle)?.text, quote, ...causes.slice(0, 2)])
+  const why = reasonsText([outage.lines.find(isTitle)?.text, quote, ...causesOf(outage)])
   // A full outage costs its length, which needn't be said twice.
   const cost = outageCostText(outage.update ?? outage, clock)
   const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
@@ -206,13 +231,14 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
   const log = hasReview(outage) && choice
   const logButton = needsForm ? context.button : context.answerButton
   const count = isDismissed ? sloCall('count-listed', { review: key, counts: 'yes' }) : dismissCall(outage, context)
+  const numbers = outage.labels ?? outage.label
   // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.
   const isOther = hasOwnReview(context) && context.thread.subject?.review !== review
   if (isOther)
     return [log ? logButton(log.label.replace(' it', '').replace('Log', 'Log that one'), log.call) : undefined]
   return [
-    log ? logButton(log.label, log.call) : undefined,
-    context.answerButton(isDismissed ? 'Count it again' : "Don't count it", count),
+    log ? logButton(namingOutage(log.label, needsForm ? outage.label : numbers), log.call) : undefined,
+    context.answerButton(namingOutage(isDismissed ? 'Count it again' : "Don't count it", numbers), count),
   ]
 }
 

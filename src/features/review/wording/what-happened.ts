@@ -8,7 +8,7 @@ import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged, isUnlogged } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { vagueSizeOf } from '../../slo/size.ts'
-import { sizeLengthText } from '../../slo/size-text.ts'
+import { likelyLengthText } from '../../slo/size-text.ts'
 import {
   affectedService,
   byService,
@@ -125,7 +125,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   const time = (incident: Incident, label: string): string => {
     const { startsAt, endsAt, clocked, planned } = incident
     const size = vagueSizeOf(incident, now.epochMilliseconds)
-    if (size) return `for ${sizeLengthText(size)}`
+    if (size) return `for ${likelyLengthText(size)}`
     const took = `${minutesText(incidentLength(incident, now.epochMilliseconds), endsAt === null)}${['', ', as planned', ', excluded from the budget'][planned]}`
     if (endsAt === null)
       return `since ${clockText(startsAt, zone)}${label} on ${longDate(startsAt, zone)} (${took} so far)`

@@ -23,7 +23,16 @@ const withoutChannelNames = (impact: UnloggedOutage): UnloggedOutage =>
   impact.unread ? { ...impact, unread: { ...impact.unread, where: 'a watched channel' } } : impact
 
 /** Nothing but an outage's times and shares leaves its channel. Its key changes with them, so that a dismissal covers no others. */
-function withoutWords({ incident, link, origin, posted, title, lowered, ...outage }: UnloggedOutage): UnloggedOutage {
+function withoutWords({
+  incident,
+  link,
+  origin,
+  posted,
+  title,
+  lowered,
+  labels,
+  ...outage
+}: UnloggedOutage): UnloggedOutage {
   const { startsAt = 0, endsAt = null, clocked = 0, share = '', phases, planned = 0, failed } = incident ?? {}
   const figures = { startsAt, endsAt, clocked, share, phases, planned, failed, openShare: incident?.openShare }
   // Renaming the SLO changes no key.
@@ -43,6 +52,14 @@ function withLowered(held: UnloggedOutage, all: readonly UnloggedOutage[]): Unlo
   if (!isHeldCost(held) || held.isElsewhere) return held
   const ofReview = all.filter(({ key }) => key === held.review)
   return { ...held, lowered: ofReview.find(({ name }) => name === held.name) ?? ofReview[0] }
+}
+
+function withLabels(all: readonly UnloggedOutage[]): UnloggedOutage[] {
+  const byKey = Map.groupBy(all, ({ key }) => key)
+  return all.map((outage) => {
+    const labels = new Set(byKey.get(outage.key)?.flatMap(({ label }) => label ?? []))
+    return labels.size > 1 ? { ...outage, labels: [...labels].join(', ') } : outage
+  })
 }
 
 /** One that a reading has withdrawn isn't counted either, but has no figures left. */
@@ -102,7 +119,7 @@ export async function readChannelList(
         .map((each) => (decisions.has(each.key) ? { ...each, isDismissed: true } : each))
     )
   })
-  return withoutSuperseded(all, now).map((each) => withGoAhead(withLowered(each, all), decisions))
+  return withLabels(withoutSuperseded(all, now)).map((each) => withGoAhead(withLowered(each, all), decisions))
 }
 
 /** The figures that other channels have on the SLOs that are open to the asker's. A private owner's only reach an incident's channel. */

@@ -29,6 +29,8 @@ export interface UnloggedOutage
   readonly part: number
   /** Such as "U3". Amendments and private rows have none, and only those who may read its SLO see it. */
   readonly label?: string | undefined
+  /** Those of all outages with its key, such as "U3, U4". One press logs or excludes them together. */
+  readonly labels?: string | undefined
   /** The channel that has given out that number. */
   readonly numberedIn: string | null
   /** Empty if nobody has named the service. */
@@ -129,3 +131,7 @@ export function briefOutageText(outage: UnloggedOutage, clock: Clock): string {
   const isVague = sizedIncident(outage, clock.now.epochMilliseconds)?.size.isVague && !outage.incident?.planned
   return isVague ? compact([outage.name, dayText(outage.startsAt, clock)]).join(', ') : outageText(outage, clock)
 }
+
+/** The same after its number, if it has one. */
+export const numberedOutageText = (outage: UnloggedOutage, clock: Clock): string =>
+  compact([outage.label, briefOutageText(outage, clock)]).join(', ')

@@ -4,7 +4,6 @@ import { z } from 'zod'
 import type { Doubt } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { plural } from '../../../format/numbers.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -15,7 +14,15 @@ import { rangeOf } from '../range.ts'
 import { lengthRangeText } from '../size-text.ts'
 import type { Assessment } from './assessment.ts'
 import { wholeEstimate } from './estimate.ts'
-import { hasReview, isHeldCost, isListed, outageText, sizedIncident, type UnloggedOutage } from './impact.ts'
+import {
+  hasReview,
+  isHeldCost,
+  isListed,
+  numberedOutageText,
+  outageText,
+  sizedIncident,
+  type UnloggedOutage,
+} from './impact.ts'
 import { type Assessed, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
 /** Such as "a correction that nobody has confirmed". */
@@ -73,11 +80,12 @@ export function statusForJson<T extends BudgetStatus>(status: T): T {
 const MOST_NAMED = 2
 
 function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
+  if (outages.length <= MOST_NAMED) return outages.map((each) => numberedOutageText(each, clock)).join('; ')
   const now = clock.now.epochMilliseconds
   const sizes = compact(outages.map((each) => sizedIncident(each, now)?.size))
   const total = (bound: 'least' | 'most'): Ms => sizes.reduce((sum, size) => sum + incidentLength(size[bound], now), 0)
-  if (outages.length > MOST_NAMED) return `${lengthRangeText(total('least'), total('most'))} in all`
-  return outages.map((each) => outageText(each, clock)).join('; ')
+  const shortest = total('least')
+  return `${lengthRangeText(shortest, shortest === total('most') ? shortest : undefined)} in all`
 }
 
 /** Such as "api has 33 minutes left". */
@@ -87,7 +95,7 @@ export function standingText(status: SloStatus): string {
 }
 
 /** Names the unconfirmed outages of a budget, and gives its balance the other way. Empty if it has none. */
-export function countedText(status: SloStatus): string {
+function countedText(status: SloStatus): string {
   const assessment = assessmentOf(status)
   const counted = assessment.counted.filter(isListed)
   if (counted.length === 0) return ''
@@ -97,10 +105,10 @@ export function countedText(status: SloStatus): string {
   const what = isOne ? 'an unconfirmed outage' : `${counted.length} unconfirmed outages`
   const listed = `${what}${isElsewhere ? ' from another channel' : ''} (${which})`
   const them = isOne ? 'it' : 'them'
-  if (!countsPending(status)) return `That leaves out ${listed}. With ${them}, ${standingText(assessment.likely)}.`
+  if (!countsPending(status)) return `That leaves out ${listed}, and with ${them} ${standingText(assessment.likely)}.`
   if (isOne && counted[0]?.incident?.proposed?.instead[0])
-    return `People have corrected an outage since (now ${which}). Without that, ${standingText(assessment.logged)}.`
-  return `That counts ${listed}. Without ${them}, ${standingText(assessment.logged)}.`
+    return `People have corrected an outage since (now ${which}), and without that ${standingText(assessment.logged)}.`
+  return `That counts ${listed}, and without ${them} ${standingText(assessment.logged)}.`
 }
 
 /** A thread that was joined has been told so and could have objected, so its report is only mentioned if it could matter. */
@@ -112,7 +120,7 @@ function duplicatesText(assessment: Assessment): string {
   const outages = doubtedDuplicates(assessment)
   if (!outages[0]) return ''
   const [what, they] = outages[1] ? [`${outages.length} reports`, "they're others"] : ['a report', "it's another one"]
-  return `I took ${what} (${outagesText(outages, likely.clock)}) for the same outage as in another thread. If ${they}, ${standingText(withImpacts(likely, duplicates))}.`
+  return `I took ${what} (${outagesText(outages, likely.clock)}) for the same outage as in another thread, but if ${they}, ${standingText(withImpacts(likely, duplicates))}.`
 }
 
 const BECAUSE: Readonly<Record<Doubt, string>> = {
@@ -135,7 +143,7 @@ function claimText({ lowered, name, isElsewhere }: UnloggedOutage, clock: Clock)
 
 function uncountedText(outage: UnloggedOutage, clock: Clock, thread: string | undefined): string {
   const { kind, open, doubt, isElsewhere } = outage
-  const which = `(${outageText(outage, clock)})`
+  const which = `(${(hasReview(outage) ? numberedOutageText : outageText)(outage, clock)})`
   const channel = outage.isFoundHere ? 'this channel' : 'another channel'
   const where = isElsewhere ? channel : outage.thread === thread ? 'this thread' : 'another thread'
   if (isHeldCost(outage))
@@ -163,33 +171,53 @@ interface PendingShown {
   readonly named?: UnloggedOutage | undefined
 }
 
-/** Says what these budgets count or leave out of the channel's list. Empty if there's nothing to say. */
-export function pendingText(
-  all: readonly BudgetStatus[],
-  { thread, saysWhatCounts, named }: PendingShown = {},
-): string {
+const restsOnGoAhead = ({ worst, forDeploy }: Assessment): boolean =>
+  forDeploy !== undefined && hasEnough(forDeploy) && !(worst && hasEnough(worst))
+
+/** A sentence on each thing that these budgets count or leave out. Those that the reply's buttons answer come first, then what its figure lacks. */
+function allNotes(all: readonly BudgetStatus[], { thread, saysWhatCounts, named }: PendingShown): string[] {
   const statuses = withFigures(all)
-  const uncounted = statuses.flatMap((status) =>
-    assessmentOf(status)
-      .uncounted.filter(isListed)
-      .filter(({ key }) => key !== named?.key)
-      .map((each) => uncountedText(each, status.clock, thread)),
-  )
-  const sentences = [...new Set(uncounted)]
-  const counted = statuses.flatMap((status) => assessmentOf(status).counted)
-  const restsOnGoAhead = statuses
-    .map(assessmentOf)
-    .some(({ worst, forDeploy }) => forDeploy && hasEnough(forDeploy) && !(worst && hasEnough(worst)))
-  return compact([
-    ...(saysWhatCounts ? [] : statuses.map(countedText)),
-    counted.some(({ isPartial }) => isPartial) && 'A part whose times nobody has given is missing.',
-    restsOnGoAhead &&
+  const assessments = statuses.map(assessmentOf)
+  const unexplained = saysWhatCounts ? [] : statuses
+  const uncounted = (isMeant: (outage: UnloggedOutage) => boolean): string[] =>
+    assessments.flatMap((each) =>
+      each.uncounted
+        .filter(isListed)
+        .filter((outage) => outage.key !== named?.key && isMeant(outage))
+        .map((outage) => uncountedText(outage, each.likely.clock, thread)),
+    )
+  const notes = compact([
+    ...uncounted(isHeldCost),
+    ...assessments.map(duplicatesText),
+    ...unexplained.filter((each) => !countsPending(each)).map(countedText),
+    ...uncounted((outage) => !isHeldCost(outage) && !outage.isWaived),
+    assessments.some(restsOnGoAhead) &&
       "An outage may have cost more than the budget allows, but it has a go-ahead, so it doesn't hold deploys.",
-    ...statuses.map(assessmentOf).map(duplicatesText),
-    ...sentences.slice(0, MOST_NAMED),
-    sentences.length > MOST_NAMED && `I can't count ${plural(sentences.length - MOST_NAMED, 'other')} either.`,
-  ]).join(' ')
+    ...uncounted(({ isWaived }) => isWaived === true),
+    assessments.some(({ counted }) => counted.some(({ isPartial }) => isPartial)) &&
+      'A part whose times nobody has given is missing.',
+    ...unexplained.filter(countsPending).map(countedText),
+  ])
+  return [...new Set(notes)]
 }
+
+/** The first few notes. The last of them says how many are left out. */
+function firstNotes(notes: readonly string[], most: number): string[] {
+  const more = notes.length - most
+  if (more <= 0) return [...notes]
+  const rest = more === 1 ? 'one more thing is' : `${more} more things are`
+  return [...notes.slice(0, most - 1), `${notes[most - 1]?.slice(0, -1)} (${rest} unconfirmed).`]
+}
+
+const MOST_NOTES = 5
+
+/** Says what these budgets count or leave out of the channel's list, for the working, a pipeline's log or a model. */
+export const pendingNotes = (all: readonly BudgetStatus[], shown: PendingShown = {}): string[] =>
+  firstNotes(allNotes(all, shown), MOST_NOTES)
+
+/** The same in one sentence, for a reply. Empty if there's nothing to say. */
+export const pendingText = (all: readonly BudgetStatus[], shown: PendingShown = {}): string =>
+  firstNotes(allNotes(all, shown), 1).join('')
 
 /** Only there if something unconfirmed affects the budget. The worst figure is null if it has no bound, and the estimate if an outage has none. */
 export const unconfirmedAnswer = z

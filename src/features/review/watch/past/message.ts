@@ -18,6 +18,7 @@ import {
 } from '../../../../declarations/reply.ts'
 import { countText, plural } from '../../../../format/numbers.ts'
 import { cut, listText } from '../../../../format/text.ts'
+import { namingOutage } from '../../../../replies/outage-labels.ts'
 import { channelsOf, wholeFrom } from '../../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
@@ -84,7 +85,9 @@ async function questionBlocks(statuses: readonly BudgetStatus[], team: Team): Pr
   for (const { outage, status } of open.sort((a, b) => a.rank - b.rank).slice(0, MOST.questions)) {
     const shown = shownCost(compact([outage.incident]), status)
     const cost = shown && isEstimate(shown) ? shownSpentText(shown) : 'an unknown part of its budget'
-    const log = mayLogByForm(outage, team.context) && (await lastingButton('Log…', logFormCall(outage), team))
+    const log =
+      mayLogByForm(outage, team.context) &&
+      (await lastingButton(namingOutage('Log…', outage.label), logFormCall(outage), team))
     asked.push({
       text: spans(`${status.slo.name} lost ${cost} to ${outageName(outage, status.clock)}.`),
       buttons: [log],
@@ -103,7 +106,13 @@ function outageLine(services: readonly PastOutage[], zone: string): Text {
   const [{ startsAt, title, link: url }] = services as [PastOutage]
   const day = dateText(startsAt, zone)
   const names = listText([...new Set(services.map(({ slo }) => slo?.name ?? 'no SLO yet'))])
-  return spans(url ? link(day, url) : day, `, ${names}`, title && `: ${cut(title, MOST.characters)}`)
+  const numbers = compact(services.map(({ label }) => label)).join(', ')
+  return spans(
+    numbers && `${numbers} · `,
+    url ? link(day, url) : day,
+    `, ${names}`,
+    title && `: ${cut(title, MOST.characters)}`,
+  )
 }
 
 function headline(reading: PastReadingRow, outages: number): string {
