@@ -13,13 +13,17 @@ const section = z.object({ type: z.literal('rich_text_section'), elements: z.arr
 const list = z.object({ type: z.literal('rich_text_list'), elements: z.array(section) })
 const labelled = z.object({ text: z.object({ text: z.string() }) })
 /** The blocks that can be drawn. Any other throws, so the picture never shows less than Slack would. */
+/** A closed menu looks like a button with an arrow. */
+const menu = z
+  .object({ type: z.literal('static_select'), placeholder: z.object({ text: z.string() }) })
+  .transform(({ placeholder }) => ({ text: { text: `${placeholder.text} ▾` } }))
 const drawable = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rich_text'), elements: z.array(z.union([section, list])) }),
   labelled.extend({ type: z.literal('section'), accessory: labelled }),
   z.object({ type: z.literal('context'), elements: z.array(z.object({ text: z.string() })) }),
   z.object({
     type: z.literal('actions'),
-    elements: z.array(labelled.extend({ type: z.literal('button') })),
+    elements: z.array(z.union([labelled.extend({ type: z.literal('button') }), menu])),
   }),
 ])
 

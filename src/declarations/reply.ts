@@ -183,6 +183,8 @@ export interface ButtonPart {
   readonly buttons: readonly Button[]
   /** They're never cut, because nothing else shows what they do. */
   readonly isKept?: true
+  /** If these leave no room for **Show the working**, that goes into a menu. */
+  readonly sparesWorking?: true
   /** They're shown as a drop-down list with this label. */
   readonly menu?: string | undefined
 }

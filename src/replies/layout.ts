@@ -131,9 +131,9 @@ function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
 
 const isWorking = ({ label }: Button): boolean => label === 'Show the working'
 
-/** **Show the working**, if answers such as **Override…** have left it no room. Nothing else leads to a verdict's working. */
+/** **Show the working**, if a verdict's buttons have left it no room. */
 function displacedWorking(parts: readonly ButtonPart[], shown: readonly Button[]): Button[] {
-  if (shown.some(isWorking) || !parts.some(({ rank }) => rank === 'answer')) return []
+  if (shown.some(isWorking) || !parts.some(({ sparesWorking }) => sparesWorking)) return []
   return compact([parts.flatMap((part) => part.buttons).find(isWorking)])
 }
 
@@ -167,7 +167,7 @@ function arrange(reply: Draft): Block[] {
     ...buttons(shown),
     ...rows.filter((each) => each !== ownRow),
     ...menus.flatMap((part) => menu(part.menu ?? '', part.buttons)),
-    ...menu('More', asksBack(reply) ? [] : displacedWorking(row, shown)),
+    ...menu('More', displacedWorking(row, shown)),
     ...blocksWith('aside', texts),
   ])
 }

@@ -9,6 +9,7 @@ const AROUND: Readonly<Record<string, readonly [before: string, after: string]>>
   'Count it again': ['Count ', ' again'],
   'Go ahead': ['Go ahead despite ', ''],
   "It's back": ['', ' is over'],
+  Open: ['Open ', ''],
   'Its summary': ['Summary of ', ''],
 }
 
@@ -18,12 +19,15 @@ const NUMBERS = /\bU\d+(?:, U\d+)*/
 /** Such as "Don't count U2". Without a number, the label stays as it is. */
 export function namingOutage(label: string, numbers: string | undefined): string {
   if (!numbers) return label
-  return AROUND[label]?.join(numbers) ?? label.replace(' it ', ` ${numbers} `)
+  return AROUND[label]?.join(numbers) ?? label.replace('Log it ', `Log ${numbers} `)
 }
 
 /** The opposite of `namingOutage`. */
 export function plainLabel(label: string): string {
   const numbers = NUMBERS.exec(label)?.[0]
   if (!numbers) return label
-  return Object.keys(AROUND).find((plain) => namingOutage(plain, numbers) === label) ?? label.replace(numbers, 'it')
+  return (
+    Object.keys(AROUND).find((plain) => namingOutage(plain, numbers) === label) ??
+    label.replace(`Log ${numbers} `, 'Log it ')
+  )
 }

@@ -118,7 +118,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const { blocks } = (await bot.answer({ say: '/slo deploy' }, other)).reply
     const dismiss = blocks
       .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
-      .find(({ label }) => label === "Don't count it")
+      .find(({ label }) => label.startsWith("Don't count"))
     await bot.answer({ press: dismiss?.token ?? '', on: 'public' }, other)
 
     for (const word of ['zebra', 'giraffe']) expect(await storedAfter(29)).toContain(word)

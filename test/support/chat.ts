@@ -3,6 +3,7 @@
 import type { Input } from '../../src/bot/turn/input.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { buttonsIn, formOf } from '../../src/declarations/reply.ts'
+import { plainLabel } from '../../src/replies/outage-labels.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { asker, openBot } from './world.ts'
 
@@ -31,7 +32,8 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
     const { to, reply, wrong } = await bot.answer(input, who(more))
     const buttons = reply.blocks.flatMap(buttonsIn)
     const answer: Record<string, unknown> = { ...reply.answer }
-    const tokenOf = (label: string) => buttons.find((each) => each.label === label)?.token ?? `no button ${label}`
+    const tokenOf = (label: string) =>
+      buttons.find((each) => [each.label, plainLabel(each.label)].includes(label))?.token ?? `no button ${label}`
     return {
       to,
       wrong,
@@ -39,10 +41,11 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
       text: plainReply(reply),
       smallPrint: plainReply({ answer: reply.answer, blocks: reply.blocks.filter((block) => 'small' in block) }),
       form: formOf(reply),
-      labels: buttons.map(({ label }) => label),
+      // Without an outage's number, as people may type them.
+      labels: buttons.map(({ label }) => plainLabel(label)),
       /** Without those of menus. */
       row: reply.blocks.flatMap((block) =>
-        block.kind === 'buttons' && !block.menu ? block.buttons.map(({ label }) => label) : [],
+        block.kind === 'buttons' && !block.menu ? block.buttons.map(({ label }) => plainLabel(label)) : [],
       ),
       tokenOf,
       /** Its text, followed by what Show lines shows. */

@@ -15,7 +15,16 @@ import {
 } from '../../math/rational.ts'
 import type { Incident } from '../../store/slos.ts'
 import { estimateText, twoDigits, wholeEstimate } from './pending/estimate.ts'
-import { type BudgetRange, rangeOf, roughAmountText, roughCount, unitOf, withOnly } from './range.ts'
+import {
+  amountRangeText,
+  type BudgetRange,
+  rangeOf,
+  roughAmountText,
+  roughCount,
+  spentRange,
+  unitOf,
+  withOnly,
+} from './range.ts'
 
 /** The one case of a range that a reply shows. */
 export interface ShownCase {
@@ -55,6 +64,10 @@ export function shownSpentText(shown: ShownCase, estimated = 'an estimated'): st
   if (isEstimate(shown)) return `${estimated} ${estimateText(status.spent, status)}`
   return `${hedge} ${roughAmountText(status.spent, status)}`
 }
+
+/** The whole range, for the working and for documents. It has a space before it, and is empty without a range. */
+export const suggestedRangeText = (shown: ShownCase | undefined): string =>
+  shown ? ` Chat suggests that ${amountRangeText(spentRange(shown.range), shown.status)} were spent.` : ''
 
 /** Such as "63 of 45 minutes". The sentence has to have the hedge. */
 export function shownPartText(shown: ShownCase): string {

@@ -27,7 +27,14 @@ import { DAY_MS } from '../../values/time.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
 import { isUpperBound } from './assumptions.ts'
 import { budgetChart } from './chart.ts'
-import { otherSideText, shownCase, shownUptimeText } from './estimate-text.ts'
+import {
+  otherSideText,
+  shownCase,
+  shownCost,
+  shownSpentText,
+  shownUptimeText,
+  suggestedRangeText,
+} from './estimate-text.ts'
 import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
@@ -306,14 +313,18 @@ function details(status: SloStatus): Block[] {
   const lines = incidents.slice(-MOST_SHOWN).map((each) => {
     if (status.measured) return spans(`${incidentLine(each, clock)}. ${impactText(status, each)}`)
     const leaves = each.planned ? undefined : leavesAt(each, period)
-    return spans(incidentLine(each, clock), leaves === undefined ? '' : ` (counts until ${dayText(leaves, clock)})`)
+    const cost = shownCost([each], status)
+    const line = cost
+      ? `Unconfirmed: ${dayText(each.startsAt, clock)}, cost ${shownSpentText(cost)}`
+      : incidentLine(each, clock)
+    return spans(line, leaves === undefined ? '' : ` (counts until ${dayText(leaves, clock)})`)
   })
   const earlier = incidents.length - lines.length
   return [
     ...(lines.length > 0 ? [list(earlier > 0 ? [spans(`${earlier} earlier`), ...lines] : lines)] : []),
     ...budgetChart(status),
     ...(isMeasured(status) ? measuredWorking(status) : loggedWorking(status)),
-    ...smallText(pendingNotes([status]).join(' ')),
+    ...smallText(`${pendingNotes([status]).join(' ')}${suggestedRangeText(shownCase(status))}`.trim()),
   ]
 }
 

@@ -100,7 +100,10 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   "a running outage's card": { play: cardOf(RUNNING), shows: ["It's back"], values: { start: '13:40', end: '14:10' } },
   'a card with stated figures': { play: cardOf(EXACT, EXACT_TALK), shows: [] },
   "a card from another channel's talk": { play: cardOf(VAGUE, undefined, 'incident'), shows: [] },
-  'a verdict on a vague outage': { play: afterFinding(VAGUE, inThread('/slo deploy')), shows: ['Log…', 'Go ahead'] },
+  'a verdict on a vague outage': {
+    play: afterFinding(VAGUE, inThread('/slo deploy')),
+    shows: ['Log U1…', 'Go ahead despite U1'],
+  },
   'a private verdict': {
     play: afterFinding(VAGUE, (door) => door.command('/slo deploy')),
     shows: [],
@@ -114,9 +117,9 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   },
   'a list with a vague outage': {
     play: afterFinding(VAGUE, (door) => door.command('/slo incidents')),
-    shows: ['Log…'],
+    shows: ['Log U1…'],
   },
-  'the summary of past talk': { play: summaryOfPast, shows: ['Log…'] },
+  'the summary of past talk': { play: summaryOfPast, shows: ['Log U1…'] },
   'the end of a watch': { play: afterFinding(VAGUE, inThread('/slo watch off')), shows: [] },
   'an offer to update': {
     async play(door) {

@@ -55,8 +55,7 @@ describe('a budget', () => {
       expect(text).toMatch(/^No\..*\b7 minutes(?!.*Without)/s)
       // Under a deploy's No, Override… takes the working's place in the row.
       if (question.includes('deploy')) expect(tokenOf('Override…')).toContain('override-form')
-      else
-        expect((await chat.press(tokenOf('Show the working'))).text).toContain('Without it, shop has 43 minutes left')
+      else expect((await chat.press(tokenOf('Show the working'))).text).toContain('without it shop has 43 minutes left')
       expect(answer).toMatchObject({ spentSeconds: 3000, without: { spentSeconds: 0 } })
     },
   )
@@ -91,7 +90,7 @@ describe('a budget', () => {
   test("doesn't warn of an outage that was removed from its review", async () => {
     const chat = await reviewed()
     await chat.say('/slo remove || lesson: it was a false alarm')
-    expect((await chat.say('^/slo incidents')).text).toContain('Not counted: shop, yesterday')
+    expect((await chat.say('^/slo incidents')).text).toContain('U1 on shop: yesterday · not counted')
     expect((await chat.say('^can we deploy?')).text).not.toMatch(TRACE)
   })
 
@@ -152,7 +151,7 @@ describe('a budget', () => {
     const settled = await chat.press((await chat.say(BUDGET)).tokenOf("Don't count it"))
     await chat.say('lesson: it was a drill', OWN)
     expect((await chat.say('^can we deploy?')).text).toMatch(/^Yes/)
-    expect((await chat.say('^/slo incidents')).text).toContain('Not counted')
+    expect((await chat.say('^/slo incidents')).text).toContain('not counted')
     await chat.press(settled.tokenOf('Undo'))
     expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(3000)
   })
@@ -182,7 +181,7 @@ describe('a budget', () => {
 
 describe('another thread', () => {
   test.each([
-    ['what happened yesterday?', /Unconfirmed: shop, 50 minutes.*zebra/],
+    ['what happened yesterday?', /U1 on shop: 50 minutes.*zebra/],
     ['/slo similar disk', /^Yes.*zebra/],
     ['/nines search disk', /^U1 · Unconfirmed.*zebra/],
     ['[FIRING:1] DiskSpaceLow (shop critical) what do I do?', /Seen before in an unconfirmed outage.*50 minutes/],
@@ -231,7 +230,7 @@ describe('another thread', () => {
     await chat.say('shop || 99.9')
     expect(await chat.spent('shop')).toBe(50)
     await chat.say('undo')
-    expect((await chat.say('^/slo incidents')).text).toMatch(/^U1 · Unconfirmed: 50 minutes.*zebra$/)
+    expect((await chat.say('^/slo incidents')).text).toMatch(/^U1: 50 minutes.*zebra$/)
   })
 
   test.each(['', `${told('10:00-10:05')} || `])('can undo Log it, also after “%s”', async (own) => {
@@ -416,7 +415,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await direct(old.config, 'update nines_schema set version = 17')
     const { chat } = await old.start()
     const aside = { conversation: { id: 'aside' } }
-    expect((await chat.say('/slo incidents', aside)).text.match(/Unconfirmed.*/g)).toEqual([
+    expect((await chat.say('/slo incidents', aside)).text.match(/(Unconfirmed|U\d).*/g)).toEqual([
       expect.stringContaining('zebra'),
     ])
     expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*who reported it/s)

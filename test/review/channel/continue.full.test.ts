@@ -139,7 +139,7 @@ describe('two outages', () => {
     await thread('retro').say('14:02 checkout is down\n14:10 paged\n14:27 recovered')
 
     const asked = await verdict()
-    expect(asked.text).toMatch(/^That depends.*18 minutes left.*If it's another one, checkout is over budget by 7/s)
+    expect(asked.text).toMatch(/^That depends.*18 minutes left.*if it's another one, checkout is over budget by 7/s)
     await thread('any').press(asked, 'Different incident')
     expect(await spent()).toBe(50)
   })
@@ -160,7 +160,7 @@ describe('two outages', () => {
     await thread('retro').say('checkout was down yesterday 17:10-17:30')
 
     const asked = await verdict()
-    expect(asked.text).toMatch(/^That depends.*20 spent.*If it's another one, checkout is over budget by 7/s)
+    expect(asked.text).toMatch(/^That depends.*20 spent.*if it's another one, checkout is over budget by 7/s)
     await thread('any').press(asked, 'Different incident')
     expect(await spent()).toBe(50)
   })
@@ -178,7 +178,7 @@ describe('two outages', () => {
       )
 
       const asked = await verdict()
-      expect(asked.text).toMatch(/^That depends.*25 spent.*If it's another one, checkout is over budget by 12/s)
+      expect(asked.text).toMatch(/^That depends.*25 spent.*if it's another one, checkout is over budget by 12/s)
       await thread('any').press(asked, label)
       expect([(await verdict()).text.startsWith('Yes'), await spent()]).toEqual([minutes < 43, minutes])
     },
@@ -243,7 +243,7 @@ test('a length and a command that logs its day later count once', async () => {
   await thread('retro').call(sloCall('facts', { name: 'checkout', day: '2026-12-10', length: '30m', share: '100%' }))
   await thread('other').say('/slo log checkout yesterday 14:02-14:27')
 
-  expect((await verdict()).text).toMatch(/25 spent.*I took a report \(checkout, 30 minutes, yesterday\)/s)
+  expect((await verdict()).text).toMatch(/25 spent.*I took a report \(U1, checkout, 30 minutes, yesterday\)/s)
 })
 
 test.each(['17:00-17:08', '14:02-14:27 for 50% of users'])(

@@ -180,7 +180,7 @@ test('two separate outages take a press each', async () => {
     ITS_PHASES,
     '06:00-06:10 100%',
   )
-  expect((await thread.log(answer)).text).toContain('unconfirmed outage (checkout, 10 minutes')
+  expect((await thread.log(answer)).text).toContain('unconfirmed outage (U2, checkout, 10 minutes')
   expect((await thread.press(await thread.count(), 'Log 06:00–06:10')).text).not.toContain('unconfirmed outage')
   expect(await team.logged()).toBe(70)
 })

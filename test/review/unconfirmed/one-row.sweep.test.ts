@@ -114,7 +114,7 @@ describe.each([
         const thread = team.thread()
         for (const step of [spends, ...after]) await play(thread, step)
         const { text } = await play(thread, [`mail was down ${time} on Nov 2`, tell('mail', `Nov 2 ${time}`)])
-        const rows = (await team.aside('/slo incidents mail all')).text.match(/Unconfirmed: mail.*/g)
+        const rows = (await team.aside('/slo incidents mail all')).text.match(/U\d+ on mail.*/g)
         expect(rows, text).toEqual([
           expect.stringMatching(time === '3 hours' ? /3 hours, 2 Nov/ : /(70|1 hour 10) minutes, 2 Nov 06:00/),
         ])

@@ -55,7 +55,7 @@ describe('the history', () => {
     const { text, answer } = await team.aside('/slo incidents')
 
     expect(text).toMatch(/^4 incidents .*counting one unconfirmed outage, 45 minutes down/)
-    expect(text).toMatch(/^(?!.*The worst).*- #1.*- U1 · Unconfirmed: .* · the okapi disk filled up\n- #2/s)
+    expect(text).toMatch(/^(?!.*The worst).*- #1.*- U1 on checkout: .* · the okapi disk filled up\n- #2/s)
     expect(answer).toMatchObject({ count: 3, totalSeconds: 900 })
   })
 
@@ -67,7 +67,7 @@ describe('the history', () => {
     await team.thread(HOUR).count()
 
     expect((await team.aside('/slo incidents')).text).toMatch(
-      /^No incidents.*\nU1 · Not counted.*\nU2 · Unconfirmed.*can't count 1/s,
+      /^No incidents.*\nU1 on checkout.* · not counted.*\nU2 on checkout.*can't count 1/s,
     )
   })
 

@@ -86,10 +86,10 @@ test('a minute after a report in another channel, the gate is closed and the car
 
 describe('a report that nobody follows up', () => {
   test.each([
-    ['no end', { phases: '14:00-? ?' }, '0 to 1,440 of its'],
-    ['"still down"', { phases: '14:00-running 100%' }, '10 to 1,450 of its'],
+    ['no end', { phases: '14:00-? ?' }, 'up to 24 hours'],
+    ['"still down"', { phases: '14:00-running 100%' }, 'up to 24.5 hours'],
     ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, "I don't know its SLO"],
-    ['only a day', { phases: '-? ?' }, '0 to 2,290 of its'],
+    ['only a day', { phases: '-? ?' }, 'up to 38.5 hours'],
   ])(
     'with %s holds the gate for a day, and then counts at most a day more, on its own SLO',
     async (_, outage, mention) => {
@@ -111,7 +111,7 @@ describe('a report that nobody follows up', () => {
     await team.say('05-03 14:10', 'errors since 14:00', THERE)
     const [card] = await team.tickAt('05-03 14:30', '05-05 09:00')
     expect(textOf(card)).toContain('From when to when was it')
-    expect(await team.ask('/slo deploy')).toContain('That depends on the outage of 3 May')
+    expect(await team.ask('/slo deploy')).toContain('That depends on U1 (3 May)')
     const form = await team.press(card?.reply, 'Log…')
 
     expect(plainReply(await team.fill(form, { end: '14:20', share: '50%' }))).toContain('Logged #1')

@@ -64,6 +64,7 @@ async function read(team: Team, time: string, all: readonly Outage[], depth: num
   return {
     gate,
     least: spent(gate.unconfirmed?.bestRemainingSeconds),
+    estimate: spent(gate.unconfirmed?.estimatedRemainingSeconds),
     most: spent(gate.unconfirmed?.worstRemainingSeconds),
   }
 }
@@ -96,6 +97,12 @@ function expectShown(text: string, before: string, least: number, most: number):
   for (const [shown, exact] of pairs) expect(Math.abs(Number(shown) - Number(exact)), text).toBeLessThan(0.51)
 }
 
+/** Checks that a printed figure has the estimate's first two digits. */
+function expectEstimate(text: string, before: string, estimate: number): void {
+  const [, shown] = new RegExp(`${before}(?:an estimated |just \\w+ )?([\\d.]+)`).exec(text) ?? []
+  expect(Math.abs(Number(shown) - estimate), text).toBeLessThan(estimate < 100 ? 0.51 : 5.01)
+}
+
 test('chat, the card, the list, the report, MCP and the gate agree', async () => {
   const WORDS = {
     yes: [/^Yes/, 'Met'],
@@ -106,7 +113,7 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
   const property = fc.asyncProperty(outages, async ([outage]) => {
     const team = await openTeam({ orders: ['/slo set checkout 99.9 calendar month', '/slo watch'] })
     // June has 30 days.
-    const { gate, least, most } = await read(team, '06-03 10:00', [outage], 0)
+    const { gate, least, estimate, most } = await read(team, '06-03 10:00', [outage], 0)
     const [card] = await team.tickAt('06-03 10:31')
     const [opening, result] = WORDS[gate.verdict as keyof typeof WORDS]
     const mcp = await Promise.all(

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/declarations/call.ts'
 import { formOf } from '../../../src/declarations/reply.ts'
 import { printResult } from '../../../src/llm/write/results.ts'
-import { plainReply } from '../../../src/replies/plain-text.ts'
+import { buttonsOf } from '../../../src/replies/layout.ts'
+import { plainBlock, plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
 import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
@@ -44,24 +45,34 @@ async function reread(team: Team, time: string, words: string, phases: string, w
 }
 
 describe('a vague outage', () => {
-  test('has one range in the verdict, the card, the list and the report', async () => {
+  test('has a tipping share in the verdict, one estimate elsewhere, and its range once on the card', async () => {
     const team = await withVague()
     const verdict = await team.send('/slo deploy', { thread: 't9' })
 
     expect(await spent(team)).toEqual([2, 18, 90])
     expect(plainReply(verdict)).toMatch(
-      /^That depends on “Stuck uploads” \(3 May\).*cost checkout 2 to 90 of its 43 minutes\. From when.*Reply here\./,
+      /^That depends on U1, “Stuck uploads” \(3 May\).*checkout is within budget if under 7.1% of requests failed\. Do you know the share\? Reply here\./,
     )
-    expect(labelsOf(verdict).slice(0, 3)).toEqual(['Log…', 'Go ahead', "Don't count it"])
+    expect(buttonsOf(verdict).map(({ label }) => label)).toEqual([
+      'Log U1…',
+      'Go ahead despite U1',
+      "Don't count U1",
+      'Show the working',
+    ])
     expect(await team.gate()).toMatchObject({
       verdict: 'depends',
       reason: 'unconfirmed',
       message: expect.not.stringContaining('Stuck'),
     })
-    expect(await team.ask('/slo deploy', { place: 'random' })).toMatch(/^That depends on the outage of 3 May, which/)
-    expect(textOf(team.card)).toMatch(/checkout.*an estimated 2 to 15%.*Took 4.6 to 208%.*Reply here.*its estimate/s)
+    expect(await team.ask('/slo deploy', { place: 'random' })).toMatch(/^That depends on U1 \(3 May\)\. It/)
+    expect(textOf(team.card)).toMatch(
+      /U1 · checkout.*An estimated 5.8 hours at 8.5%.*Took an estimated 69%.*2 to 15%.*Reply here.*its estimate/s,
+    )
+    expect(team.card?.reply.blocks.filter((block) => / to \d/.test(plainBlock(block)))).toMatchObject([{ small: true }])
     expect(textOf(team.card)).not.toContain('Still missing')
-    expect(await team.ask('/slo incidents')).toMatch(/cost 2 to 90 minutes.*Stuck uploads/s)
+    expect(await team.ask('/slo incidents')).toContain(
+      'U1 on checkout: today · Stuck uploads · cost an estimated 30 minutes',
+    )
     const { markdown } = (await team.send('/slo report')).answer as { markdown?: string }
     expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining('about 30 (2 to 90)')])
     expect(await team.ask('/slo report')).toContain(QUESTION)
@@ -73,9 +84,9 @@ describe('a vague outage', () => {
     const narrow = await withVague({ phases: '09:00..09:20-09:40..10:00 1%..3%' })
 
     expect(await wide.ask('/slo deploy')).toMatch(
-      /^Yes\. checkout has 28 to 41 of 43 minutes left over 30 days, after one outage that I read in chat/,
+      /^Yes\. checkout has an estimated 36 minutes left over 30 days, after one outage that I read in chat/,
     )
-    expect(await narrow.ask('/slo checkout')).toMatch(/^About 42 minutes left/)
+    expect(await narrow.ask('/slo checkout')).toMatch(/^An estimated 42 minutes left/)
     expect(textOf(narrow.card)).not.toContain('?')
   })
 
@@ -90,6 +101,49 @@ describe('a vague outage', () => {
     expect(await team.gate()).toMatchObject({ verdict, reason: 'unconfirmed', allowed: false })
   })
 
+  test.each([
+    ['09:00..09:20-09:40..10:00 10%..30%', 8],
+    ['06:00-06:10..? 50%', 20],
+    ['00:00..08:00-20m..30m 100%', 25],
+    ['09:00..09:20-09:40..10:00 ?', null],
+    ['09:00-09:30 ?', null],
+  ])('of %s is estimated at %s minutes', async (phases, minutes) => {
+    const { unconfirmed } = await (await withVague({ phases })).gate()
+
+    expect(unconfirmed?.estimatedRemainingSeconds).toBe(minutes && 2592 - 60 * minutes)
+  })
+
+  test.each([
+    ['09:00..09:10-10:00..10:00 ?', /It lasted 50 to 60 minutes, so .* under 71% /],
+    ['00:00..09:00-09:40..10:00 20%..50%', /could be more than checkout can afford\. From when to when was it\?/],
+    ['08:00-08:10 100%; 09:00-10:00 ?', /under 55% of requests failed in the part whose share I don't know/],
+  ])('of %s gets the question that would settle it', async (phases, words) => {
+    expect(await (await withVague({ phases })).ask('/slo deploy')).toMatch(words)
+  })
+
+  test("tips at the policy's minimum", async () => {
+    const team = await withVague()
+    await team.send('/slo policy min=50')
+
+    expect(await team.ask('/slo deploy')).toContain('has enough budget to deploy if under 3.6%')
+  })
+
+  test.each(['go ahead', "don't count it", 'Go ahead despite U1'])('has a button that “%s” presses', async (words) => {
+    const team = await withVague()
+    await team.send('/slo deploy', { thread: 't9' })
+    await team.send(words, { thread: 't9' })
+
+    expect(await team.gate()).toMatchObject({ verdict: 'yes' })
+  })
+
+  test.each([{}, { thread: 't9' }])('keeps the working of a No within reach: %o', async (where) => {
+    const team = await withVague({ phases: '00:00..08:00-09:40..10:00 100%' }, THERE, 'it was down')
+    const verdict = await team.send('/slo deploy', where)
+
+    expect(labelsOf(verdict)[0]).toBe('Override…')
+    expect(plainReply(await team.press(verdict, 'Show the working', where))).toMatch(/budget = .*100 to 600 minutes/s)
+  })
+
   test('keeps a stated length, whenever it began', async () => {
     expect(await spent(await withVague({ phases: '00:00..08:00-20m..30m 100%' }))).toEqual([20, 30, 30])
   })
@@ -99,7 +153,9 @@ describe('a vague outage', () => {
     await team.say('05-04 10:00', 'checkout was down 09:00-09:10', { thread: 't2' })
     team.model.reads(finds({ outages: ['09:00-09:10 100%'] }))
 
-    expect(textOf((await team.tickAt('05-04 10:16', '05-04 10:31'))[0])).toContain('18 to 31 minutes left after it')
+    expect(textOf((await team.tickAt('05-04 10:16', '05-04 10:31'))[0])).toContain(
+      'An estimated 26 minutes left after it',
+    )
   })
 
   test('keeps its vague start if a person only gives its share', async () => {
@@ -109,13 +165,13 @@ describe('a vague outage', () => {
     expect(await spent(team)).toEqual([10, 12, 60])
   })
 
-  test.each([HOME, THERE])('reaches the writer as a range, with its budget once: %o', async (where) => {
+  test.each([HOME, THERE])('reaches the writer as an estimate, with its budget once: %o', async (where) => {
     const team = await withVague(OVERNIGHT, where)
-    team.model.says(calls('slo measure what=cost'), wrote('It cost 2 to 90 minutes.'))
+    team.model.says(calls('slo measure what=cost'), wrote('It cost an estimated 30 minutes.'))
     const reply = await team.send('what did that cost us?', where)
     const material = team.model.requests.at(-1)?.[1] ?? ''
 
-    expect(material).toContain('it took 2 to 90 minutes')
+    expect(material).toContain('it took an estimated 30 minutes')
     expect(material.match(/\b43\b/g)).toHaveLength(1)
     expect(material).not.toMatch(/18 minutes|120 minutes|Exactly|no incident/)
     expect(material).toContain('title "Stuck uploads"')
@@ -307,8 +363,8 @@ test.each([
     '/slo review part=timeline',
     /08:00: the first sign of trouble.*failing for an estimated 2 to 15%.*first sign that checkout was back/s,
   ],
-  ['/slo measure what=length', /minutes to 10 hours/],
-  ['/slo measure what=metrics', /minutes to 10 hours/],
+  ['/slo measure what=length', /an estimated 5.8 hours/],
+  ['/slo measure what=metrics', /an estimated 5.8 hours/],
   ['/slo measure what=between', /from the first sign of trouble on checkout at 08:00 to the first sign/],
 ])('%s gives no end of a range as a fact', async (command, words) => {
   const team = await withVague({ phases: '00:00..08:00-08:30..08:40 33%; 08:30..08:40-09:40..10:00 2%..15%' }, HOME)

@@ -139,7 +139,8 @@ test.each([
     labels,
     'depends',
   ])
-  expect((await team.ask('/slo deploy')).includes('From when to when')).toBe(says !== 'unknown')
+  expect((await team.ask('/slo deploy')).includes('Do you know the share?')).toBe(says !== 'unknown')
+  expect(textOf(team.cards()[0]).includes('Reply here')).toBe(says !== 'unknown')
   for (const label of labels) {
     const pressed = await team.press(post?.reply, label, team.below)
     if (label.endsWith('…')) await team.fill(pressed, {}, team.below)

@@ -16,6 +16,7 @@ import type { ModelConfig } from '../../../src/llm/config.ts'
 import { openModel } from '../../../src/llm/model.ts'
 import type { PrometheusConfig } from '../../../src/prometheus/config.ts'
 import { buttonsOf } from '../../../src/replies/layout.ts'
+import { plainLabel } from '../../../src/replies/outage-labels.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import type { OpenStore } from '../../../src/store/store.ts'
@@ -183,7 +184,9 @@ export async function openTeam({
     ask: async (say: string, where: Where = {}) => plainReply(await answer({ say }, where)),
     press(reply: Reply | undefined, label: string | RegExp, where: Where = {}): Promise<Reply> {
       const all = reply ? buttonsOf(reply) : []
-      const button = all.find((each) => (typeof label === 'string' ? each.label === label : label.test(each.label)))
+      const button = all.find((each) =>
+        typeof label === 'string' ? [each.label, plainLabel(each.label)].includes(label) : label.test(each.label),
+      )
       if (!button) throw new Error(`there is no button ${label} among ${all.map((each) => each.label)}`)
       return answer({ press: button.token, on: 'public' }, where)
     },
@@ -229,7 +232,7 @@ export async function openTeam({
         allowed: boolean
         message: string
         verdict: string
-        unconfirmed?: { bestRemainingSeconds: number; remainingSeconds: number; worstRemainingSeconds: number | null }
+        unconfirmed?: { bestRemainingSeconds: number; estimatedRemainingSeconds: number | null; remainingSeconds: number; worstRemainingSeconds: number | null }
       },
     cards: (): Post[] => posts.filter(({ reply }) => reply.answer.type !== 'watch-notice'),
     /** All that the model was sent. */
@@ -250,5 +253,6 @@ export async function openTeam({
 }
 
 export const textOf = (post: Pick<Post, 'reply'> | undefined): string => (post ? plainReply(post.reply) : '')
+/** Without an outage's number, as people may type them. */
 export const labelsOf = (reply: Reply | undefined): string[] =>
-  reply ? buttonsOf(reply).map(({ label }) => label) : []
+  reply ? buttonsOf(reply).map(({ label }) => plainLabel(label)) : []

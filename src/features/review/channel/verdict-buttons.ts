@@ -57,7 +57,8 @@ export function verdictButtons({ state, impact }: Verdict, context: Context): Pa
   if (state === 'unread') return ranked('answer', goAhead)
   const log = mayLogByForm(impact, context) && context.button(namingOutage('Log…', impact.label), logFormCall(impact))
   const [, dismiss] = settlingButtons(impact, context)
-  return ranked('answer', state === 'size' ? log : backButton(impact, context), goAhead, dismiss)
+  const first = state === 'size' ? log : backButton(impact, context)
+  return { ...ranked('answer', first, goAhead, dismiss), sparesWorking: true }
 }
 
 /** False if it was like that already. */

@@ -11,7 +11,13 @@ import { dateText } from '../../../values/day.ts'
 import { amountText, isEstimated, leftText, openShareText, type Precision, partText } from '../../slo/amounts.ts'
 import { atShare, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
 import type { Cost } from '../../slo/cost.ts'
-import { type ShownCase, shownCost, shownPartText, shownShareText } from '../../slo/estimate-text.ts'
+import {
+  type ShownCase,
+  shownCost,
+  shownPartText,
+  shownShareText,
+  suggestedRangeText,
+} from '../../slo/estimate-text.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
@@ -165,7 +171,7 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
     const name = budgetName(cost, costs, 'error budget', 'Error budget')
     return [
       ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),
-      `${label}: ${namedObjectiveText(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
+      `${label}: ${namedObjectiveText(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${suggestedRangeText(vagueCostOf(cost))}${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
       ...(hasBalance(cost) ? [`${name}: ${before} before, ${after} after.${meanwhileText(cost)}`] : []),
     ]
   })

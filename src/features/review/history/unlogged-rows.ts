@@ -2,7 +2,7 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
-import { type Button, compact, type Maybe, main, type Reply } from '../../../declarations/reply.ts'
+import { type Button, type Maybe, main, type Reply } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { namingOutage } from '../../../replies/outage-labels.ts'
 import type { Period } from '../../../values/period.ts'
@@ -35,7 +35,7 @@ const ownReviews = (all: readonly PastOutage[]): PastOutage[] =>
 export function unloggedRowButtons(outage: PastOutage, all: readonly PastOutage[], context: Context): Maybe<Button>[] {
   const [first, second] = ownReviews(all)
   const [log, dismiss] = outage === first && !second ? settlingButtons(outage.update ?? outage, context) : []
-  return [openButton(outage, compact(['Open', outage.label]).join(' '), context), main(log), dismiss]
+  return [openButton(outage, namingOutage('Open', outage.label), context), main(log), dismiss]
 }
 
 /** Adds the same buttons under the reply, for when its list isn't shown. The layout drops those that a row has already. */

@@ -72,16 +72,28 @@ export function askWhetherSame(review: Review): { question: string; choices: Car
 }
 
 /** A card asks one thing at a time. */
-function questionBlock(review: Review, costs: Costs, context: Context): Block | undefined {
+function questionBlock(review: Review, costs: Costs, nobodyKnows: boolean, context: Context): Block | undefined {
   const same = askWhetherSame(review)
   if (same) return text(bold(same.question), ' I count both until somebody tells me.')
   if (isPlanned(review))
     return text(bold('Was this planned work?'), ' I read it that way, so it takes none of the budget.')
-  const question = openQuestion(review, costs)
+  const question = nobodyKnows ? '' : openQuestion(review, costs)
   return question ? text(bold(question), howToAnswer(hearsReplies(context))) : undefined
 }
 
-export function readingBlocks(review: Review, costs: Costs, isDismissed: boolean, context: Context): Block[] {
+/** What members have said of a reading. */
+interface Decided {
+  readonly isDismissed: boolean
+  /** One has answered "no idea", or "stop asking". */
+  readonly nobodyKnows: boolean
+}
+
+export function readingBlocks(
+  review: Review,
+  costs: Costs,
+  { isDismissed, nobodyKnows }: Decided,
+  context: Context,
+): Block[] {
   const marks = marksOf(review)
   if (marks.length === 0) return []
   const links = [...new Set(marks.flatMap((mark) => mark.links))].flatMap((url, at) => [
@@ -91,7 +103,7 @@ export function readingBlocks(review: Review, costs: Costs, isDismissed: boolean
   const isEstimate =
     !review.slo?.indicator && sizesOf(review).some(({ phases }) => phases.some((each) => each.isEstimate))
   return compact([
-    isDismissed ? text("I don't count this.") : questionBlock(review, costs, context),
+    isDismissed ? text("I don't count this.") : questionBlock(review, costs, nobodyKnows, context),
     ...smallText(
       'A language model read this in your messages',
       ...links,

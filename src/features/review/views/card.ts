@@ -198,12 +198,6 @@ function headerFacts(review: Review): string[] {
   ])
 }
 
-/** Such as "U2", by which verdicts, lists and commands name the review's outages. */
-async function unconfirmedNumbers({ key }: Review, context: Context): Promise<string[]> {
-  const own = (await loadChannelList(context)).filter(({ review }) => review === key.review)
-  return [...new Set(compact(own.map(({ label }) => label)))]
-}
-
 const isDismissedReading = async (review: Review, context: Context): Promise<boolean> =>
   marksOf(review).length > 0 && (await withStore(context, ({ outages }) => outages.find(review.key)))?.isCounted === 0
 
@@ -322,10 +316,16 @@ export const card = subcommand({
     })
     const balances = await withOtherOutages(costs, stored, context)
     const choices = await cardChoices(stored, context)
+    const unconfirmed = (await loadChannelList(context)).filter((each) => each.review === stored.key.review)
+    const numbers = new Set(compact(unconfirmed.map(({ label }) => label)))
+    const decided = {
+      isDismissed: await isDismissedReading(stored, context),
+      nobodyKnows: unconfirmed.some(({ answered }) => answered === 'unknown'),
+    }
     return {
       blocks: [
         heading(shortened(reviewTitle(review), 120)),
-        ...smallText([...(await unconfirmedNumbers(stored, context)), ...headerFacts(review)].join(' · ')),
+        ...smallText([...numbers, ...headerFacts(review)].join(' · ')),
         ...paragraph(
           !first && untimedLine(review),
           ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, balances, precisionFor(context)),
@@ -344,7 +344,7 @@ export const card = subcommand({
           (again === 'yes' || marksOf(stored).length === 0) && gapsLine(review),
           isShared && `Its lines and actions are shared with ${review.slo?.name}’s channel.`,
         ),
-        ...readingBlocks(stored, costs, await isDismissedReading(stored, context), context),
+        ...readingBlocks(stored, costs, decided, context),
         ...cardButtons(choices, review, context),
       ],
       answer: buildReviewAnswer('card', stored, costs),

@@ -211,5 +211,6 @@ export function overridePart(verdict: Verdict, context: Context): Part | undefin
   const mayOverride =
     allowsOverrides && isSavedSlo(slo) && maySeeNames(slo, asker) && !asker.readOnly && !asker.isOutsider
   if (!mayOverride || answerOf(verdict) !== 'no') return undefined
-  return ranked('answer', context.button('Override…', sloCall('override-form', { name: slo.name })))
+  const button = context.button('Override…', sloCall('override-form', { name: slo.name }))
+  return { ...ranked('answer', button), sparesWorking: true }
 }

@@ -22,7 +22,6 @@ import { namingOutage } from '../../../../replies/outage-labels.ts'
 import { channelsOf, wholeFrom } from '../../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
-import { isEstimate, shownCost, shownSpentText } from '../../../slo/estimate-text.ts'
 import type { BudgetStatus } from '../../../slo/ledger.ts'
 import { type Assessed, decideVerdict, vagueOutages } from '../../../slo/pending/verdict.ts'
 import { loadAssessedStatus, overviewRow, worstFirst } from '../../../slo/remaining.ts'
@@ -33,7 +32,7 @@ import { loadHistory } from '../../history/load-period.ts'
 import { pastRecordText } from '../../history/past-text.ts'
 import { recurringCauses } from '../../history/recurring.ts'
 import { BECAUSE } from '../../history/unread-text.ts'
-import { loadUnloggedHistory, type PastOutage } from '../../record/channel.ts'
+import { loadUnloggedHistory, outageCostText, type PastOutage } from '../../record/channel.ts'
 import { dateOf } from '../../record/facts.ts'
 import { ownSlos, type Team } from '../channels.ts'
 import { obstaclesText } from './sources.ts'
@@ -83,8 +82,7 @@ async function questionBlocks(statuses: readonly BudgetStatus[], team: Team): Pr
   })
   const asked: Row[] = []
   for (const { outage, status } of open.sort((a, b) => a.rank - b.rank).slice(0, MOST.questions)) {
-    const shown = shownCost(compact([outage.incident]), status)
-    const cost = shown && isEstimate(shown) ? shownSpentText(shown) : 'an unknown part of its budget'
+    const cost = outageCostText(outage, status.clock) || 'an unknown time'
     const log =
       mayLogByForm(outage, team.context) &&
       (await lastingButton(namingOutage('Log…', outage.label), logFormCall(outage), team))
