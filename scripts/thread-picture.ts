@@ -12,11 +12,11 @@ const run = z.object({
 const section = z.object({ type: z.literal('rich_text_section'), elements: z.array(run) })
 const list = z.object({ type: z.literal('rich_text_list'), elements: z.array(section) })
 const labelled = z.object({ text: z.object({ text: z.string() }) })
-/** The blocks that can be drawn. Any other throws, so the picture never shows less than Slack would. */
 /** A closed menu looks like a button with an arrow. */
 const menu = z
   .object({ type: z.literal('static_select'), placeholder: z.object({ text: z.string() }) })
   .transform(({ placeholder }) => ({ text: { text: `${placeholder.text} ▾` } }))
+/** The blocks that can be drawn. Any other throws, so the picture never shows less than Slack would. */
 const drawable = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rich_text'), elements: z.array(z.union([section, list])) }),
   labelled.extend({ type: z.literal('section'), accessory: labelled }),

@@ -232,7 +232,12 @@ export async function openTeam({
         allowed: boolean
         message: string
         verdict: string
-        unconfirmed?: { bestRemainingSeconds: number; estimatedRemainingSeconds: number | null; remainingSeconds: number; worstRemainingSeconds: number | null }
+        unconfirmed?: {
+          bestRemainingSeconds: number
+          estimatedRemainingSeconds: number | null
+          remainingSeconds: number
+          worstRemainingSeconds: number | null
+        }
       },
     cards: (): Post[] => posts.filter(({ reply }) => reply.answer.type !== 'watch-notice'),
     /** All that the model was sent. */
