@@ -2,7 +2,6 @@
 
 import type { SloStatus, Spending } from '../../declarations/domain/budget.ts'
 import { countText } from '../../format/numbers.ts'
-import { capitalized } from '../../format/text.ts'
 import {
   abs,
   add,
@@ -101,24 +100,11 @@ export function amountRangeText(span: SecondsRange, status: SloStatus): string {
 export const roughAmountText = (seconds: Ratio, status: SloStatus): string =>
   amountRangeText([abs(seconds), abs(seconds)], status)
 
-/** Such as "10 to 86 of its 45 minutes". */
-export const partRangeText = (span: SecondsRange, status: SloStatus, of = 'of'): string =>
-  `${countsText(span, unitOf(status).perSecond, status)} ${of} ${roughAmountText(status.budget, status)}`
-
 /** As a share of the budget, such as "22 to 193%". */
 export const percentRangeText = (span: SecondsRange, status: SloStatus): string =>
   sign(status.budget) === 0 ? 'all' : `${countsText(span, div(ratio(100), status.budget), status)}%`
 
 export const spentRange = ({ best, worst }: BudgetRange): SecondsRange => [best.spent, worst.spent]
-
-/** Such as "28 to 41 minutes left" or "Between 35 minutes left and 41 minutes over budget". */
-export function leftRangeText({ certain, best, worst }: BudgetRange): string {
-  if (worst.met) return capitalized(`${amountRangeText([worst.left, best.left], best)} left`)
-  if (best.met)
-    return `Between ${roughAmountText(best.left, best)} left and ${roughAmountText(worst.left, best)} over budget`
-  const excess = amountRangeText([abs(best.left), abs(worst.left)], best)
-  return `${certain.met ? 'Probably over' : 'Over'} budget by ${excess}`
-}
 
 /** Such as "99.80 to 99.98%". It has the digits that the gap and the target call for, and rounds down, so an outage never shows as 100%. */
 export function uptimeRangeText(low: Ratio, high: Ratio, target: string): string {

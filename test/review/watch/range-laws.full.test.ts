@@ -129,8 +129,8 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
     expect(report).toMatchObject({ slos: [{ unconfirmed: gate.unconfirmed }] })
     expect(row).toMatch(new RegExp(`\\| ${result}`))
     expectShown(row.split('|')[5]?.split('(').at(-1) ?? '', '', least, most)
-    expectShown(textOf(card), 'Took ', (100 * least) / BUDGET, (100 * most) / BUDGET)
-    expectShown(await team.ask('/slo incidents'), 'cost ', least, most)
+    expectEstimate(textOf(card), 'Took ', (100 * estimate) / BUDGET)
+    expectEstimate(await team.ask('/slo incidents'), 'cost ', estimate)
   })
   const spent = { start: [0, 0, 9, 9, 9], end: Array(5).fill(150), share: Array(5).fill(60) }
   await fc.assert(property, { numRuns: 25, examples: [[[spent, spent]]] })

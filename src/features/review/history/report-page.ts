@@ -15,7 +15,7 @@ import { tookText } from '../../slo/incident.ts'
 import { incidentLength, isCalendar, isLogged, periodDowntime, trackedSince } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
 import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
-import { countingText, pendingText } from '../../slo/pending/text.ts'
+import { countingText, pendingNotes } from '../../slo/pending/text.ts'
 import { resultOf } from '../../slo/result.ts'
 import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
 import { pastOutageLine } from '../record/channel.ts'
@@ -300,7 +300,7 @@ export function reportPage(report: ReliabilityReport, named: Named, missed: stri
     ...compact(budgetBlocks(report)),
     ...compact([
       sentences(...summaryLines(report).map(named)),
-      sentences(named(pendingText(report.budgetStatuses, { saysWhatCounts: true })), missed),
+      sentences(named(pendingNotes(report.budgetStatuses, { saysWhatCounts: true }).join(' ')), missed),
     ]),
     ...section('Outages', outageBlocks(report, named)),
     ...section('Decisions', decisionBlocks(report, named)),
