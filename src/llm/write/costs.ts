@@ -3,7 +3,7 @@
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
-import { costText } from '../../features/review/cost/cost-text.ts'
+import { costText } from '../../features/review/lookup.ts'
 import {
   byService,
   costAnswers,

@@ -69,7 +69,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     await door.say('team', 'it was fine from 14:00, but is down again since 14:58', thread)
     door.model.reads(finds({ outages: ['13:30..13:50-14:00 100%; 14:58-15:00..running 100%'] }))
     await door.tickAt('05-01 15:20')
-    const [asked] = await door.press(old, "It's back")
+    const [asked] = await door.press(old, 'U1 is over')
 
     expect(asked?.text).toMatch(/14:58.*Is that over too\?/)
     expect(await verdict(door)).toContain('failing since 14:58')
