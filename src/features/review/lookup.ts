@@ -2,7 +2,6 @@
 
 export { findConfirmation } from './channel/lowered.ts'
 export { whyNotFromHere } from './channel/subcommands.ts'
-export { costText } from './cost/cost-text.ts'
 export { mentions } from './history/filter.ts'
 export { isStandout } from './history/listing.ts'
 export { loadHistory } from './history/load-period.ts'

@@ -3,6 +3,7 @@
 export type { ClockMoment } from '../../declarations/domain/review.ts'
 
 export { budgetLeftCall, costAnswers, costsOfReview, knownCosts } from './cost/cost.ts'
+export { costText } from './cost/cost-text.ts'
 export { untimedCostText } from './cost/event-budget.ts'
 export { totalDowntime } from './cost/impact.ts'
 export { withUnconfirmed } from './cost/known-costs.ts'

@@ -3,11 +3,11 @@
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
-import { costText } from '../../features/review/lookup.ts'
 import {
   byService,
   costAnswers,
   costsOfReview,
+  costText,
   knownCosts,
   onlyService,
   type Review,

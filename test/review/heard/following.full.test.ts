@@ -304,7 +304,7 @@ describe("an SLO's own channel and those of its incidents", () => {
     team.talk(second, OUTAGE)
     const answer = await team.ask(second, '14:40', 'what did this cost?')
     const leftOut =
-      /leaves out an unconfirmed outage from another channel.*20 minutes.*With it, checkout has 12 minutes left/s
+      /leaves out an unconfirmed outage from another channel.*20 minutes.*with it checkout has 12 minutes left/s
 
     expect(answer.text).toMatch(/12 minutes left.*counts an unconfirmed outage from another channel/s)
     expect((await answer.keep()).text).toMatch(/12 minutes left.*counts an unconfirmed outage from another channel/s)
