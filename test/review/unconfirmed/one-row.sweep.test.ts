@@ -229,6 +229,14 @@ test('an outage whose times need a question keeps its day', async () => {
   expect((await team.aside('/slo incidents all')).text).toMatch(/U1.*26 Oct/)
 })
 
+test("a share that may be for either of two old incidents doesn't hold today's deploys", async () => {
+  const team = await open()
+  const thread = team.thread()
+  for (const words of ['/slo log checkout 2026-02-05 10:00-10:30 10%', 'show me incident 1']) await thread.say(words)
+  expect((await thread.say('actually half of the requests failed')).text).toContain('Which incident')
+  expect(await team.gate()).toBe('enough')
+})
+
 test('a relapse that names its own service holds deploys', async () => {
   const team = await open()
   const thread = team.thread()

@@ -31,7 +31,7 @@ import { hasGuessHere } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import { toPart } from '../outages/doubt-rows.ts'
 import { findRow, mayList, putRow, removeRow } from '../outages/rows.ts'
-import { loggedAround } from '../record/load.ts'
+import { loadReview, loggedAround, threadReview } from '../record/load.ts'
 import { findCorrections } from './amendments.ts'
 
 const bareOutages = (outages: readonly Outage[] | undefined): Outage[] | undefined =>
@@ -120,9 +120,14 @@ async function changeAfterLook(question: QuestionBack, context: Context): Promis
   const [first, change] = answersTo(question).slice(0, 1).flatMap(partsOf)
   const mayCost = [...FIGURES, 'phase', 'doubts'].some((option) => change?.raw[option])
   if (!beforeLook || first?.form !== 'go-back' || !mayCost) return undefined
-  const besides = await loggedAround(context.asker.now.epochMilliseconds, context)
-
-  return { slo: beforeLook.slo === subject?.slo ? beforeLook.slo : undefined, besides }
+  const reviews = await Promise.all([loadReview(beforeLook, context), threadReview(context)])
+  const now = context.asker.now.epochMilliseconds
+  const ends = reviews.flatMap(({ incidents }) => incidents.map(({ endsAt }) => Math.min(now, endsAt ?? now)))
+  // A new share or length is of the later incident's day at the latest, while new times may be today's.
+  const hasTimes = ['when', 'phases', 'start', 'end', 'phase', 'doubts'].some((option) => change?.raw[option])
+  const about = hasTimes || ends.length === 0 ? now : Math.max(...ends)
+  const besides = await loggedAround(about, context)
+  return { about, slo: beforeLook.slo === subject?.slo ? beforeLook.slo : undefined, besides }
 }
 
 async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
