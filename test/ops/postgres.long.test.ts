@@ -111,7 +111,7 @@ test('a database that goes away and comes back takes nothing with it but the tim
 
   await server.start()
   await expect.poll(readyz).toBe(200)
-  expect(await say('/quiz')).toContain(`One question at ${minute} in UTC`)
+  expect(await say('/quiz')).toContain(`One question at ${minute} UTC`)
   // What was told to nobody counts for nobody: this is the first answer.
   expect(await press('A', 'U1')).toMatch(/^(?:Right|Wrong)/)
   await expect.poll(() => posted().length).toBe(2)

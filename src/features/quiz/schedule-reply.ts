@@ -66,7 +66,7 @@ const through = (until: Temporal.PlainDate): string => `through ${long(until.sub
 const pauseDays = ({ pause, zone }: ScheduleInput): (Temporal.PlainDate | undefined)[] =>
   [pause?.from, pause?.until].map((at) => at?.toZonedDateTimeISO(zone).toPlainDate())
 
-/** "One question at 09:00 in Europe/Berlin, weekdays, from all topics.", with a pause that's on or ahead. */
+/** "One question at 09:00 Berlin time, weekdays, from all topics.", with a pause that's on or ahead. */
 export function summary(schedule: ScheduleInput, { library }: Context): string {
   const { time, zone, topics: about, level, pause } = schedule
   const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} ${zoneLabel(zone)}, ${daysText(schedule)}, from ${topicsText(about, library)}.`
@@ -77,7 +77,7 @@ export function summary(schedule: ScheduleInput, { library }: Context): string {
   return `Paused${pause.reason ? `: ${pause.reason}` : ` ${until ? `until ${long(until)}` : end}`}. After that, ${usual.replace('One', 'one')}`
 }
 
-/** The old settings that a new schedule doesn't have, as in "09:00 in Europe/Berlin, weekdays". */
+/** The old settings that a new schedule doesn't have, as in "09:00 Berlin time, weekdays". */
 export function replacedText(old: ScheduleInput, saved: ScheduleInput | undefined, { library }: Context): string {
   function settings(schedule: ScheduleInput): string[] {
     const { time, zone, topics, level, pause } = schedule
