@@ -23,7 +23,7 @@ test.each([
   ['/slo incidents all length="under 30m"', /^One incident.*#5/s],
   ['/slo incidents length=30m', /Say over 30m or under 1h/],
   ['what ate the shop budget?', /#5: 12 minutes/],
-  ['give me a summary of September for the board', /^September 2026: shop was over budget/],
+  ['give me a summary of September for the board', /^shop missed its target in September 2026/],
 ])('%s', async (said, expected) => {
   expect((await team.say(`^${said}`)).text).toMatch(expected)
 })
@@ -32,7 +32,7 @@ test('the latest outage may be unconfirmed', async () => {
   const chat = await openTeam()
   const { text } = await chat.say('mail was down yesterday from 03:05 to 03:12 || ^when was mail last down?')
 
-  expect(text).toMatch(/^The latest was U1 · Unconfirmed.*7 minutes/)
+  expect(text).toMatch(/^The latest was U1 on mail: 7 minutes/)
 })
 
 test.each([
