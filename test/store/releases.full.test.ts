@@ -140,11 +140,19 @@ function withRange(turn: Turn): Turn {
   return { ...turn, answer }
 }
 
+/** Up to 1.11, a review still spent budget on its own outage after **Don't count it**, although no verdict did. */
+function withoutExcludedCost(turn: Turn, at: number, turns: readonly Turn[]): Turn {
+  const isExcluded = turns.slice(0, at).some((each) => 'press' in each && /count-listed.*counts=no/.test(each.press))
+  if (!isExcluded || turn.answer.type !== 'review' || !('budget' in turn.answer && 'costs' in turn.answer)) return turn
+  const { budget, costs, ...answer } = turn.answer
+  return { ...turn, answer }
+}
+
 describe.each(WITH_THREADS)('a thread that %s left open keeps its meaning', (release) => {
   const cases = readRecording<{ name: string; turns: Turn[] }>(`${release}-threads`)
 
   test.each(cases.map(({ name, turns }) => [name, turns] as const))('%s', (name, turns) =>
-    expectSameAnswers(release, name === LONG_QUIET ? turns.map(withRange) : turns),
+    expectSameAnswers(release, name === LONG_QUIET ? turns.map(withRange) : turns.map(withoutExcludedCost)),
   )
 })
 

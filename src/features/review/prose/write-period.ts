@@ -1,12 +1,12 @@
 // A draft on a month, a quarter or a year, which the language model writes from that period's report.
 
 import { sloCall } from '../../../declarations/call.ts'
-import type { Context } from '../../../declarations/context.ts'
 import type { Task } from '../../../declarations/model.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
 import { buttons, compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { forAllReaders } from '../../../declarations/team-thread.ts'
 import { mentionsIn } from '../../../format/mentions.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { type ModelWords, marked, repeatCall, uncheckedText, writerOf } from '../../../replies/model-words.ts'
@@ -17,13 +17,6 @@ import { asShortText, isPrivateFor, lastDraft, privateOffer } from './draft-repl
 import { printWishes, requestText, shorterWish, WISHES, wishKind, withWish } from './wishes.ts'
 
 const INSTRUCTIONS = `Write only the text that was asked for, ready to paste, as "we", in 4 to 8 sentences unless they ask for another length. It's about the whole period of THE REPORT, and about nothing outside it. Say whether the targets were met, which outages mattered and why, and what is being done. Keep an estimate an estimate and "probably" as it is, and say so if a result rests on a decision. For people outside the company, leave out people, outages' numbers, and internals that they don't need. ${WISHES} Otherwise leave the note empty.`
-
-/** The model only gets what all who read along may see. */
-async function asAnyReader(context: Context): Promise<Context> {
-  const { asker } = context
-  const hasOutsiders = await asker.hasOutsiders().catch(() => true)
-  return { ...context, asker: hasOutsiders ? { ...asker, isOutsider: true } : asker }
-}
 
 export const writePeriod = subcommand({
   about: 'Draft a text on a month, a quarter or a year',
@@ -40,7 +33,7 @@ export const writePeriod = subcommand({
     const { asker, thread } = context
     const writer = writerOf(context)
     if (!writer) return delegateTo(sloCall('report', { name, period: asked }), context)
-    const report = await loadUnnamedReport(name, asked, await asAnyReader(context))
+    const report = await loadUnnamedReport(name, asked, await forAllReaders(context))
     const scope = { name, period: report.period }
     const last = wish && thread.drafted?.reader === reader ? thread.drafted : undefined
     const wishes = withWish(wish, asker.person, last?.wishes)

@@ -7,6 +7,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
 import { formerKeysOf, placeOf, readable } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
 import { isLogged } from '../ledger.ts'
@@ -196,6 +197,16 @@ export async function loadUnloggedOutages(context: Context, hasElsewhere = false
   })
 }
 
+/** A drill is left out without anybody's decision, and its own thread still wants its cost. */
+async function wasDecided({ label, numberedIn }: UnloggedOutage, context: Context): Promise<boolean> {
+  if (!label || !numberedIn) return false
+  const channel = { workspace: context.asker.workspace, place: numberedIn }
+  const entries = await withStore(context, ({ decisions }) =>
+    decisions.latest(channel, { outage: outageNumberIn(label) }, 100),
+  )
+  return entries.some(({ act }) => act === 'exclude')
+}
+
 /**
  * Marks those of a thread's own outages that a member has excluded, which only their rows show. Prometheus' errors count until such an
  * outage is logged.
@@ -208,9 +219,13 @@ export async function withExclusions<T extends Incident>(
   if (context.thread.subject?.review === undefined || slo.indicator || incidents.every(isLogged)) return incidents
   const rows = await loadChannelList(context)
   const own = rows.filter((row) => row.key === context.thread.subject?.review && isOnSlo(row, slo))
+  const decided = compact(
+    await Promise.all(own.filter(isExcluded).map(async (row) => (await wasDecided(row, context)) && row)),
+  )
   const twinsOf = (each: T): UnloggedOutage[] =>
     own.filter(({ incident }) => incident && haveSamePhases(incident, each))
-  const isLeftOut = (each: T): boolean => !isLogged(each) && twinsOf(each).length > 0 && twinsOf(each).every(isExcluded)
+  const isLeftOut = (each: T): boolean =>
+    !isLogged(each) && twinsOf(each).length > 0 && twinsOf(each).every((row) => decided.includes(row))
   // A relapse after the exclusion has a row of its own, and still counts.
   const gained = compact(
     rows.map((row) => row.kind === 'counted' && !row.isDismissed && isOnSlo(row, slo) && row.incident),
