@@ -26,6 +26,7 @@ export const VERBS: Readonly<Record<string, string>> = {
 
 /** For the writes whose description doesn't begin with what they do. */
 const ORDERS: Readonly<Record<string, string>> = {
+  confirm: 'Log the outage',
   policy: 'Set the policy',
   weekly: 'Change the weekly post',
   tracker: 'Set the tracker',

@@ -14,6 +14,8 @@ interface Standing {
   readonly namesake: string | undefined
   /** Its outages, with nothing but their times and shares. */
   readonly figures: readonly { readonly planned?: true }[] | undefined
+  /** Its figures stand for a range. */
+  readonly isVague: boolean
   /** JSON of whatever else it may cost. */
   readonly doubts: string
 }
@@ -43,6 +45,7 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
     service: row.service ?? namesake ?? subject.slo ?? subject.service,
     namesake,
     figures: steady && JSON.parse(JSON.stringify(steady, FIGURES)),
+    isVague: told?.[0]?.ranges !== undefined,
     doubts: JSON.stringify([
       isPartial,
       stranger,
@@ -135,7 +138,12 @@ export async function auditingOutages<T>(
     const entry = {
       ...(await placeEntry(db, standing)),
       act,
-      details: { kind, before: before?.figures, after: after?.figures },
+      details: {
+        kind,
+        before: before?.figures,
+        after: after?.figures,
+        isVague: { before: before?.isVague, after: after?.isVague },
+      },
     }
     await actingAs(actors?.get(standing.row.review) ?? currentActor(), () => audit(db, entry))
   }

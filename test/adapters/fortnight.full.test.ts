@@ -54,7 +54,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       expect(slos).toMatchObject([{ to: 'asker', text: expect.stringContaining('Every channel') }])
       const opened = await team.press(slos, /^checkout \(#/)
       expect(opened.filter(({ text }) => text.includes('is now open')).map(team.whereIs)).toEqual(['team'])
-      expect(await typed('/slo incidents')).toMatch(/^(?!.*v412).*Unconfirmed/s)
+      expect(await typed('/slo incidents')).toMatch(/^(?!.*v412).*unconfirmed.*U1/s)
 
       const receipt = await log(team, hasModel ? opened : await team.ask('incident', COST, thread))
       expect(textOf(receipt)).toMatch(/Logged #1/)
@@ -169,7 +169,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       )
 
       expect(textOf(await team.ask('team', '/slo incidents'))).toMatch(
-        /^One incident.*\nU1 · Unconfirmed.*28 minutes[^–]*$/,
+        /^One incident.*\nU1 on checkout: 28 minutes[^–]*$/,
       )
       expect(textOf(await team.ask('team', '/slo similar db pool'))).not.toContain('v412')
     })

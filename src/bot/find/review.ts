@@ -62,6 +62,9 @@ async function findByCard({ input, asker }: Incoming, core: Core): Promise<Route
   })
 }
 
+/** These answer from the whole channel's record, whichever review is going on. */
+const OF_CHANNEL = ['audit', 'incidents', 'report']
+
 /** Tells the asker which review their input went to, if that isn't the obvious one. */
 export function withRouteNamed(answered: TurnResult, { retroNote, startsReview, answers, title }: Route): TurnResult {
   const { outcome, writes, event } = answered
@@ -72,7 +75,8 @@ export function withRouteNamed(answered: TurnResult, { retroNote, startsReview, 
     return amended({ reply: withoutButtons(withParts(outcome.reply, notice)), isMinor: true })
   }
   if (answers) return amended({ answers: outcome.answers ?? answers })
-  const isAboutReview = outcome.to === 'place' && !outcome.isCard && (writes || event.command === 'slo')
+  const isOfChannel = OF_CHANNEL.includes(answered.request?.call.form ?? '')
+  const isAboutReview = outcome.to === 'place' && !outcome.isCard && !isOfChannel && (writes || event.command === 'slo')
   if (!title || !isAboutReview) return answered
   return amended({ reply: layOut(withParts(outcome.reply, caveat(`That's for the review “${title}”.`))) })
 }

@@ -361,6 +361,13 @@ test.each(['start over', 'Undo'])("a guest's “%s” leaves a member's outage i
   expect(await team.gate()).not.toBe('enough')
 })
 
+test("a report's first line doesn't blame an exclusion if only a lower target saved the month", async () => {
+  const team = await teamAfter(LOGGED, TOLD, '/slo exclude U1 the CDN')
+  await team.wait(24)
+  await team.aside('/slo set checkout 99 30d')
+  expect(firstLine(await team.aside('/slo report this month'))).toMatch(/only [a-z ]+ because .* lowered/)
+})
+
 test('a renamed SLO keeps its threads, its old buttons and its old name', async () => {
   const team = await teamAfter()
   const [one, other] = [team.thread(), team.thread()]

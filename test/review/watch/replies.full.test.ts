@@ -81,6 +81,31 @@ test("an exclusion doesn't follow its outage to another SLO", async () => {
   expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
 })
 
+test('a reply moves its outage to another SLO with new times, and adds no second one', async () => {
+  const team = await withCard()
+  await team.send('/slo set mail 99.9 30d')
+  const [answer] = await team.reply('that was mail, 08:00 to 09:50, 100%', '', {
+    slo: 'mail',
+    phases: '08:00-09:50 100%',
+  })
+  expect(textOf(answer)).toMatch(/U1 \(mail/)
+  expect(await team.ask('/slo incidents')).not.toContain('U2')
+})
+
+test('the answer to “Why is that?” becomes the reason', async () => {
+  const team = await withCard()
+  await team.press(team.card?.reply, "Don't count it", team.below)
+  await team.reply('needed to ship', '', undefined, { by: 'U1' })
+  expect(await team.ask('/slo audit U1')).toMatch(/no exact figures.*needed to ship/)
+})
+
+test("figures that come with “count it again” aren't dropped in silence", async () => {
+  const team = await withCard()
+  await team.send('/slo exclude U1 the CDN')
+  const [answer] = await team.reply('08:00 to 09:50, 100%, count it', 'include', { phases: '08:00-09:50 100%' })
+  expect(textOf(answer)).toContain('old figures')
+})
+
 test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(
@@ -207,6 +232,6 @@ test('a team without an SLO gets a form that saves one, and goes on to watch', a
   const reply = await team.send('/slo watch on')
   expect(textOf({ reply })).toContain('43 minutes')
   expect(textOf({ reply: await team.fill(reply, { name: 'site' }) })).toMatch(
-    /site is 99.9% over 30 days.*I watch this channel/s,
+    /^(?!.*by myself).*site is 99.9% over 30 days.*I watch this channel/s,
   )
 })

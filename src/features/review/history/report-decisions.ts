@@ -140,11 +140,14 @@ function admissionText(
   const { since = 0, old = status.target } = (first && targetChangeIn(first)) ?? {}
   const target = since > status.period.from && Number(old) > Number(status.target) ? old : status.target
   if ((decided.length === 0 && target === status.target) || hasSameResult(status, pending, decided, target)) return ''
-  const needsTarget =
-    target !== status.target &&
-    (decided.length === 0 || hasSameResult(status, pending, decided) || !hasSameResult(status, pending, [], target))
+  const exclusionsDecide = decided.length > 0 && !hasSameResult(status, pending, decided)
+  const targetDecides = target !== status.target && !hasSameResult(status, pending, [], target)
+  // If neither decides alone, it took both.
+  const needsExclusions = exclusionsDecide || !targetDecides
+  const needsTarget = targetDecides || !exclusionsDecide
+
   const reasons = compact([
-    decided.length > 0 && `without ${fewText(decided.map((each) => leftOutText(each, status.clock)))}`,
+    needsExclusions && `without ${fewText(decided.map((each) => leftOutText(each, status.clock)))}`,
     needsTarget &&
       `because ${whoText(changes.at(-1) as DecisionRow)} lowered its target from ${target}% to ${status.target}%`,
   ])

@@ -9,9 +9,10 @@ import { cut, oneLine } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { actingAs } from '../../../store/decisions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { DAY_MS } from '../../../values/time.ts'
+import { outageNumberIn } from '../../../values/pointer.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
-import { withStore } from '../../slo/command-context.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
 import { AS_PLANNED, whyText } from '../../slo/decisions/entry-text.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
@@ -27,6 +28,7 @@ import { findRow } from '../outages/rows.ts'
 import { dismissCall, heldCostChoices } from '../record/channel.ts'
 import { loadSaved } from '../record/save.ts'
 import { undoCall } from '../record/undo-call.ts'
+import { haveSameFigures } from '../talk/findings.ts'
 import type { Saved } from '../talk/save-findings.ts'
 import type { Team } from './channels.ts'
 import { actorOf, EXCLUDING, type MemberReply } from './replies.ts'
@@ -69,6 +71,27 @@ const excludeNow = (reason: string, reply: Answering): Promise<Line> =>
     `OK, I've excluded ${reply.which}${whyText(reason)}.`,
     reply,
   )
+
+/** A reading doesn't change an excluded outage, so any figures in the same reply weren't saved. */
+function includeNow(reply: Answering): Promise<Line> {
+  const { which, outage, finding, known } = reply
+  const hasLostFigures = outage.isDismissed && finding && !haveSameFigures(finding, known)
+  const rest = hasLostFigures ? ' It still has its old figures, so tell me the new ones once more.' : ''
+  return make(sloCall('include', { incident: which }), `OK, I count ${which} again.${rest}`, reply)
+}
+
+/** Whoever has just excluded an outage without a reason was asked why. */
+async function takeAsReason(reply: Answering): Promise<Line | undefined> {
+  const { outage, which, words, person, message, context } = reply
+  if (!outage.isDismissed || words === '') return undefined
+  const [last] = await withStore(context, ({ decisions }) =>
+    decisions.latest(placeKey(context.asker), { outage: outageNumberIn(which) }, 1),
+  )
+  const wasAsked = last?.act === 'exclude' && last.person === person && last.reason === ''
+  return wasAsked && last.at <= message.at && message.at - last.at < HOUR_MS
+    ? excludeNow(reasonOf(undefined, words), reply)
+    : undefined
+}
 
 /** A model may have misread the reply, so it doesn't open the gate without a yes. */
 async function excludeOrAsk(reply: Answering): Promise<Line> {
@@ -157,33 +180,41 @@ async function thankForFigures(reply: Answering, saved: Saved<undefined>): Promi
 
 /** The answer to a reply that decides something, or asks to. */
 function decide(reply: Answering): Promise<Line | undefined> | Line | undefined {
-  const { says, which } = reply
+  const { says } = reply
   if (EXCLUDING.includes(says)) return excludeOrAsk(reply)
-  if (says === 'include') return make(sloCall('include', { incident: which }), `OK, I count ${which} again.`, reply)
+  if (says === 'include') return includeNow(reply)
+
   if (says === 'override') return offerOverride(reply)
-  return says === 'yes' || says === 'no' ? answerQuestion(reply) : undefined
+  return says === 'yes' || says === 'no' ? answerQuestion(reply) : takeAsReason(reply)
 }
 
 /** Of the replies that change nothing, only the first gets an answer, so that people can talk there. */
-async function acknowledge(reply: Answering, hasNewLine: boolean): Promise<Line | undefined> {
+async function acknowledge(reply: Answering, hasChangedLines: boolean): Promise<Line | undefined> {
   const { says, which, outage, message, context } = reply
   if (says === 'unknown' || (message.hasPicture && !says)) return stopAsking(reply)
   if (says === 'not-us' && !outage.isDismissed) {
-    const words = `${hasNewLine ? 'Noted as the cause. ' : ''}${which} still counts, since users got errors.`
+    const words = `${hasChangedLines ? 'Noted as the cause. ' : ''}${which} still counts, since users got errors.`
     return { words, choices: [{ label: "Don't count it", call: dismissCall(outage, context) }] }
   }
-  if (outage.answered || (outage.isDismissed && !hasNewLine)) return undefined
+  if (says === 'yes' && !outage.isDismissed && !outage.answered) {
+    await remember({ answered: 'noted' }, reply)
+    return {
+      words: `Thanks. ${which} counts as it is, and you can log it.`,
+      choices: [{ label: 'Log…', call: logFormCall(outage) }],
+    }
+  }
+  if (outage.answered || (outage.isDismissed && !hasChangedLines)) return undefined
   await remember({ answered: 'noted' }, reply)
   return {
-    words: hasNewLine
-      ? `Thanks, I've added that to ${which}.`
-      : `OK, I've left ${which} as it is. Mention me if you want it changed.`,
+    words: hasChangedLines
+      ? `Thanks, I've noted that for ${which}.`
+      : `OK, I've left ${which} as it is. Give me its times or share to change it, or mention me with a question.`,
   }
 }
 
 async function chooseLine(reply: Answering, saved: Saved<undefined>): Promise<Line | undefined> {
   if (reply.says === 'count') return { words: 'Out of how many?' }
-  const hasNewLine = Boolean(saved.reviews.get(reply.outage.review)?.written.added.length)
+  const hasChangedLines = saved.reviews.has(reply.outage.review)
   const line = (await decide(reply)) ?? (await thankForFigures(reply, saved))
   const update = saved.plan.corrections.find(
     ({ review, listing }) => review === reply.outage.review && listing.kind === 'update',
@@ -191,7 +222,7 @@ async function chooseLine(reply: Answering, saved: Saved<undefined>): Promise<Li
   // A reply that tells of another outage gets that one's card.
   const isOfOther = saved.reviews.size > 0 && !saved.reviews.has(reply.outage.review)
   if (!line && !update && isOfOther) return undefined
-  if (line || !update) return line ?? acknowledge(reply, hasNewLine)
+  if (line || !update) return line ?? acknowledge(reply, hasChangedLines)
   const words = `People have set other figures for ${reply.which}. I'll count yours until somebody decides.`
   return { words, choices: [{ label: 'Update it', call: sloCall('update-listed', { review: update.key }) }] }
 }

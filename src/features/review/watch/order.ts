@@ -259,6 +259,7 @@ export async function withWatchOffer(reply: Reply, context: Context): Promise<Re
     model?.mayWrite &&
     asker.channelReader &&
     !reply.private &&
+    !reply.nextCalls?.some(({ form }) => form === 'watch') &&
     !watcher.isWatched(asker.workspace, placeOf(asker))
   const team = mayWatch && (await teamOf(context, placeOf(asker)))
   if (!team || !(await ownSlos(team))[0] || (await team.store.watches.ofTeam(team))[0]) return reply

@@ -39,15 +39,20 @@ interface Parts {
 const detailsIn = ({ entry }: Parts) => JSON.parse(entry.details)
 const onSlo = ({ name }: Parts): string => name && ` on ${name}`
 
+function versionText(parts: Parts, when: 'before' | 'after'): string | undefined {
+  const { entry, clock } = parts
+  const incident = figuresIn(entry, when, clock.zone)
+  if (!incident) return undefined
+  if (incident.endsAt === null) return `running since ${timeText(incident.startsAt, clock)}`
+  // A guess mustn't read as a fact.
+  if (detailsIn(parts).isVague?.[when]) return `${dateText(incident.startsAt, clock.zone)}, with no exact figures`
+  return incidentText({ ...incident, planned: incident.planned === 1 ? 1 : 0 }, clock)
+}
+
 /** Such as "#3 on checkout (20 minutes, today → 25 minutes, today)". */
 function outageWords(parts: Parts, ...versions: ('before' | 'after')[]): string {
-  const { entry, clock } = parts
-  const incidents = compact(versions.map((when) => figuresIn(entry, when, clock.zone)))
-  const texts = incidents.map((each) =>
-    each.endsAt === null
-      ? `running since ${timeText(each.startsAt, clock)}`
-      : incidentText({ ...each, planned: each.planned === 1 ? 1 : 0 }, clock),
-  )
+  const { entry } = parts
+  const texts = compact(versions.map((when) => versionText(parts, when)))
   return `${numberIn(entry)}${onSlo(parts)}${texts.length > 0 ? ` (${[...new Set(texts)].join(' → ')})` : ''}`
 }
 
