@@ -106,6 +106,22 @@ test("figures that come with “count it again” aren't dropped in silence", as
   expect(textOf(answer)).toContain('old figures')
 })
 
+test.each([
+  ['09:55', false],
+  ['09:45', true],
+])('an alert that narrows a vague end to %s gets a question: %s', async (end, asks) => {
+  const team = await withCard()
+  await team.reply('Recovered', '', { phases: VAGUE.replace('10:00', end) }, { thread: 't9', isApp: true })
+  expect((await team.ask('/slo')).includes('cost less')).toBe(asks)
+})
+
+test('the worst outage is the one with the largest estimate, and not one that only lacks an end', async () => {
+  const team = await withCard('08:00-10:00 100%')
+  await team.reply('down again at 10:30', '', { id: 'o2', phases: '10:30-10:31..? 100%' }, { thread: 't9' })
+  await team.tickAt('05-05 12:00')
+  expect(await team.ask('which was the worst incident?')).toContain('The worst was U1')
+})
+
 test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(

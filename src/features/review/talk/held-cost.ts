@@ -9,7 +9,8 @@ import { figuresKey } from '../../slo/phases.ts'
 import { lacksEnd, needsRanges, sizeOutage, withSize } from '../../slo/size.ts'
 import { weightedMs } from '../facts/doubts.ts'
 import { areTypedByMembers, isNarrowedByMembers } from './backing.ts'
-import { type Figures, figuresOfIncident, placeFigures, type TalkOutage } from './findings.ts'
+import { type Figures, figuresOfIncident, haveSameFigures, placeFigures, type TalkOutage } from './findings.ts'
+import { SETTLE_MINUTES } from './phases.ts'
 import { type Draft, markOf, type Plan } from './plan.ts'
 import type { RecordOutage } from './record.ts'
 
@@ -41,6 +42,15 @@ function isLoweredByMembers(finding: TalkOutage, old: Figures, { mark }: RecordO
   return isVague && !finding.isPlanned && isNarrowedByMembers(finding, old, mark?.at ?? 0, clock)
 }
 
+/** An all-clear may come before the time that was allowed for a remedy is up, which is worth no question. */
+function isOnlyAllClear(finding: TalkOutage, known: RecordOutage): boolean {
+  const old = known.phases.at(-1)
+  const next = finding.phases.at(-1)
+  if (!old?.lastSign || !old.to || !next?.to || finding.isWithdrawn || finding.slo !== known.slo) return false
+  const withOldEnd = { ...finding, phases: finding.phases.with(-1, { ...next, lastSign: old.lastSign, to: old.to }) }
+  return next.to >= Math.max(old.lastSign, old.to - SETTLE_MINUTES * 60_000) && haveSameFigures(withOldEnd, known)
+}
+
 /** If an outage that had ended gets cheaper, the worst case keeps its old cost, unless a member has typed the new values. */
 export function holdOldCost(
   finding: TalkOutage,
@@ -54,7 +64,9 @@ export function holdOldCost(
   const held = list.find((row) => row.key === key && !row.isDismissed)
   const old = held?.incident ?? endedPart(known, clock)
   if (held) plan.unlisted.push(key)
+  else if (isOnlyAllClear(finding, known)) return
   if (!old?.endsAt || old.planned || plan.scope.isConfirmed) return
+
   const slo = held ? held.slo : findName(known.slo, sloRows)
   const isElsewhere = slo && slo.name !== (isMoved ? finding.slo : known.slo)
   const isGone = finding.isWithdrawn || isElsewhere
