@@ -31,11 +31,11 @@ const pageOf = ({ blocks }: Reply): string => blocks.find((each) => each.kind ==
 const pictureOf = ({ blocks }: Reply) => blocks.find(({ kind }) => kind === 'picture') as BlockOf<'picture'>
 
 test.each([
-  ['08:00-09:40 5%..25%', 'met its target', 'Met | about 99.96%', 'about 15 (5 to 25)'],
+  ['08:00-09:40 5%..25%', 'met its target', 'Met | about 99.97%', 'about 15 (5 to 25)'],
   [SMALL, 'probably met its target', 'Probably met | about 99.94%', 'about 26 (2 to 50)'],
   ['08:00-09:40 10%..60%', 'is too close to call', 'Too close to call | about 99.92%', 'about 35 (10 to 60)'],
-  ['08:00-09:40 20%..90%', 'is too close to call', 'Too close to call | about 99.87%', 'about 55 (20 to 90)'],
-  [LARGE, 'probably missed its target', 'Probably missed | about 99.85%', 'about 63 (30 to 96)'],
+  ['08:00-09:40 20%..90%', 'is too close to call', 'Too close to call | about 99.88%', 'about 55 (20 to 90)'],
+  [LARGE, 'probably missed its target', 'Probably missed | about 99.86%', 'about 63 (30 to 96)'],
   ['08:00-09:40 ?', 'may have missed its target', "Can't tell | at least 99.77%", '0 to 100'],
 ])('after %s, checkout %s', async (phases, result, cells, used) => {
   const reply = await (await withOutages(phases)).send(MAY)

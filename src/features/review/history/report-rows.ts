@@ -4,19 +4,20 @@ import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budge
 import { type Block, compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, shortened } from '../../../format/text.ts'
-import { equal, floor, fromNumber, mul, ratio, sign } from '../../../math/rational.ts'
+import { equal, floor, fromNumber, mul, ratio, round, sign, toNumber } from '../../../math/rational.ts'
 import { table } from '../../../replies/blocks.ts'
+import type { Size } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { amountText } from '../../slo/amounts.ts'
 import { incidentWords } from '../../slo/incident.ts'
-import { isLogged } from '../../slo/ledger.ts'
+import { isLogged, meanShare } from '../../slo/ledger.ts'
 import { isMeasured, measuredImpact, secondsSpentBy } from '../../slo/measured.ts'
 import { estimateCost, estimateText } from '../../slo/pending/estimate.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { reasonText, withFigures } from '../../slo/pending/text.ts'
 import { assessmentOf, holdsEitherWay, vagueOutages } from '../../slo/pending/verdict.ts'
-import { costRange, isNarrow, uptimeRangeText } from '../../slo/range.ts'
+import { costRange, isNarrow, roughAmountText, uptimeRangeText } from '../../slo/range.ts'
 import { estimateOf, isExact, resultLabel, usageOf } from '../../slo/result.ts'
 import { sizeLengthText, sizeQuestion } from '../../slo/size-text.ts'
 import { uptimeOf, uptimeText } from '../../slo/status.ts'
@@ -25,11 +26,14 @@ import { lineTexts, type PastIncident } from './load-period.ts'
 
 const MOST_QUESTIONS = 3
 
-/** It has one digit more than the target, and rounds down, so that a miss never shows as the target. */
+/** It has one digit more than the target. It's never rounded up to that, or to 100%. */
 function roughUptime(status: SloStatus): string {
   const places = (status.target.split('.')[1]?.length ?? 0) + 1
   const steps = 10 ** places
-  return (Number(floor(mul(uptimeOf(status), ratio(100 * steps)))) / steps).toFixed(places)
+  const scaled = mul(uptimeOf(status), ratio(100 * steps))
+  const nearest = Number(round(scaled)) / steps
+  const mayFlatter = nearest === 100 || nearest === Number(status.target)
+  return (mayFlatter ? Number(floor(scaled)) / steps : nearest).toFixed(places)
 }
 
 function uptimeCell(status: SloStatus): string {
@@ -105,13 +109,23 @@ function costCell(incident: PastIncident, status: SloStatus | undefined): string
   const [least, most] = costRange([incident], status)
   if (equal(least, most)) return amountText(status, least, 'document')
   const estimate = estimateCost([incident], status)
-  return estimate ? `about ${estimateText(estimate, status)}` : 'unknown'
+  if (!estimate) return 'unknown'
+  // A narrow range has more than two good digits, as the SLO's total does, so the rows add up to that.
+  const amount = isNarrow([least, most], status) ? roughAmountText(estimate, status) : estimateText(estimate, status)
+  return `about ${amount}`
 }
 
-/** A guessed share would read as a fact here, and Prometheus knows better than any that was told. */
+/** Without its share, nobody could tell why a long outage cost so little. */
+function estimatedShareText({ estimate }: Size): string {
+  const percent = estimate ? Number((100 * toNumber(meanShare(estimate, 0))).toPrecision(2)) : 100
+  return percent < 100 ? `, an estimated ${percent}% affected` : ''
+}
+
+/** Prometheus knows better than any share that was told. */
 function lengthCell(incident: PastIncident, clock: Clock): string {
   const { size, owner } = incident
-  if (size && (size.isVague || owner.indicator)) return sizeLengthText(size)
+  if (size && owner.indicator) return sizeLengthText(size)
+  if (size?.isVague) return sizeLengthText(size) + estimatedShareText(size)
   const { length, details } = incidentWords({ ...incident, proposed: undefined }, clock)
   return [length, ...details].join(', ')
 }
