@@ -26,7 +26,6 @@ export const VERBS: Readonly<Record<string, string>> = {
 
 /** For the writes whose description doesn't begin with what they do. */
 const ORDERS: Readonly<Record<string, string>> = {
-  confirm: 'Log the outage',
   policy: 'Set the policy',
   weekly: 'Change the weekly post',
   tracker: 'Set the tracker',
@@ -58,6 +57,7 @@ const NOUNS: Readonly<Record<string, string>> = {
 /** What follows "Should I". It has every value, because a yes approves them all. */
 export function planText({ form, raw }: Call, { about, changes }: Subcommand): string {
   if (form === 'reminders') return `turn ${raw.turn === 'off' ? 'off' : 'on'} the reminders of this channel's actions`
+  if (form === 'confirm' && raw.incident) return `log ${raw.incident}${raw.share ? ` at ${raw.share}` : ''}`
   const verb = VERBS[form] ?? (changes ? (ORDERS[form] ?? asOrder(about)) : 'work that out')
   const values = Object.entries(withoutWording(raw)).flatMap(([option, value]) =>
     value ? `the ${NOUNS[option] ?? option} ${quoted(value, value.length)}` : [],

@@ -63,7 +63,7 @@ async function findByCard({ input, asker }: Incoming, core: Core): Promise<Route
 }
 
 /** These answer from the whole channel's record, whichever review is going on. */
-const OF_CHANNEL = ['audit', 'incidents', 'report']
+const OF_CHANNEL = ['audit', 'incidents', 'report', 'rename']
 
 /** Tells the asker which review their input went to, if that isn't the obvious one. */
 export function withRouteNamed(answered: TurnResult, { retroNote, startsReview, answers, title }: Route): TurnResult {

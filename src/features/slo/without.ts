@@ -8,13 +8,16 @@ import { achievedText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readPeriod } from '../../values/period.ts'
+import { outageNumberIn } from '../../values/pointer.ts'
 import { readSeverity, severitiesIn } from '../../values/review/severity.ts'
 import { splitSpan } from '../../values/span.ts'
 import { valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
 import { exclusiveEnd, type SloStatus, targetAsRatio } from './ledger.ts'
 import { withIncidents } from './measured.ts'
-import { assessWithPending } from './pending/load.ts'
+import { isListed } from './pending/impact.ts'
+import { assessWithPending, likelyStatus, loadPendingImpacts } from './pending/load.ts'
+import { findNumbered } from './pending/numbered.ts'
 import { statusLine, statusReply } from './status.ts'
 
 const EXAMPLE = '/slo incidents'
@@ -63,6 +66,14 @@ async function incidentsNamed(
   )
 }
 
+/** "U3" becomes its incident's number if it has been logged. Any other text stays as it is. */
+async function currentNumber(part: string, { slo }: SloStatus, context: Context): Promise<string> {
+  const number = outageNumberIn(part)
+  if (!number) return part
+  const found = await findNumbered(number, slo.name, context)
+  return 'incident' in found ? `#${found.incident.number}` : `U${number}`
+}
+
 /**
  * Answers what the budget would be without some incidents.
  * @param named the incidents to leave out, such as "4", "15 Dec" or "#3, SEV1"
@@ -71,8 +82,12 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
   const parts = splitSpan(named)?.isRange
     ? [named]
     : named.split(/[;&]|,(?! 20\d\d)| (?=#)/).flatMap((each) => each.split(' and '))
+  const meant = await Promise.all(
+    parts.filter((part) => part.trim()).map((part) => currentNumber(part.trim(), real, context)),
+  )
+  const labels = meant.filter(outageNumberIn)
   const each = await Promise.all(
-    parts.filter((part) => part.trim()).map((part) => incidentsNamed(part.trim(), real, context)),
+    meant.filter((part) => !labels.includes(part)).map((part) => incidentsNamed(part, real, context)),
   )
   const gone = new Set(each.flat())
   const supposed = withIncidents(
@@ -81,11 +96,16 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
     real.target,
     true,
   )
-  const status = await assessWithPending(supposed, context, { real: real.incidents, isOfLedger: true })
-  const before = await assessWithPending(real, context, { isOfLedger: true })
-  const names = [...gone].map(
-    (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
+  const pending = (await loadPendingImpacts(context)).filter(
+    (impact) => !isListed(impact) || !labels.includes(impact.label ?? ''),
   )
+  const { thread, isInWords = false } = context
+  const status = likelyStatus(supposed, pending, { real: real.incidents, isApart: thread.subject?.isApart, isInWords })
+  const before = await assessWithPending(real, context, { isOfLedger: true })
+  const names = [...gone]
+    .map((incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`)
+    .concat(labels)
+
   const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetAsRatio(target))
   const reply = statusReply(status, context, [
     `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(before)}. `,

@@ -368,6 +368,20 @@ test("a report's first line doesn't blame an exclusion if only a lower target sa
   expect(firstLine(await team.aside('/slo report this month'))).toMatch(/only [a-z ]+ because .* lowered/)
 })
 
+test('a what-if can leave out an outage by its number, logged or not', async () => {
+  const team = await teamAfter(TOLD)
+  expect((await team.aside('/slo checkout without=U1')).text).toMatch(/^Without U1.* 43 minutes left/)
+  await team.aside('/slo log U1')
+  expect((await team.aside('/slo checkout without=U1')).text).toMatch(/^Without #1.* 43 minutes left/)
+})
+
+test("renaming an SLO in an outage's thread doesn't count as a change of that outage", async () => {
+  const team = await teamAfter()
+  const thread = team.thread()
+  for (const words of [TOLD, '/slo rename checkout pay']) await thread.say(words)
+  expect(await actsOf(team)).toEqual(['set', 'report', 'rename'])
+})
+
 test('a renamed SLO keeps its threads, its old buttons and its old name', async () => {
   const team = await teamAfter()
   const [one, other] = [team.thread(), team.thread()]

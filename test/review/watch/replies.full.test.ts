@@ -153,7 +153,7 @@ test("another member's shorter length makes a range", async () => {
 
 test.each([
   ['that was planned', 'planned', 'U1 as planned'],
-  ['nothing failed, it was only slow', 'nothing-failed', 'U1: “nothing failed”'],
+  ['nothing failed, it was only slow', 'nothing-failed', 'U1: “nothing failed, it was only slow”'],
   ["don't count that one", 'exclude', "U1: “don't count that one”"],
 ])('“%s” excludes it, but only after a yes if it holds deploys', async (words, says, done) => {
   const small = await withCard('09:50-10:00 100%')

@@ -15,7 +15,7 @@ import { checkMember, placeKey, withStore } from '../../slo/command-context.ts'
 import { alreadyDecided } from '../../slo/decisions/decision.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
-import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { isHeldCost, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import { countElsewhere, countRow } from '../outages/exclusion.ts'
 import { findRow } from '../outages/rows.ts'
@@ -30,6 +30,7 @@ function countedText(outages: readonly UnloggedOutage[], isCounted: boolean, clo
     return isCounted
       ? 'OK, that unread talk holds up deploys again.'
       : "OK, that unread talk no longer holds up deploys. Anything later that I can't read still will."
+  if (listed && isHeldCost(listed) && !isCounted) return "OK, I'll go by the new figures."
   const what = listText(outages.map((each) => `${each.label ?? 'that'} (${outageText(each, clock)})`)) || 'this review'
   if (isCounted) return `OK, I'll count ${what} again.`
   if (!listed) return `OK, I won't count ${what} outside its own thread.`

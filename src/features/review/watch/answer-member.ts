@@ -54,9 +54,11 @@ async function remember(values: Partial<ReviewListing>, { outage, context }: Ans
     await withStore(context, ({ outages }) => outages.amend(row, listingColumns({ ...listing, ...values }).subject))
 }
 
-function reasonOf(says: string | undefined, words: string): string {
+function reasonOf(says: string | undefined, { words, outage }: Answering): string {
   if (says === 'planned') return AS_PLANNED
-  return says === 'nothing-failed' ? NOTHING_FAILED : cut(oneLine(maskSecrets(words)), LONGEST_REASON)
+  // A report quotes the reason, so it has to be what they wrote.
+  const own = cut(oneLine(maskSecrets(words)), LONGEST_REASON)
+  return says === 'nothing-failed' && (own === '' || outage.slo?.indicator) ? NOTHING_FAILED : own
 }
 
 async function make(call: Call, words: string, { context }: Answering): Promise<Line> {
@@ -89,14 +91,14 @@ async function takeAsReason(reply: Answering): Promise<Line | undefined> {
   )
   const wasAsked = last?.act === 'exclude' && last.person === person && last.reason === ''
   return wasAsked && last.at <= message.at && message.at - last.at < HOUR_MS
-    ? excludeNow(reasonOf(undefined, words), reply)
+    ? excludeNow(reasonOf(undefined, reply), reply)
     : undefined
 }
 
 /** A model may have misread the reply, so it doesn't open the gate without a yes. */
 async function excludeOrAsk(reply: Answering): Promise<Line> {
-  const { says = '', words, which, outage, message, context } = reply
-  const reason = reasonOf(says, words)
+  const { says = '', which, outage, message, context } = reply
+  const reason = reasonOf(says, reply)
   if (outage.isDismissed || !(await isHeld(outage.slo, context))) return excludeNow(reason, reply)
   await remember({ toExclude: { says, at: message.at } }, reply)
   return {
@@ -107,11 +109,11 @@ async function excludeOrAsk(reply: Answering): Promise<Line> {
 
 /** A yes or a no answers Nines' last question on the outage, if there is one. */
 async function answerQuestion(reply: Answering): Promise<Line | undefined> {
-  const { says, words, which, outage, message, context } = reply
+  const { says, which, outage, message, context } = reply
   const { toExclude } = outage
   if (toExclude && message.at - toExclude.at < DAY_MS) {
     await remember({ toExclude: undefined }, reply)
-    return says === 'yes' ? excludeNow(reasonOf(toExclude.says, words), reply) : { words: `OK, ${which} still counts.` }
+    return says === 'yes' ? excludeNow(reasonOf(toExclude.says, reply), reply) : { words: `OK, ${which} still counts.` }
   }
   const held = (await loadChannelList(context)).find(
     ({ lowered, isDismissed }) => lowered?.key === outage.key && !isDismissed,
@@ -121,10 +123,11 @@ async function answerQuestion(reply: Answering): Promise<Line | undefined> {
   return held && make(sloCall('lowered', { review: held.key, right: says }), done, reply)
 }
 
-function offerOverride({ outage, words, cursor, context }: Answering): Line {
+function offerOverride(reply: Answering): Line {
+  const { outage, cursor, context } = reply
   if (!context.allowsOverrides) return { words: 'Whoever runs me has turned overrides off.' }
   if (cursor.source !== cursor.place) return { words: "An override takes a member in the SLO's own channel." }
-  const call = sloCall('override-form', { name: outage.slo?.name, reason: reasonOf('override', words) })
+  const call = sloCall('override-form', { name: outage.slo?.name, reason: reasonOf('override', reply) })
   return { words: "I've filled in the form, so you only have to send it.", choices: [{ label: 'Override…', call }] }
 }
 

@@ -51,6 +51,11 @@ export const rename = subcommand({
         name === slo.name ? `It's called ${name} already.` : `${slo.name} has just changed, so try again.`,
       )
     const words = `${mention(context.asker.person)} has renamed ${slo.name} to ${name}. It keeps its record, and the old name still works here and in the gate.`
-    return decisionReply(words, { act: 'rename', name }, sloCall('rename', { name, to: slo.name }), context)
+    const reply = decisionReply(words, { act: 'rename', name }, sloCall('rename', { name, to: slo.name }), context)
+    // This thread was loaded before the store renamed the SLO in all of them.
+    const { subject } = context.thread
+    return subject?.slo === slo.name
+      ? { ...reply, thread: { ...reply.thread, subject: { ...subject, slo: name } } }
+      : reply
   },
 })
