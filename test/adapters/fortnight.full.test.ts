@@ -54,7 +54,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       expect(slos).toMatchObject([{ to: 'asker', text: expect.stringContaining('Every channel') }])
       const opened = await team.press(slos, /^checkout \(#/)
       expect(opened.filter(({ text }) => text.includes('is now open')).map(team.whereIs)).toEqual(['team'])
-      expect(await typed('/slo incidents')).toMatch(/^(?!.*v412).*unconfirmed.*U1/s)
+      expect(await typed('/slo incidents')).toMatch(/^(?!.*v412).*U1 on checkout/s)
 
       const receipt = await log(team, hasModel ? opened : await team.ask('incident', COST, thread))
       expect(textOf(receipt)).toMatch(/Logged #1/)

@@ -14,7 +14,7 @@ test.each(PLATFORMS)("on %s, an open SLO only passes on a public channel's figur
     await places.say(where, `${DAY} UTC\n1${nth}:00 checkout goes down\n1${nth}:5${nth + 1} checkout recovered`)
     await places.say(where, `cause: a leaked zebra${where} key`)
   }
-  expect(await places.say('public', '/slo incidents')).toMatch(/Unconfirmed.*51 minutes.*zebrapublic/)
+  expect(await places.say('public', '/slo incidents')).toMatch(/U1.*51 minutes.*zebrapublic/)
   expect(await places.sayToModel('public', '/slo ask question="what went wrong lately?"')).toContain('zebrapublic')
 
   for (const where of places.all) {

@@ -59,7 +59,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const { answer, text } = await say("what's left for checkout?", next)
     expect(Math.sign(Number(answer.spentRatio) - measured)).toBe(Number(counts))
     expect(text.includes('counting one unconfirmed outage')).toBe(counts)
-    expect((await say('/slo incidents', next)).text).toContain('Unconfirmed')
+    expect((await say('/slo incidents', next)).text).toContain('U1 on checkout')
   })
 
   test.each([

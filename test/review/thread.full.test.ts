@@ -116,6 +116,7 @@ test.each(Object.entries(REVIEWS))('remarks change nothing in a review that is %
   // A remark may be kept as a note or a doubt, but the outage, the cause and the actions stay as they are.
   async function recordAfter(said: string) {
     const { answer } = await openChat().say(`${opening} || ${said} || /slo review card`)
+    expect(answer.lines, `${said}: ${answer.message}`).toBeDefined()
     const lines = (answer.lines as { kind: string }[]).filter(({ kind }) => kind === 'cause' || kind === 'action')
     return { incidents: answer.incidents, lines }
   }

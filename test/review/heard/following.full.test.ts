@@ -113,7 +113,7 @@ describe('one outage and two', () => {
     await team.keep('team/one', first)
     await team.keep('team/two', second, '14:45')
 
-    expect((await team.verdict()).text).toMatch(/^Yes.*\b18 to 43 of/s)
+    expect((await team.verdict()).text).toMatch(/^Yes.*at least 18 of 43/s)
   })
 
   test('a trace ends when another thread keeps that outage, and not when it keeps another of that day', async () => {
@@ -125,7 +125,7 @@ describe('one outage and two', () => {
 
     await team.keep('team/one', TYPED, '21:00')
     const { text } = await team.verdict()
-    expect(text).toMatch(/\b8\.2 to 33 of/)
+    expect(text).toMatch(/at least 8\.2 of 43/)
     expect(text).not.toContain('nobody has confirmed it')
   })
 
@@ -340,11 +340,11 @@ describe("an SLO's own channel and those of its incidents", () => {
     const list = await team.ask('team/list', '15:00', '/slo incidents')
 
     expect(list.text).toMatch(
-      /Unconfirmed, in another channel: checkout, 28 minutes, today 14:03 UTC, 40% affected, cost 11 minutes of budget$/,
+      /U1 on checkout: 28 minutes, today 14:03 UTC, 40% affected · cost 11 minutes · from another channel$/,
     )
     expect(list.labels).toEqual(['This month', 'This year'])
     await team.ask('inc-7', '15:10', '/slo log')
-    expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toContain('Unconfirmed')
+    expect((await team.ask('team/list', '15:20', '/slo incidents')).text).not.toMatch(/unconfirmed|U1/i)
   })
 
   async function nextDay(lines = RETRO) {
@@ -366,7 +366,7 @@ describe("an SLO's own channel and those of its incidents", () => {
       expect((await team.ask(where, '29/10:30', 'can we deploy?')).text).toMatch(
         /^Yes(?!.*haven't counted).*(?:11\.2 spent|32 of 43)/s,
       )
-    expect((await team.ask('team/list', '29/10:40', '/slo incidents')).text.match(/Unconfirmed/g)).toHaveLength(1)
+    expect((await team.ask('team/list', '29/10:40', '/slo incidents')).text.match(/^U\d+ on/gm)).toHaveLength(1)
   })
 
   test('the later correction counts, in whichever channel it was made', async () => {
