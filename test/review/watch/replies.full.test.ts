@@ -81,17 +81,6 @@ test("an exclusion doesn't follow its outage to another SLO", async () => {
   expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
 })
 
-test('a reply moves its outage to another SLO with new times, and adds no second one', async () => {
-  const team = await withCard()
-  await team.send('/slo set mail 99.9 30d')
-  const [answer] = await team.reply('that was mail, 08:00 to 09:50, 100%', '', {
-    slo: 'mail',
-    phases: '08:00-09:50 100%',
-  })
-  expect(textOf(answer)).toMatch(/U1 \(mail/)
-  expect(await team.ask('/slo incidents')).not.toContain('U2')
-})
-
 test('the answer to “Why is that?” becomes the reason', async () => {
   const team = await withCard()
   await team.press(team.card?.reply, "Don't count it", team.below)

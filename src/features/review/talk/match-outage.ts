@@ -41,9 +41,7 @@ export function mayBeAnother(finding: TalkOutage, known: TalkOutage): boolean {
   if (finding.isWithdrawn || known.isWithdrawn) return false
   if (finding.hasLostStart && hasTimes(known)) return true
   const timesOf = ({ phases }: Figures): string => `${phases.map(reachOf)}`
-  // A reply below its card is about that very outage.
-  const isReply = finding.sources.some(({ answers }) => answers === known.id)
-  if (!isReply && !mayShareSlo(finding, known) && timesOf(finding) !== timesOf(known)) return true
+  if (!mayShareSlo(finding, known) && timesOf(finding) !== timesOf(known)) return true
   return !finding.phases.some((one) => known.phases.some((other) => mayTouch(one, other)))
 }
 
