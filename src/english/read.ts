@@ -251,10 +251,9 @@ const partsOfReview: Step = async ({ message, readerContext, review }) => {
 
 /** It's read as in a new thread, so it can't take the day, the share or the service of this thread's outage. */
 const otherOutage: Step = async ({ message, readerContext, isPasted, review }) => {
-  const mayReport =
-    findName(message.name ?? '', readerContext.slos) &&
-    message.report.outages[0] &&
-    !readerContext.context.asker.readOnly
+  // "GitHub was down" mustn't take a thread away from a review that isn't logged yet.
+  const mayLeave = readerContext.thread.subject?.incidents[0] || findName(message.name ?? '', readerContext.slos)
+  const mayReport = mayLeave && message.name && message.report.outages[0] && !readerContext.context.asker.readOnly
   const going = mayReport && !isPasted && (await review())
   if (!going || !reportsOtherOutage(message, going)) return undefined
   const thread = { subject: freshSubject(readerContext.context) }
