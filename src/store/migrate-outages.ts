@@ -203,7 +203,8 @@ const timesOf = (outages: unknown): string =>
 
 /** A bare length had two rows, a hidden one for its review and its thread's report. They become one. */
 function mergeReportedSum({ id, json }: OldThread, { rows, figures, withLines }: Channel): void {
-  const [report, sum] = [rows.get(`reported/${id}`), rows.get(`${json.subject?.review}`)]
+  const report = rows.get(`reported/${id}`)
+  const sum = rows.get(`${json.subject?.review}`)
   if (!report?.json.reported || sum?.kind !== 'sum' || sum.toldBy === 'guests') return
   const told = figures.get(sum.review)?.flatMap(({ outages }) => Object.values(parsed(outages)))
   const hasLines = withLines.has(sum.review)

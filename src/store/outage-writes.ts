@@ -123,7 +123,9 @@ function sharedColumns(row: OutageRow) {
 /** Adds or updates the rows of a key. They keep their `listedAt` and any reminder that they have. */
 export async function putOutage(db: Db, row: OutageWrite): Promise<void> {
   const { isCounted, listedAt, remindAt, succeeds, setsCounted } = row
-  const [key, shared, outages] = [keyOf(row), sharedColumns(row), outagesIn(db)]
+  const key = keyOf(row)
+  const shared = sharedColumns(row)
+  const outages = outagesIn(db)
   // What's left of a review's rows makes way for a guess under the same key.
   if (row.kind === 'guess') await outages.remove({ ...key, state: 'dropped' })
   const reminder = sql<Ms>`coalesce(remind_at, ${remindAt ?? null})`

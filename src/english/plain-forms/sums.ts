@@ -100,7 +100,8 @@ export const SUM_FORMS: readonly PlainForm[] = [
     ],
     examples: ['can we promise 99.99 if our database is only 99.95?'],
     read({ target, versus, name = '' }, _, { slos }) {
-      const [goal, percent] = [target, versus].map((text) => targetsIn(`SLO ${text}`).map(percentOf)[0])
+      const goal = targetsIn(`SLO ${target}`).map(percentOf)[0]
+      const percent = targetsIn(`SLO ${versus}`).map(percentOf)[0]
       // A saved SLO is the service itself.
       return goal && percent && !findName(name, slos) ? inSeries({ parts: [{ percent }], target: goal }) : undefined
     },
