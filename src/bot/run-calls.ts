@@ -32,7 +32,7 @@ async function runSequence(reading: Reading, turn: Turn, core: Core): Promise<Tu
   const first = withOtherSources(await runRequest(reading, turn), context)
   const mayHaveMore =
     lookups.model || first.request?.following || first.awaits || context.thread.waiting || first.whole?.nextCalls
-  if (!mayHaveMore) return first.request?.readings ? withReadings(first, [first]) : first
+  if (!mayHaveMore) return first.request?.readings || first.request?.rangeNote ? withReadings(first, [first]) : first
   const results = await withOtherCalls(first, context, (request, thread) => runNext(request, thread, turn, core))
   const joined = withReadings(joinReplies(results, buttons, context), results.shown)
   const asked = results.shown.flatMap(({ awaits }) => awaits ?? [])

@@ -94,6 +94,8 @@ export interface Context extends Services {
   readonly omitsYesOrNo?: boolean | undefined
   /** The question may be about a service without an SLO here, so a go-ahead says which services it's for. */
   readonly mayMeanOtherService?: boolean | undefined
+  /** The saved SLOs that the message names, as they were typed. */
+  readonly namedSlos?: readonly string[] | undefined
   /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */
   readonly mayReport?: boolean | undefined
 

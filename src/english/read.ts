@@ -19,19 +19,21 @@ import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { askIfGuest, offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
-import { isLookAlike, tellsMore, tellsOfOutage } from './review/begin.ts'
+import { onlySoundsLikeReport, tellsMore, tellsOfOutage } from './review/begin.ts'
 import { askedOfBudget } from './review/budget-question.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover, keepLeftover } from './review/leftovers.ts'
 import { CORRECT_LOGGED } from './review/logged-correction.ts'
 import { reportsOtherOutage } from './review/other-outage.ts'
+import { withRangeNote } from './review/range-note.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
-import { askAboutCondition } from './slo/conditions.ts'
+import { askAboutCondition, withConditionNamed } from './slo/conditions.ts'
 import { BURNS } from './slo/measured.ts'
 import { askAboutPartOfPeriod } from './slo/part-of-period.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
 import { readForEachIncident } from './slo/several-incidents.ts'
+import { forAllNamed } from './slo/several-slos.ts'
 import { partsOf } from './tagger/parts.ts'
 import { toldOutages } from './topic/subject.ts'
 import { type Decision, decide } from './understand.ts'
@@ -71,7 +73,7 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
       zone: message.report.outages[0]?.zone,
       ...(message.report.outages[0] &&
         !hasQuestionMark(message.text) &&
-        isLookAlike(message.text) && { leavesOut: true }),
+        onlySoundsLikeReport(message) && { leavesOut: true }),
     },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext))
@@ -246,7 +248,7 @@ const ledgerKeeping: Step = async ({ message, readerContext, isPasted, review })
 const partsOfReview: Step = async ({ message, readerContext, review }) => {
   const going = await review()
   const tagged = await orQuestionBack(() => readForReview(message, readerContext, going, partReader(readerContext)))
-  return tagged && asTagged(tagged, going !== undefined, readerContext)
+  return tagged && asTagged(withRangeNote(tagged, message), going !== undefined, readerContext)
 }
 
 /** It's read as in a new thread, so it can't take the day, the share or the service of this thread's outage. */
@@ -316,8 +318,9 @@ async function readAsWritten(message: Message, readerContext: ReaderContext, isP
   const review = (): Promise<Review | undefined> => (loaded ??= reviewGoingOn(readerContext))
   const reading = { message, readerContext, isPasted, review }
   const read = await readBySteps(reading)
-  const asked = mayBeOfLedger(reading) && (await orQuestionBack(() => askAboutCondition(read, message, readerContext)))
+  if (!mayBeOfLedger(reading)) return read
+  const asked = await orQuestionBack(() => askAboutCondition(read, message, readerContext))
   return asked
     ? { ...asked, steps: [...read.steps, { name: 'a condition is left over', candidate: asked }], isPlain: true }
-    : read
+    : withConditionNamed(forAllNamed(read, message, readerContext), message)
 }

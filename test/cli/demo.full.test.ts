@@ -48,7 +48,7 @@ test.each([
 
   const [override = '', audit = '', report = ''] = nextSteps(Temporal.ZonedDateTime.from(time).subtract({ days: 2 }))
   expect(await ask(override)).toContain('opened the gate for payments')
-  expect(await ask('can we deploy?')).toMatch(/^Yes, by .*override/)
+  expect(await ask('can we deploy?')).toMatch(/^Yes, by .*override(?!.*minutes left.*minutes left)/)
   expect(await ask(audit)).toContain('shipping the fix')
   expect(await ask(report)).toContain('300ms')
 

@@ -235,7 +235,8 @@ export function withReadings(answered: TurnResult, all: readonly TurnResult[]): 
   const showsValues = ({ request, whole }: TurnResult): boolean =>
     !!whole?.receipts?.some(({ slots }) => slots?.news || (whole.changed && request?.call.raw.window === undefined))
   const readings = new Set(all.flatMap((each) => (showsValues(each) ? [] : (each.request?.readings ?? []))))
-  return addParts(answered, note([...readings].join(' ')))
+  const rangeNotes = new Set(all.flatMap(({ request }) => request?.rangeNote ?? []))
+  return addParts(answered, note([...readings, ...rangeNotes].join(' ')))
 }
 
 /** The thread's last two calls, which the next request to the model needs for a follow-up. */

@@ -17,7 +17,7 @@ import {
 import { unlessBug, unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { isOnLedger, type Subject, type Thread } from '../../declarations/thread.ts'
-import { isLookAlike } from '../../english/review/begin.ts'
+import { onlySoundsLikeReport } from '../../english/review/begin.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
 import { mayNameOtherService, releaseAsked } from '../../english/yes-or-no/question.ts'
 import { mayReadBackwards } from '../../english/yes-or-no/verdict.ts'
@@ -132,7 +132,15 @@ export async function runWithPendingChanges(
   const mayMeanOtherService = message && mayNameOtherService(message)
   const isInWords = !isTyped(request, turn) && request.act !== 'share'
   const asksDeploy = context.model && message && releaseAsked(message) !== undefined
-  const known = { ...context, thread: copy ?? context.thread, omitsYesOrNo, mayMeanOtherService, asksDeploy, isInWords }
+  const known = {
+    ...context,
+    thread: copy ?? context.thread,
+    omitsYesOrNo,
+    mayMeanOtherService,
+    namedSlos: message?.names,
+    asksDeploy,
+    isInWords,
+  }
   /** Runs the call, and keeps unconfirmed outages out of what the thread will store. */
   async function answer(within: Context, omitsAssumptions: boolean): Promise<Reply> {
     const made = await run(within)
@@ -242,7 +250,7 @@ function isBareVerb({ raw: { when, ...others } }: Call, { kind }: QuestionBack):
 }
 
 const tellsOfTrouble = (message: Message): boolean =>
-  TROUBLE.test(message.masked) && !isOfOtherTopic(message) && !isLookAlike(message.text)
+  TROUBLE.test(message.masked) && !isOfOtherTopic(message) && !onlySoundsLikeReport(message)
 
 /** Whatever Nines asks about an outage that somebody reports or wants logged, it has been told of that outage. */
 async function findUnclear({ awaits, request }: TurnResult, copy: Context): Promise<UnclearReport | undefined> {

@@ -124,6 +124,8 @@ export interface Candidate<C> {
   readonly readings?: readonly string[]
   /** Says how the window was worked out from the message. A saved SLO's window never replaces such a one. */
   readonly windowNote?: string
+  /** Says which end of a range was taken. Unlike `readings`, it's shown below a receipt too. */
+  readonly rangeNote?: string
   /** The language model gave it a value that nothing in the message backs. */
   readonly isDoubted?: boolean
   /** Why the language model didn't read this message, if the built-in reader's reading may lack something. */

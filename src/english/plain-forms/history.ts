@@ -135,7 +135,7 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
   {
     does: 'Sums up a period',
     templates: [
-      '(<produce> [a|an|the] (summary|overview|recap) (of|for)|summarize|summarise|sum up) {period} [<on>|for [the|our] {term}] [?]',
+      '(<produce> [a|an|the] (summary|overview|recap) (of|for)|summarize|summarise|sum up|write up) {period} [<on>|for [the|our] {term}] [?]',
     ],
     examples: ['give me a summary of October for the board'],
     after: LOGGED,

@@ -8,7 +8,7 @@ import { type PlainForm, SAVED } from './form.ts'
 const helpOn = (ids: string): Call => homeCall('help-entry', { ids })
 
 const WE = "[can we|could we|let's]"
-const BUDGET = "[the|our] [{service} ['s]] [error] budget [(of|for|on) {service}]"
+const BUDGET = '[the|our] [{service}|{whose}] [error|downtime] (budget|allowance) [(of|for|on) {service}]'
 const AMOUNT = '[another|an extra] ({length}|{share}|{number} (more|extra) (minutes|hours))'
 const NOTIFY = '((alert|notify|warn|ping|page) (me|us|(the|this) (channel|team))|let (me|us) know)'
 const WATCHED = ['budget', 'slo', 'sla', 'uptime', 'availability']

@@ -3,7 +3,7 @@
 import type { Call } from '../../declarations/call.ts'
 import { parseJsonAs, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { Message } from '../../declarations/message.ts'
+import { type Message, NAME } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -81,6 +81,10 @@ export function isLookAlike(text: string): boolean {
   return gistOf(text).isLookAlike >= (isNegated ? MAY_OPEN : LIKELY)
 }
 
+/** The weights take a rare name for another company's, so a saved SLO's name mustn't be what makes a look-alike. */
+export const onlySoundsLikeReport = ({ text, masked }: Message): boolean =>
+  isLookAlike(text) && isLookAlike(masked.replaceAll(NAME, 'the service'))
+
 /** Whether a report says that its outage is a further one. */
 export const tellsOfAnother = (text: string): boolean =>
   partsOf(text).some(
@@ -124,7 +128,8 @@ export function mayTellOfOutage(parts: readonly MessagePart[], message: Message)
   // An error's name is for the documents.
   if (gistOf(text).tells < MAY_OPEN || identifiersIn(text)[0] || parts.some(({ detail }) => detail === 'corr'))
     return false
-  if (asks || isLookAlike(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
+  if (asks || onlySoundsLikeReport(message) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY))
+    return false
   const isPlaced =
     names.length > 0 ||
     hasPart(parts, 'detected') ||

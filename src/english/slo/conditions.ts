@@ -1,20 +1,24 @@
 // Names a condition that a saved SLO's figure can't take, such as "during business hours", since the plain figure would pass for the answer.
 
-import type { Call } from '../../declarations/call.ts'
+import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
+import { isWrite } from '../is-write.ts'
 import { isUnanswered, questionCandidate } from '../readers/ask-back.ts'
 import { LEAVES_OUT } from '../rules/deciding-words.ts'
+import { askedHours } from './asked-hours.ts'
 import { FIGURE } from './figure.ts'
 import { splitPeriods } from './history.ts'
+import { verdictAsked } from './several-slos.ts'
 
 /** Whatever follows one of these is a condition. */
 const CONDITION_CUES = wordSet(
@@ -74,13 +78,37 @@ const isPlainFigure = ({ command, form, raw }: Call): boolean =>
 async function figureWithout(
   condition: string,
   read: Candidate,
-  { text }: Message,
+  message: Message,
   readerContext: ReaderContext,
 ): Promise<Call | undefined> {
   if (!read.ask && isPlainFigure(read.call)) return read.call
-  if (!read.ask && !isUnanswered(read)) return undefined
-  const { call } = (await FIGURE.propose(analyse(text.replace(condition, ''), readerContext), readerContext)) ?? {}
-  return call?.raw.figure && isPlainFigure(call) ? call : undefined
+  const { name, unsure, deploy } = read.call.raw
+  const isHours = condition === askedHours(message)
+  const isTakenForOutage = unsure !== undefined || isWrite(read.call, readerContext.context)
+  // "Including this morning's outage" may well report one.
+  const isMisread = isTakenForOutage && (LEAVES_OUT.test(condition) || isHours)
+  if (!read.ask && !isUnanswered(read) && !isMisread) return undefined
+  const { call } =
+    (await FIGURE.propose(analyse(message.text.replace(condition, ''), readerContext), readerContext)) ?? {}
+  if (call?.raw.figure && isPlainFigure(call)) return call
+  return unsure && isHours ? sloCall(deploy ? 'deploy' : 'show', { name }) : undefined
+}
+
+const WHAT_COUNTS = 'covers the whole service at every hour, and leaves out planned work.'
+
+/** "On weekends" and "without a review" are about the deploy itself. */
+function changesCount(condition: string): boolean {
+  const [cue = ''] = words(condition)
+  const isOfDowntime = PLANNED.test(condition) || (LEAVES_OUT.test(cue) && TROUBLE.test(condition))
+  return CONDITION_CUES.has(cue) && isOfDowntime
+}
+
+/** A verdict is what the gate goes by whatever the condition, so it's given at once. */
+export function withConditionNamed<T extends Candidate>(read: T, message: Message): T {
+  const condition = !read.ask && verdictAsked(read.call) && conditionIn(message)
+  if (!condition || !changesCount(condition)) return read
+  const reading = `I haven't applied ${quoted(condition)}. The budget ${WHAT_COUNTS}`
+  return { ...read, readings: [...(read.readings ?? []), reading] }
 }
 
 export async function askAboutCondition(
@@ -88,12 +116,12 @@ export async function askAboutCondition(
   message: Message,
   readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
-  const condition = conditionIn(message)
+  const condition = conditionIn(message) ?? askedHours(message)
   // In a review, "without the outage" asks for what's logged.
   if (!condition || (isReview(readerContext.thread) && LEAVES_OUT.test(condition))) return undefined
   const call = await figureWithout(condition, read, message, readerContext)
   if (!call) return undefined
-  const question = `I can't apply ${quoted(condition)} to that figure. It covers the whole service at every hour, and leaves out planned work.`
+  const question = `I can't apply ${quoted(condition)} to that figure. It ${WHAT_COUNTS}`
   return questionCandidate(
     new Refusal('which', question, '/slo').offering([{ label: 'Show it anyway', call }], { call }),
   )

@@ -107,6 +107,11 @@ const areSubjects = (text: string, { context: { library } }: ReaderContext): boo
 
 export const SLOTS = {
   service: phrase('a saved SLO', 5, isSaved),
+  whose: phrase(
+    "checkout's",
+    5,
+    (text, readerContext) => text.endsWith("'s") && isSaved(text.slice(0, -2), readerContext),
+  ),
   name: phrase('a name for an SLO', 2, (text, readerContext) => isName(text) || isSaved(text, readerContext)),
   target: value('99.9 or three nines', isTarget),
   versus: value('a second target', isTarget),

@@ -7,8 +7,9 @@ import { optional } from '../../declarations/option.ts'
 import { ranked, withParts } from '../../declarations/parts.ts'
 import { bold, type Reply, type Span } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { requireData } from './budget-status.ts'
-import { correctedNameText, slosMeant } from './command-context.ts'
+import { correctedNameText, sloMeant, slosMeant } from './command-context.ts'
 import { threadAboutSlo } from './incident.ts'
 import { type BudgetStatus, isLogged } from './ledger.ts'
 import { isMeasured } from './measured.ts'
@@ -62,6 +63,17 @@ export async function withVerdict(
   ]
 }
 
+/** A call only has room for one name, so "can we deploy checkout and search?" comes without any. */
+const isOfNamed = (name: string | undefined, { namedSlos = [] }: Context): boolean =>
+  name === undefined && namedSlos.length > 1
+
+async function slosToJudge(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
+  const { namedSlos = [] } = context
+  if (!isOfNamed(name, context)) return slosMeant(name, context)
+  const named = await Promise.all(namedSlos.map((each) => sloMeant(each, context)))
+  return [...new Map(named.map((slo) => [slo.key, slo])).values()]
+}
+
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
 
 /** Declares /slo deploy or /slo freeze, which ask the same question with yes and no swapped. */
@@ -74,13 +86,15 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
     options: VERDICT_OPTIONS,
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {
-      const slos = await slosMeant(name, context)
+      const slos = await slosToJudge(name, context)
       const loaded = await Promise.all(slos.map((slo) => loadAssessedStatus(slo, undefined, context)))
       const all = worstFirst(loaded)
       const one = all.length === 1 ? all.map(requireData)[0] : undefined
       const lead = await withVerdict(
         all,
-        one ? [...statusLine(one), correctedNameText(name, one.slo)] : [bold(overviewLead(all))],
+        one
+          ? [...statusLine(one), correctedNameText(name, one.slo)]
+          : [bold(overviewLead(all, isOfNamed(name, context) ? 'Each of them' : undefined))],
         context,
         isFreeze,
         Boolean(one && correctedNameText(name, one.slo)),

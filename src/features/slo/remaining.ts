@@ -157,7 +157,7 @@ function paceLead(all: readonly BudgetStatus[], figure: Figure): string | undefi
 }
 
 /** The headline above several SLOs: which are over budget or at risk, else which lack numbers, else that all are met. */
-export function overviewLead(all: readonly BudgetStatus[]): string {
+export function overviewLead(all: readonly BudgetStatus[], subject = 'Every SLO here'): string {
   const [first, ...others] = all.filter((each) => isMissed(each) && !atRiskText(each))
   const unknown = all.filter((each) => 'problem' in each || isUntracked(each))
   const missed = others[0] ? `${others.length + 1} of ${all.length} SLOs are` : `${first?.slo.name} is`
@@ -166,7 +166,7 @@ export function overviewLead(all: readonly BudgetStatus[]): string {
     ...all.map((each) => atRiskText(each, { omitsFigure: true })),
   ])
   if (trouble[0]) return `${trouble.slice(0, 3).join('; ')}.`
-  return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
+  return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : `${subject} is met.`
 }
 
 function figureLead(all: readonly BudgetStatus[], figure: Figure | undefined): string {

@@ -224,9 +224,27 @@ function readSet({ text: typed, given, isTail, slos }: Words): Call {
  */
 const INCIDENT = /^(?:last|[#u]?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
 
+const LIST_JOINTS = ['', 'and', 'or']
+
+/** Whether a line begins like "#1 #2" or "1 and 2". In "#1, 20 minutes" and "1 20 of 50", the second number is a value. */
+function listsIncidents(text: string): boolean {
+  const [first = '', ...others] = text.split(/[\s,&]/).filter((word) => !LIST_JOINTS.includes(word))
+  const [second] = INCIDENT.exec(others.join(' ')) ?? []
+  if (!INCIDENT.test(first) || !second || second.toLowerCase() === 'last') return false
+  return Number.isNaN(Number(second)) || !text.startsWith(`${first} ${second}`)
+}
+
+function refuseSeveralIncidents(text: string): void {
+  if (!listsIncidents(text)) return
+  const message =
+    "I can only edit one incident at a time, so I've changed nothing. If that's a note, put note= before it."
+  throw new Refusal('several', message, '/slo incidents')
+}
+
 function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const [name, more = text] = quotedName(text) ?? savedName(text, slos) ?? []
   const [sloName, rest] = name !== undefined && findName(name, slos) ? [name, more] : [undefined, text]
+  refuseSeveralIncidents(rest)
   const isDay = isTail && valuesIn(rest).some((value) => value.from === 0 && namesDay(value))
   const [incident = ''] = (!isDay && INCIDENT.exec(rest)) || []
   const words = rest.slice(incident.length).trim()

@@ -11,7 +11,7 @@ import { aboutShare, shareBeside } from '../../format/numbers.ts'
 import { capitalized, listText, possessive } from '../../format/text.ts'
 import { compare, div, mul, ratio, sign } from '../../math/rational.ts'
 import { dateText } from '../../values/day.ts'
-import { placeOf } from '../../values/slo-names.ts'
+import { findName, placeOf } from '../../values/slo-names.ts'
 import { bareAmountText, gapText } from './amounts.ts'
 import { maySeeNames } from './command-context.ts'
 import { knownAndAsked } from './depends-text.ts'
@@ -193,6 +193,12 @@ export const endedOverrideText = ({ assessment, state }: Verdict): string =>
 
 const short = (words: string): WordedVerdict => ({ words: spans(words), hasBalance: false })
 
+/** Whether the question may be about a service that the verdict doesn't cover. */
+function mayLeaveOut(all: readonly BudgetStatus[], { mayMeanOtherService, namedSlos = [] }: Context): boolean {
+  const covered = all.map(({ slo }) => slo)
+  return mayMeanOtherService || namedSlos.some((name) => !findName(name, covered))
+}
+
 function yesText(
   all: readonly BudgetStatus[],
   margin: string,
@@ -201,7 +207,7 @@ function yesText(
 ): string {
   const names = all.length > 3 ? 'the services below' : listText(all.map(({ slo }) => slo.name).filter(Boolean))
   const after = margin && ` ${capitalized(margin)}`
-  if (context.mayMeanOtherService && names)
+  if (mayLeaveOut(all, context) && names)
     return `There's budget to deploy ${names}, but I haven't checked any other service.${after}`
   if (omitsYesOrNo) return `There's budget to deploy.${after}`
   if (margin) return `${isFreeze ? 'No' : 'Yes'}: ${margin}`
@@ -224,7 +230,7 @@ function fitsWords(
     )
   }
   const margin = minimumText(verdict, isSeveral, policy, context)
-  const isPlain = !isSeveral && !margin && !style.omitsYesOrNo && !context.mayMeanOtherService
+  const isPlain = !isSeveral && !margin && !style.omitsYesOrNo && !mayLeaveOut(all, context)
   if (!isPlain || !goesByChat(verdict, style)) return short(yesText(all, margin, style, context))
   return {
     words: spans(bold(style.isFreeze ? 'No.' : 'Yes.'), ` ${leftByChatText(verdict.assessment)}`),
@@ -242,7 +248,8 @@ function overrideWords({ likely, logged }: Assessment, style: VerdictStyle, { as
   const answer = style.isFreeze ? 'No' : 'Yes'
   const yes = style.omitsYesOrNo ? 'You can deploy' : answer
   const lead = `${yes}, by ${isNamed ? `${mention(person)}'s` : 'an'} override until ${shortTimeText(until, likely.clock)}`
-  return spans(bold(lead), isNamed && ` (${reason})`, `. ${standingText(likely)}${countingText(likely)}.`)
+  const balance = style.precedesBalance ? '' : ` ${standingText(likely)}${countingText(likely)}.`
+  return spans(bold(lead), isNamed && ` (${reason})`, `.${balance}`)
 }
 
 function noWord({ omitsYesOrNo, isFreeze }: VerdictStyle): string {

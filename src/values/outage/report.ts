@@ -100,7 +100,10 @@ function problemOf(
   for (const { role, value, before } of all) {
     if (value.kind !== 'length' || role === 'aside') continue
     if (value.value * 1000 > 366 * DAY_MS) return badWhen("An incident can't last longer than a year.")
-    if (!(value.value > 0) || /(?:^|\s)[-−]$/.test(before)) return badWhen('How long was it down, exactly?')
+    // The hyphen of "50-70 min" isn't a minus.
+    const endsRange = !isTyped && bare?.to === value.from - 1
+    if (!(value.value > 0) || (/(?:^|\s)[-−]$/.test(before) && !endsRange))
+      return badWhen('How long was it down, exactly?')
   }
   return undefined
 }

@@ -176,7 +176,7 @@ function joinAmounts(first: FoundValue, second: FoundValue, text: string): Found
   const isSpan = cue === 'between' ? join === 'and' : cue !== 'from' && SPANS.has(join)
   const isPair = first.kind === 'number' || (first.kind === 'share' && second.kind === 'share')
   const [low = 0, high = 0] = [first, second].map(({ from }) => numberOf(wordsAfter(text, from)[0] ?? ''))
-  return isSpan && isPair && low <= high ? { ...second, from: first.from } : undefined
+  return isSpan && isPair && low <= high ? { ...second, from: first.from, isUpperEnd: true } : undefined
 }
 
 export function findAmounts(text: string): FoundValue[] {

@@ -8,8 +8,10 @@ export type { DayPart } from '../../declarations/values.ts'
 /** "For the last 10 min" is `ago` too, and "5 minutes into it" is `in`. */
 export type Relation = 'ago' | 'later' | 'in' | 'earlier' | 'longer' | 'shorter'
 
-export type FoundValue = TextRange &
-  Readonly<
+export type FoundValue = TextRange & {
+  /** It was written as a range, such as "10 to 15 min". */
+  readonly isUpperEnd?: true
+} & Readonly<
     | {
         kind: 'time'
         /** Since midnight, as written. Seconds are a fraction. */

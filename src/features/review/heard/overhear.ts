@@ -107,6 +107,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
         ...withoutChanges(there),
         omitsYesOrNo: known.omitsYesOrNo,
         mayMeanOtherService: known.mayMeanOtherService,
+        namedSlos: known.namedSlos,
         isInWords: true,
       }
       const within = isPlain && record.incidents[0] && context.thread.subject?.review ? known : inCopy

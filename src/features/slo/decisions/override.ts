@@ -85,13 +85,13 @@ async function decideOverride(slo: SloRow, terms: Terms | undefined, reason: str
   const undo = sloCall('undo-override', { id: `${id}` })
   if (!terms)
     return decisionReply(
-      `${who} has ended the override, so ${name} goes by its budget again.`,
+      `${who} ended the override, so ${name} goes by its budget again.`,
       { act, name },
       undo,
       context,
     )
   const until = shortTimeText(terms.until, await clockOf(context))
-  const words = `${who} has opened the gate for ${name} until ${until} (${reason}). No figure changes, and any new outage closes it again.`
+  const words = `${who} opened the gate for ${name} until ${until} (${reason}). No figure changes, and any new outage closes it again.`
   return decisionReply(words, { act, name, until: new Date(terms.until).toISOString() }, undo, context)
 }
 
