@@ -161,6 +161,33 @@ async function writeDraft(task: Task, order: Order, writer: Model, context: Cont
   return wider ? asNotKept(reply) : reply
 }
 
+/** A text that stays inside the company is answered like any question. Undefined if the model fails. */
+async function answerAsDraft(
+  question: string,
+  order: Order,
+  writer: Model,
+  context: Context,
+): Promise<Reply | undefined> {
+  const reply = await answerInWords({ question, ...order.which }, writer, context)
+  return typeof reply === 'string' ? undefined : asDraft(reply, order, context)
+}
+
+/** What a draft is about: a review, the thread's talk, or else only what the message says. */
+async function findMatter(meant: Which, message: string | undefined, raw: Raw, context: Context) {
+  const record = await reviewFor(meant, message, context, sloCall('write', raw))
+  const hasTalk = (await loadTalk(context)).length > 0
+  const hasOutage = record.incidents.length > 0 || hasTalk
+  const isOfThread = hasTalk && meant.incident === NEW
+  const which = isOfThread || !hasOutage ? { incident: NEW } : optionsToFindReview(record)
+  // Only the message says what such a text is about, so its buttons carry that as a wish.
+  const topic = hasOutage || !message ? undefined : shortened(message, LONGEST_WISH / 2)
+  return { record, hasOutage, which, topic }
+}
+
+/** A wish is for the thread's last draft, if that had the same reader. */
+const draftToRedo = (name: string, wish: string | undefined, { thread }: Context): LastDraft | undefined =>
+  wish !== undefined && thread.drafted?.reader === name ? thread.drafted : undefined
+
 const orLastIncident = (asked: Which, { asker, thread }: Context): Which => ({
   ...asked,
   incident: asked.incident ?? (asker.conversation || thread.subject ? undefined : 'last'),
@@ -246,34 +273,22 @@ export const writeSubcommand = subcommand({
     const writer = writerOf(context)
     if (!writer) return inOwnWords('off', name, meant, context)
     const message = context.isInWords && !isPostmortem(inside) ? context.exchange?.message : undefined
-    const record = await reviewFor(meant, message, context, sloCall('write', raw))
-    const hasTalk = (await loadTalk(context)).length > 0
-    const hasOutage = record.incidents.length > 0 || hasTalk
-    // Only the message says what such a text is about, so its buttons carry that as a wish.
-    const wish = hasOutage || !message ? typedWish : shortened(message, LONGEST_WISH / 2)
+    const { record, hasOutage, which, topic: wish = typedWish } = await findMatter(meant, message, raw, context)
     if (!hasOutage && (!wish || isPostmortem(inside))) throw noOutage()
-    const isOfThread = hasTalk && meant.incident === NEW
-    const which = isOfThread || !hasOutage ? { incident: NEW } : optionsToFindReview(record)
     if (isPrivateFor(name, context) && asker.canWhisper === false)
       return offerPrivately({ name, wishes: withWish(wish, asker.person), record, which }, context)
 
-    const last = typedWish !== undefined && thread.drafted?.reader === name ? thread.drafted : undefined
+    const last = draftToRedo(name, typedWish, context)
     const wishes = withWish(wish, asker.person, last?.wishes)
     const task = taskFor(name, wishes, last, which, hasOutage)
-    const order = { name, wishes, record, which }
-    const withoutModel = hasOutage
-      ? (reader: string) => inOwnWords('model', reader, meant, context)
-      : () => noText(context)
-    // A text that stays inside the company is answered like any question.
-    if (message && !isForCustomers(inside)) {
-      const reply = await answerInWords({ question: last ? task.request : message, ...which }, writer, context)
-      if (typeof reply === 'string') return withoutModel(inside)
-      const draft = await asDraft(reply, { ...order, name: inside }, context)
-      return { ...draft, blocks: [...assumedText(record, asked, context), ...draft.blocks] }
-    }
+    const question = message && !isForCustomers(inside) && (last ? task.request : message)
+    const order = { name: question ? inside : name, wishes, record, which }
 
-    const reply = await writeDraft(task, order, writer, context)
-    return reply ? { ...reply, blocks: [...assumedText(record, asked, context), ...reply.blocks] } : withoutModel(name)
+    const reply = await (question
+      ? answerAsDraft(question, order, writer, context)
+      : writeDraft(task, order, writer, context))
+    if (reply) return { ...reply, blocks: [...assumedText(record, asked, context), ...reply.blocks] }
+    return hasOutage ? inOwnWords('model', order.name, meant, context) : noText(context)
   },
 })
 
