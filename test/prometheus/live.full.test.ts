@@ -78,6 +78,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(answer).toMatchObject({ slos: [{ source: 'prometheus', met: true }] })
     expect(answer.markdown).toMatch(/Prometheus, only \d days.* of data/)
     expect(answer.markdown).toContain('| 99% | 12% | 100% |')
+    expect(JSON.stringify(blocks[0])).toContain('just a part of the period for checkout')
     expect(blocks.map(({ kind }) => kind)).toContain('picture')
   })
 

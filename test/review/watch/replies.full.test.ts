@@ -111,6 +111,14 @@ test('the worst outage is the one with the largest estimate, and not one that on
   expect(await team.ask('which was the worst incident?')).toContain('The worst was U1')
 })
 
+test('a time to repair says that it leaves out vague outages', async () => {
+  const team = await withCard()
+  await team.send('/slo log checkout yesterday 09:00-09:05')
+  expect(await team.ask('/slo incidents')).toContain(
+    '(1 of 2 incidents). Those with vague times may have taken far longer.',
+  )
+})
+
 test('figures apply at once, with Undo and under the name of whoever gave them', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(
@@ -221,6 +229,18 @@ test.each([
   }
   expect(team.posts.filter((post) => textOf(post).startsWith('I count U1 again'))).toHaveLength(times)
   expect((await team.gate()).allowed).toBe(true)
+})
+
+test('a logged, running incident that is excluded hides no new talk of trouble', async () => {
+  const team = await openTeam()
+  await team.tickAt('05-03 10:00')
+  await team.send('/slo log checkout since 09:50')
+  await team.send('/slo exclude 1 nothing failed')
+  expect((await team.gate()).allowed).toBe(true)
+  await team.say('05-03 10:20', 'checkout is still down since 09:50, 100%', { place: 'incidents', thread: 't1' })
+  team.model.reads(finds({ outages: [{ id: 'o1', phases: '09:50-10:20..running 100%' }] }), '{}')
+  await team.tickAt('05-03 10:36', '05-03 10:51')
+  expect((await team.gate()).allowed).toBe(false)
 })
 
 test('an action that the card has shown gets its reminder, though nobody has logged the outage', async () => {

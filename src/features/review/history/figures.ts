@@ -173,3 +173,7 @@ export function comparedText(time: ResponseMetric, now: PeriodStats, before: Per
   const medians = trend === 'mixed' ? ` The medians are ${tookText(current.median)} and ${tookText(other.median)}.` : ''
   return `${lead}, against ${meanText(other, isFirst && before.period)}.${medians} ${TRENDS[trend]}`
 }
+
+/** Vague outages tend to be the long ones, so a mean of only half of all would mislead. */
+export const areOftenVague = ({ began }: PeriodStats): boolean =>
+  began.length > 0 && 2 * began.filter(({ size }) => size?.isVague && hasVagueTimes(size.phases)).length >= began.length

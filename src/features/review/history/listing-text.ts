@@ -14,7 +14,15 @@ import { isLogged } from '../../slo/ledger.ts'
 import { countingText } from '../../slo/pending/text.ts'
 import { estimatedLengthText, lengthRangeText } from '../../slo/size-text.ts'
 import { outageRowParts, reasonsText } from '../record/channel.ts'
-import { comparedText, outagesText, type PeriodStats, periodFigures, type ResponseMetric, TIMES } from './figures.ts'
+import {
+  areOftenVague,
+  comparedText,
+  outagesText,
+  type PeriodStats,
+  periodFigures,
+  type ResponseMetric,
+  TIMES,
+} from './figures.ts'
 import { hiddenText, unjudgedText } from './filter.ts'
 import { type Entry, type Listing, standoutIncident, unloggedOf, worstIncidents } from './listing.ts'
 import { lineTexts, type PastIncident } from './load-period.ts'
@@ -64,7 +72,8 @@ function timeText(time: ResponseMetric, figures: PeriodStats): string {
   const among = count < all ? `${countText(count)} of ${plural(all, 'incident')}` : plural(count, 'incident')
   const times =
     count > 1 ? `mean ${tookText(mean)}, median ${tookText(median)}, longest ${tookText(longest)}` : tookText(mean)
-  return `Time to ${time}: ${times} (${among}).`
+  const isSkewed = time === 'repair' && count < all && areOftenVague(figures)
+  return `Time to ${time}: ${times} (${among}).${isSkewed ? ' Those with vague times may have taken far longer.' : ''}`
 }
 
 function numbersText(incidents: readonly PastIncident[]): string {

@@ -20,14 +20,13 @@ import { resultOf } from '../../slo/result.ts'
 import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
 import { pastOutageLine } from '../record/channel.ts'
 import { longDate } from '../record/time-text.ts'
-import { comparedText, outagesText, TIMES } from './figures.ts'
+import { areOftenVague, comparedText, outagesText, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
 import { worstIncidents } from './listing.ts'
 import { byOutage, type PastIncident } from './load-period.ts'
 import { causesOrNote, type RecurringCause } from './recurring.ts'
 import { budgetTable, numberOf, OUTAGE_HEAD, outageRow } from './report-rows.ts'
 import {
-  areOftenVague,
   fewText,
   headline,
   originText,
@@ -85,9 +84,7 @@ function budgetBlocks(report: ReliabilityReport): Maybe<Block>[] {
   return [
     tracked.length > 0 && budgetTable(tracked),
     hasOwnWindow &&
-      text(
-        `Each budget is for all of ${periodName(figures)}, so it may differ from the one over the SLO's own window.`,
-      ),
+      text(`Each budget is for ${periodName(figures)}, so it may differ from the one over the SLO's own window.`),
     elsewhere.length > 0 &&
       text(
         `A calendar SLO goes by its own time zone: ${listText(elsewhere.map(({ slo }) => `${slo.name} by ${zoneLabel(slo.zone)}`))}.`,

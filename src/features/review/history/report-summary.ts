@@ -1,17 +1,23 @@
 // What a reliability report holds, and its headline and summary, which chat and the page share.
 
+import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
+import { EXCLUDED } from '../../../store/slos.ts'
+import { dateText } from '../../../values/day.ts'
 import { tookText } from '../../slo/incident.ts'
 import { type BudgetStatus, isLogged, trackedSince } from '../../slo/ledger.ts'
+import { isMeasured } from '../../slo/measured.ts'
+import { coverageText } from '../../slo/measured-text.ts'
+import { withFigures } from '../../slo/pending/text.ts'
 import { RESULTS, resultOf, type SloResult } from '../../slo/result.ts'
-import { hasVagueTimes, lengthRangeText } from '../../slo/size-text.ts'
+import { lengthRangeText } from '../../slo/size-text.ts'
 import type { PastOutage } from '../record/channel.ts'
-import { compareSpreads, type PeriodStats, TIMES } from './figures.ts'
+import { areOftenVague, compareSpreads, type PeriodStats, TIMES } from './figures.ts'
 import { countedOnce, type PastIncident } from './load-period.ts'
 import type { RecurringCause } from './recurring.ts'
 
@@ -110,9 +116,31 @@ export function originText({ incidents }: ReliabilityReport): string {
   return ` That's ${isAll ? '' : 'partly '}estimated from ${outages} that came up in chat.`
 }
 
-/** Vague outages tend to be the long ones, so a mean of only half of all would mislead. */
-export const areOftenVague = ({ began }: PeriodStats): boolean =>
-  began.length > 0 && 2 * began.filter(({ size }) => size?.isVague && hasVagueTimes(size.phases)).length >= began.length
+/** With less of its period than this, a result mustn't read as that of the whole. */
+const NEARLY_ALL = 0.9
+
+/** The time from which an SLO's outages are known, if that's well into the period. */
+function lateStart(status: SloStatus): Ms | undefined {
+  const { from, to } = status.period
+  const since = status.incidents.reduce((first, { startsAt }) => Math.min(first, startsAt), trackedSince(status))
+  return since < to && to - since < NEARLY_ALL * (to - from) ? since : undefined
+}
+
+/** Says which results only rest on a part of the period. */
+function partialText({ budgetStatuses, clock }: ReliabilityReport): string {
+  const all = withFigures(budgetStatuses)
+  const measured = all.filter(isMeasured).filter((each) => each.measured.coveredRatio < NEARLY_ALL)
+  const late = all.flatMap((each) => {
+    const since = !each.measured && lateStart(each)
+    return since ? `of ${each.slo.name} on ${dateText(since, clock.zone)}` : []
+  })
+  const data = measured.map((each) => `${each.slo.name} (${coverageText(each)})`)
+  return compact([
+    data.length > 0 &&
+      `Prometheus has just a part of the period for ${fewText(data)}, and the budget and result are for that part.`,
+    late.length > 0 && `Earlier outages may be missing, since I only began the record ${fewText(late)}.`,
+  ]).join(' ')
+}
 
 export function summaryLines(report: ReliabilityReport): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
@@ -130,7 +158,8 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
   })
   const count = figures.began.length
   const earlier = before.began.length
-  const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'}${figures.began.every(isLogged) ? ' logged' : ''}${down(figures)}`
+  const verb = report.incidents.some(({ planned }) => planned === EXCLUDED) ? 'counted' : 'logged'
+  const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'}${figures.began.every(isLogged) ? ` ${verb}` : ''}${down(figures)}`
   // A time before the first SLO wasn't free of incidents, for all we know.
   const wasTracked = report.budgetStatuses.some((each) => trackedSince(each) <= before.period.from)
   const none = wasTracked ? `, and none in ${periodName(before)}${count > 0 ? '' : ' either'}` : ''
@@ -145,5 +174,9 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
   ])
   // The first line has counted those from chat already.
   const isNews = count === 0 || figures.began.some(isLogged) || down(figures) || compared || trends[0]
-  return compact([isNews && `${logged}${compared}.${trends.join('')}`, owed.length > 0 && `${listText(owed)}.`])
+  return compact([
+    partialText(report),
+    isNews && `${logged}${compared}.${trends.join('')}`,
+    owed.length > 0 && `${listText(owed)}.`,
+  ])
 }
