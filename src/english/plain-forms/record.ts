@@ -6,6 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { eventsFor } from '../../features/review/calls.ts'
 import {
+  findExcludedRunning,
   hasOutage,
   isRunning,
   loadUnplannedIncidents,
@@ -43,6 +44,14 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
     slo &&
     (await loadUnplannedIncidents([slo], now - RELAPSE_MS, now + 1, context)).findLast((each) => each.incident.clocked)
   return slo && logged?.incident.endsAt ? { name: slo.name, incident: String(logged.incident.number) } : undefined
+}
+
+/** The options that name a logged incident which was excluded while it ran. That it's still down is news then. */
+async function excludedIncident(name: string | undefined, { slos, context, thread }: ReaderContext) {
+  const slo = findName(name ?? thread.subject?.slo ?? '', slos)
+  if (!slo) return undefined
+  const found = await findExcludedRunning(slo, context)
+  return found && { name: slo.name, incident: `${found.number}` }
 }
 
 /** Whether the review's only outage has a start and no end, and is of that service if one is named. */
@@ -126,6 +135,8 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     examples: ['checkout is still down', "it's down again", "nope, it isn't fixed after all"],
     after: ENDED,
     async read({ name, time }, { text }, readerContext) {
+      const excluded = !text.includes('again') && (await excludedIncident(name, readerContext))
+      if (excluded) return sloCall('edit', { ...excluded, end: 'running' })
       if (!text.includes('again') && (await lacksEnd(name, readerContext))) return sloCall('facts', { end: 'running' })
       const which = await recentIncident(name, readerContext)
       const values = text.includes('again') ? { phase: `since ${time ?? nowText(readerContext)}` } : { end: 'running' }

@@ -1,7 +1,6 @@
 // The calls for what a message states of each service's outage.
 
-import type { Call, Raw } from '../../declarations/call.ts'
-import { defined, printJson, sloCall } from '../../declarations/call.ts'
+import { type Call, defined, printJson, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Message } from '../../declarations/message.ts'
 import {
   affectedService,
@@ -26,18 +25,15 @@ import { blankOut, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
-import { LIKELY } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { strangeIn } from './asked.ts'
 import { OPENS } from './begin.ts'
-import type { Claim } from './claims.ts'
-import { claimsOf, isMissing } from './claims.ts'
+import { type Claim, claimsOf, isMissing } from './claims.ts'
 import { withOnlyDay, withWeekdaysPlaced } from './days.ts'
-import type { Filling } from './fill.ts'
-import { fillSlots, movedSlot } from './fill.ts'
+import { type Filling, fillSlots, movedSlot } from './fill.ts'
 import { isBareValue, roledValues } from './roled-values.ts'
-import type { Tagged } from './tagged.ts'
-import { isAsked, servicesIn } from './tagged.ts'
+import { isAsked, servicesIn, type Tagged } from './tagged.ts'
 import { weakClaims } from './weak-claims.ts'
 
 const OF_THE_OUTAGE: readonly PartKind[] = [
@@ -75,6 +71,13 @@ function serviceOf(part: { readonly from: number }, tagged: Tagged): readonly (s
   const isUnnamed = affectedService(review).name === ''
   const outside = servicesIn(isUnnamed ? message.text : '', tagged)[0]
   return named ?? [outside ?? (isUnnamed && !slos[0] && !review.facts ? serviceWord(before[0]?.text ?? '') : undefined)]
+}
+
+/** "search is down" has no value that would tie it to its service, but it's news in another service's review. */
+function opensOutage({ kind, chance, text }: MessagePart, tagged: Tagged): boolean {
+  if (chance < LIKELY) return false
+  if (kind !== 'start') return kind === 'open' || kind === 'second'
+  return servicesIn(text, tagged).some((name) => otherService(name, tagged.review, tagged.slos))
 }
 
 /** The service that a first report names, if that has no SLO and the outage is about to count on the channel's only one. */
@@ -194,7 +197,7 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
     gistOf(message.text).corrects >= LIKELY ||
     values.some(({ sense, chance }) => sense === 'old' && chance >= LIKELY)
   const isExact = words(message.text).some((word) => word === 'exact' || word === 'precise')
-  const opening = parts.filter(({ kind, chance }) => ['open', 'second'].includes(kind) && chance >= LIKELY)
+  const opening = parts.filter((part) => opensOutage(part, tagged))
   const names = [
     ...new Set(
       [...opening, ...claims, ...(review.facts ? [] : [{ from: 0 }])].flatMap((each) => serviceOf(each, tagged)),

@@ -4,23 +4,21 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import { freshSubject } from '../../features/review/calls.ts'
-import { isRunning, linesOfKind, threadReview, toldOutageOf } from '../../features/review/reading.ts'
+import { isRunning, linesOfKind, runsExcluded, threadReview, toldOutageOf } from '../../features/review/reading.ts'
 import { toNumber } from '../../math/rational.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { daysLaterIn } from '../../values/timeline/stamps.ts'
 import { isOf, type PartKind } from '../tagger/kinds.ts'
-import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart, partsOf, SURE } from '../tagger/parts.ts'
 import { isWithin } from '../tagger/roles.ts'
 import { assignOwnersAndDueDates } from './actions.ts'
 import { strangeIn } from './asked.ts'
 import { withAttempts } from './attempts.ts'
 import { looksLikeTarget } from './roled-values.ts'
 import { withCodeAsWord } from './sentences.ts'
-import type { Tagged } from './tagged.ts'
-import { isAsked, withReport } from './tagged.ts'
+import { isAsked, type Tagged, withReport } from './tagged.ts'
 
 export async function tagMessage(message: Message, readerContext: ReaderContext): Promise<Tagged> {
   const review = await threadReview(readerContext.context)
@@ -46,7 +44,8 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
   const zone = review.subject.zone && message.values[0] && (await readerContext.context.zones.get())
   const ownZone = (zone !== review.clock.zone && zone) || undefined
-  return { ...readerContext, message, parts, review, ownZone }
+  const isExcluded = await runsExcluded(review, readerContext.context)
+  return { ...readerContext, message, parts, review, ownZone, isExcluded }
 }
 
 /** A value's role follows from a part's ranked kinds, so the kind has to change there too. */

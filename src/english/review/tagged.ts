@@ -10,8 +10,7 @@ import { namesIn } from '../analyse.ts'
 import { QUESTION_MARK, tokensOf } from '../tagger/features.ts'
 import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'
-import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart, partsOf, SURE } from '../tagger/parts.ts'
 
 /** An action or a task has the parts that say whose it is and when it's due. */
 export interface AssignedPart extends MessagePart {
@@ -23,6 +22,8 @@ export interface Tagged extends ReaderContext {
   readonly message: Message
   readonly parts: readonly AssignedPart[]
   readonly review: Review
+  /** The review's outage is running, and a member has excluded it. */
+  readonly isExcluded?: boolean
   /** The writer's time zone, if the review has another. */
   readonly ownZone?: string | undefined
 }

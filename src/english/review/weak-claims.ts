@@ -8,8 +8,7 @@ import { saysAllFailed, withoutNames } from '../../values/outage/extent.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import type { PartKind } from '../tagger/kinds.ts'
-import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY } from '../tagger/parts.ts'
+import { LIKELY, type MessagePart } from '../tagger/parts.ts'
 import type { ValueRole } from '../tagger/roles.ts'
 import { isLive, tellsOfOutage } from './begin.ts'
 import { type Claim, onlyNamesOutage } from './claims.ts'
@@ -51,11 +50,14 @@ function edgesBySteps(claims: readonly Claim[], parts: readonly MessagePart[], f
 }
 
 /** What words in the present say of an outage that has no end yet. */
-function edgesByNow(claims: readonly Claim[], { parts, message, review: { clock } }: Tagged, facts: Facts): Claim[] {
+function edgesByNow(claims: readonly Claim[], { parts, message, review, isExcluded }: Tagged, facts: Facts): Claim[] {
+  const { clock } = review
   const now = { text: instantOption(clock.now.epochMilliseconds), from: 0 }
+  const isFailing = (): boolean => tellsOfOutage(parts, message) && isLive(parts, message.text)
   if (facts.isRunning) {
     const mayBeOver = parts.some(({ kind, chance }) => (kind === 'fix' || kind === 'end') && chance >= LIKELY / 2)
-    return mayBeOver ? [{ ...now, role: 'end', standing: 'unsure' }] : []
+    if (mayBeOver) return [{ ...now, role: 'end', standing: 'unsure' }]
+    return isExcluded && isFailing() ? [{ role: 'end', text: RUNNING, from: 0 }] : []
   }
   if (facts.day !== undefined && facts.day < `${todayOf(clock)}`) return []
   const end = parts.find(({ kind }) => kind === 'end')
@@ -64,7 +66,7 @@ function edgesByNow(claims: readonly Claim[], { parts, message, review: { clock 
     return end.detail === 'now' && lacks('day', claims) && !lacks('start', claims)
       ? [{ ...now, role: 'end', standing: 'assumed' }]
       : []
-  if (!tellsOfOutage(parts, message) || !isLive(parts, message.text)) return []
+  if (!isFailing()) return []
   return compact<Claim>([
     lacks('start', claims) && { ...now, role: 'start', standing: 'assumed' },
     { role: 'end', text: RUNNING, from: 0 },

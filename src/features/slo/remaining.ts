@@ -166,7 +166,12 @@ export function overviewLead(all: readonly BudgetStatus[], subject = 'Every SLO 
     ...all.map((each) => atRiskText(each, { omitsFigure: true })),
   ])
   if (trouble[0]) return `${trouble.slice(0, 3).join('; ')}.`
-  return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : `${subject} is met.`
+  if (unknown.length > 0) return `I have no numbers for ${sloNamesText(unknown)}.`
+  const [now] = withFigures(all).flatMap((each) => {
+    const current = currentTrouble(each)
+    return current ? `, but ${each.slo.name} ${current.verb} ${current.what}` : []
+  })
+  return `${subject} is met${now ?? ''}.`
 }
 
 function figureLead(all: readonly BudgetStatus[], figure: Figure | undefined): string {

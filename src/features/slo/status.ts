@@ -188,9 +188,11 @@ export function statusLine(status: SloStatus): Span[] {
       ),
     ]
   const shown = balanceWords(status)
+  // Excluded or planned incidents are logged too.
+  const source = status.incidents.length > 0 ? 'counted' : 'logged'
   const used =
     sign(spent) === 0
-      ? `no ${status.traffic ? 'failures' : 'downtime'} ${status.measured ? 'measured' : 'logged'}`
+      ? `no ${status.traffic ? 'failures' : 'downtime'} ${status.measured ? 'measured' : source}`
       : shown.spent
   const numbers =
     isMeasured(status) && countsRequests(status)

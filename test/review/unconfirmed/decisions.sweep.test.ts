@@ -13,6 +13,7 @@ import { firstLine, GUEST, openTeam, type Team } from './team.ts'
 
 const LOGGED = '/slo log checkout yesterday 09:00-11:00'
 const TOLD = 'checkout was completely down yesterday from 12:00 to 14:00'
+const WITHOUT_SIZE = 'checkout had an outage on Tuesday at 11:00'
 const OVERRIDE = '/slo override checkout 2h shipping the okapi fix'
 
 async function teamAfter(...lines: string[]): Promise<Team> {
@@ -33,7 +34,7 @@ const HOLDS = [
   [LOGGED],
   [TOLD],
   ['checkout was down for 50 minutes today'],
-  ['checkout had an outage on Tuesday at 11:00'],
+  [WITHOUT_SIZE],
   ['we had 55 minutes of downtime on checkout, how much is left?'],
   ['/slo log checkout since 16:55'],
   ['/slo log checkout yesterday 09:00-09:10', 'actually it ended at 11:00'],
@@ -96,6 +97,45 @@ test('whenever an act lifts a hold or turns a missed target into a met one, the 
     { numRuns: runsOf(125) },
   )
   expect(lifts).toBeGreaterThan(5)
+})
+
+test('a decision only covers the trouble that it was made on', async () => {
+  let opened = 0
+  const decision = fc.constantFrom(OVERRIDE, '/slo exclude last the CDN', '/slo exclude last planned')
+  const between = fc.subarray(['/slo rename checkout pay', '/slo log U1', '/slo end checkout', '/slo policy default'], {
+    maxLength: 2,
+  })
+  const news = fc.constantFrom(
+    '/slo log checkout Monday 05:00-07:00',
+    '/slo log checkout Monday 2h',
+    '/slo tell name=checkout when="Monday 05:00-07:00"',
+    'checkout was also completely down on Monday from 05:00 to 07:00',
+    'we had another outage on checkout on Monday, 2 hours',
+  )
+  await fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(...HOLDS),
+      decision,
+      between,
+      news,
+      fc.boolean(),
+      async (holds, decided, acts, told, isInThread) => {
+        // An outage without a size takes its thread's next figures as a correction, and an override covers those.
+        fc.pre(!(decided === OVERRIDE && isInThread && holds[0] === WITHOUT_SIZE))
+        const team = await teamAfter()
+        const thread = team.thread()
+        const isOpen = async () => ['enough', 'override'].includes(await team.gate())
+        for (const line of holds) await thread.say(line)
+        for (const line of [decided, ...acts]) await team.aside(line)
+        if (await isOpen()) opened++
+        await team.wait(0.25)
+        const reply = await (isInThread ? thread.say(told) : team.aside(told))
+        expect(await isOpen(), reply.text).toBe(false)
+      },
+    ),
+    { numRuns: runsOf(125) },
+  )
+  expect(opened).toBeGreaterThan(5)
 })
 
 describe('an override', () => {
@@ -269,6 +309,73 @@ describe('an exclusion', () => {
     expect(await team.gate()).not.toBe('enough')
   })
 
+  describe.each([
+    ['/slo log checkout since 16:50', '#1'],
+    ['checkout fell over at 16:50', 'U1'],
+    ['checkout fell over at 16:00', 'U1'],
+    ['checkout fell over at 16:50 || it is still down', 'U1'],
+  ])('after “%s”', (lines, number) => {
+    async function excludedAs(reason: string) {
+      const team = await teamAfter('/slo set search 99 30d')
+      const thread = team.thread()
+      for (const line of lines.split(' || ')) await thread.say(line)
+      await team.aside(`/slo exclude ${number} ${reason}`)
+      await team.wait(0.25)
+      return { team, thread }
+    }
+
+    test.each([
+      'checkout is still down',
+      "it isn't fixed yet",
+      'still failing',
+      'checkout is still down, all requests failing',
+    ])('ends once with “%s”', async (words) => {
+      const { team, thread } = await excludedAs('nothing failed')
+      expect((await thread.say(words)).text).toContain(`I count ${number} again`)
+      expect(await team.gate()).not.toBe('enough')
+      expect((await team.aside('/slo audit')).text).toContain('because chat said that it was still failing')
+      await team.aside(`/slo exclude ${number} nothing failed`)
+      await team.wait(0.25)
+      await thread.say(words)
+      expect(await team.gate()).toBe('enough')
+    })
+
+    test('hides no report from another thread', async () => {
+      const { team } = await excludedAs('nothing failed')
+      await team.aside('checkout is still down')
+      expect(await team.gate()).not.toBe('enough')
+    })
+
+    test.each([
+      ['planned', 'checkout is still down'],
+      ['nothing failed', 'search is still down'],
+      ['nothing failed', 'is checkout still down?'],
+      ['nothing failed', 'it ended at 16:55'],
+    ])('as “%s” outlasts “%s”', async (reason, words) => {
+      const { team, thread } = await excludedAs(reason)
+      await thread.say(words)
+      expect(await actsOf(team)).not.toContain('include')
+    })
+
+    test("outlasts a guest's words", async () => {
+      const { team, thread } = await excludedAs('nothing failed')
+      await thread.guest.say('checkout is still down')
+      expect(await actsOf(team)).not.toContain('include')
+    })
+  })
+
+  test.each([
+    ['it ended at 13:00, everything failed', true],
+    ['/slo tell name=checkout when="Monday 05:00-07:00"', false],
+    ['checkout was also completely down on Monday from 05:00 to 07:00', false],
+    ['we had another outage on checkout on Monday, 2 hours', false],
+  ])('of an outage without a size covers “%s”: %s', async (words, isCovered) => {
+    const team = await teamAfter()
+    const thread = team.thread()
+    for (const line of [WITHOUT_SIZE, '/slo exclude U1 the CDN', words]) await thread.say(line)
+    expect((await team.gate()) === 'enough').toBe(isCovered)
+  })
+
   test('ends if a bare length grows', async () => {
     const team = await teamAfter('checkout was down for 5 minutes today', '/slo exclude U1 tiny', '/slo edit U1 3h')
     expect(await team.gate()).not.toBe('enough')
@@ -424,4 +531,61 @@ test('every confirmation is a sentence that begins with what would be done', () 
       .map(([form, each]) => planText({ command: name, form, raw: {} } as Call, each)),
   )
   expect(plans.filter((plan) => /[(.:]|^(?:go ahead|a|an|the|what|where|whether|\w+s) /.test(plan))).toEqual([])
+})
+
+test.each(['U1 actually ended at 11:30', 'U1 lasted 90 minutes'])(
+  '“%s” in another thread holds deploys until it is answered',
+  async (words) => {
+    for (const [answer, verdict] of [
+      ['no', 'yes'],
+      ['yes', 'no'],
+    ] as const) {
+      const team = await teamAfter('checkout was completely down today from 10:00 to 10:30')
+      const thread = team.thread()
+      await thread.say(words)
+      expect(await team.readGate()).toMatchObject({ verdict: 'depends' })
+      expect((await thread.say(answer)).text).not.toContain("haven't counted")
+      expect(await team.readGate()).toMatchObject({ verdict })
+      await team.aside('/slo edit U1 end=10:20')
+      expect(await team.gate()).toBe('enough')
+    }
+  },
+)
+
+test.each(['/slo', '/slo checkout', 'did checkout meet its SLO this month?'])(
+  '“%s” names what is excluded, and an override',
+  async (question) => {
+    const team = await teamAfter(
+      '/slo set search 99',
+      LOGGED,
+      TOLD,
+      '/slo exclude U1 the okapi',
+      '/slo exclude 1 the okapi',
+    )
+    expect((await team.aside(question)).text).toContain('leaves out #1 and U1')
+    expect((await team.aside('/slo search')).text).not.toContain('leaves out')
+    for (const line of ['/slo include 1', OVERRIDE]) await team.aside(line)
+    const { text } = await team.aside('/slo')
+    expect(text).toMatch(/An override lets checkout deploy until 19:00/)
+    expect(text).not.toContain('okapi')
+  },
+)
+
+test("an overview's first line doesn't give the all-clear while something is down", async () => {
+  const team = await teamAfter('/slo set search 99', '/slo log checkout since 16:58')
+  expect(firstLine(await team.aside('/slo'))).toContain('but checkout is still down')
+})
+
+test("Don't count it offers all three reasons", async () => {
+  const thread = (await teamAfter(TOLD)).thread()
+  const { labels } = await thread.press(await thread.say('can we deploy?'), "Don't count it")
+  expect(labels).toEqual(['Nothing failed', 'Planned', 'Other…', 'Undo'])
+})
+
+test("a report says when an SLO's record begins, if that's well into its period", async () => {
+  const team = await teamAfter(LOGGED, '/slo exclude 1 the CDN')
+  expect((await team.aside('/slo report 2026')).text).toMatch(/only began the record of checkout on/)
+  expect((await team.aside('/slo report 2026')).text).not.toContain('No incidents logged')
+  await team.wait(30 * 24)
+  expect((await team.aside('/slo report December 2026')).text).not.toContain('only began')
 })

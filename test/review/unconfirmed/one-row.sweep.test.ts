@@ -244,3 +244,17 @@ test('a relapse that names its own service holds deploys', async () => {
   await thread.say('checkout is down again')
   expect(await team.gate()).not.toBe('enough')
 })
+
+test.each(['search is down', 'search is still down', 'search is failing'])(
+  "“%s” in another service's thread holds its deploys",
+  async (words) => {
+    for (const first of ['checkout fell over at 16:50', 'checkout is down', 'checkout was down from 10:00 to 10:10']) {
+      const team = await openTeam({ hasModel: false })
+      await team.aside('/slo set search 99 30d')
+      const thread = team.thread()
+      await thread.say(first)
+      await thread.say(words)
+      expect((await team.aside('/slo deploy search')).text, first).not.toMatch(/^Yes/)
+    }
+  },
+)

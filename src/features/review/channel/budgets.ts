@@ -10,6 +10,7 @@ import { plainBlock } from '../../../replies/plain-text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
 import { isMember, placeKey, withStore } from '../../slo/command-context.ts'
+import { decisionsInForceText } from '../../slo/decisions/in-force.ts'
 import { overridePart } from '../../slo/decisions/override.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../../slo/ledger.ts'
@@ -35,6 +36,8 @@ import { goAheadButton, verdictButtons } from './verdict-buttons.ts'
 
 /** The subcommands that start from logged incidents, so that the thread's own outage is pending for them too. */
 const OF_LEDGER = ['show', 'deploy', 'freeze', 'list', 'report']
+
+const OVERVIEWS = ['show', 'list', 'own-budgets']
 
 export const isVerdict = ({ form, raw }: Call): boolean =>
   ['deploy', 'freeze', 'gate'].includes(form === 'measure' ? (raw.what ?? '') : form) ||
@@ -106,8 +109,10 @@ async function verdictParts(all: readonly Assessment[], context: Context): Promi
   const running = all.flatMap(({ logged: { slo, incidents, clock } }) =>
     incidents
       .filter((each) => isLogged(each) && each.endsAt === null)
-      .flatMap(({ number, startsAt }) => [
-        caveat(`#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}.`),
+      .flatMap(({ number, startsAt, planned }) => [
+        caveat(
+          `#${number} on ${slo.name} is still running, since ${timeText(startsAt, clock)}${planned ? ", but I don't count it" : ''}.`,
+        ),
         ranked('first', context.button("It's over", sloCall('ended', { name: slo.name, incident: `${number}` }))),
       ]),
   )
@@ -185,6 +190,7 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
     caveat(verdict && endedOverrideText(verdict)),
     ...(isVerdict(call) ? await verdictParts(all, context) : []),
     caveat(sentence),
+    OVERVIEWS.includes(call.form) && caveat(await decisionsInForceText(stated, context)),
     ...(isPending && !isChange ? settling : []),
   ])
   for (const part of parts) added.add(part)

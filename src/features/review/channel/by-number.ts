@@ -1,7 +1,6 @@
-// Lets a call name an unconfirmed outage by its number, and logs one that way.
+// Logs an unconfirmed outage by its number.
 
-import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
-import { findSubcommand, hasTrait } from '../../../declarations/command.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Effect } from '../../../declarations/generic/command.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -12,54 +11,13 @@ import { delegateTo } from '../../../replies/delegate.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
-import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { impact, incidentNumber, WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
-import { outageText, referenceTo, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { findNumbered } from '../../slo/pending/numbered.ts'
-import { loadListed } from '../record/channel.ts'
 import { logFormCall } from './log-form.ts'
 import { findConfirmation } from './lowered.ts'
-
-/** Gives a call that has an SLO's former name the present one, so that commands and old buttons keep working. `set` asks instead. */
-async function withPresentName(call: Call, context: Context): Promise<Call> {
-  const { name } = call.raw
-  if (name === undefined || hasTrait(context.commands, call, 'savesSlo') || context.store.isEmpty?.()) return call
-  const slo = findName(name, await loadSlos(context))
-  return slo && formerKeysOf(slo).includes(nameKey(name)) ? withArguments(call, { name: slo.name }) : call
-}
-
-/** Rewrites a call's "U3" to the logged incident or the review that it stands for, and an old button's key to its row's. */
-export async function withNumberResolved(given: Call, context: Context): Promise<Call> {
-  const call = await withPresentName(given, context)
-  const { incident, name, review } = call.raw
-  if (review?.startsWith('reported/'))
-    return withArguments(call, {
-      review: await withStore(context, ({ outages }) => outages.keyFor(placeKey(context.asker), review)),
-    })
-  const number = outageNumberIn(incident)
-  if (!number || hasTrait(context.commands, call, 'findsOutage')) return call
-  const found = await findNumbered(number, name, context)
-  const { options = {} } = findSubcommand(context.commands, call) ?? {}
-  if ('incident' in found)
-    return withArguments(call, {
-      incident: `${found.incident.number}`,
-      ...('name' in options && { name: found.slo.name }),
-    })
-  const { outage } = found
-  if (outage.isElsewhere)
-    throw new Refusal(
-      'not-here',
-      `U${number} (${outageText(outage, await clockOf(context))}) was told in another channel. Log it to work on it here.`,
-      `/slo log U${number}`,
-    )
-  const { incidents } = await loadListed(outage, context)
-  const nth = 1 + incidents.findIndex(({ id }) => id === outage.part)
-  const needsNth = 'nth' in options && nth > 0 && incidents.length > 1
-  return withArguments(call, { incident: referenceTo(outage), ...(needsNth && { nth: `${nth}` }) })
-}
 
 /** The call that logs this outage and no other of its review. If its figures aren't exact, that's a form. */
 async function callToLog(outage: UnloggedOutage, share: string | undefined, context: Context): Promise<Call> {

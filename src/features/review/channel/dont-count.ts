@@ -4,7 +4,7 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
-import { buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
+import { compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
@@ -68,12 +68,17 @@ async function countedReply(
   const words = countedText(outages, isCounted, await clockOf(context))
   const reply = {
     public: true,
-    blocks: [text(words), ...buttons([...reasons, context.answerButton('Undo', undo)])],
+    blocks: [text(words)],
     answer: { type: 'review-lines', change: 'none', lines: [] },
     thread: { undo },
     hasOtherReviews: true,
   } as const
-  return { ...reply, notices: outages.flatMap((each) => noticeOf(each, isCounted)) }
+  const notices = outages.flatMap((each) => noticeOf(each, isCounted))
+  return withParts<Reply>(
+    { ...reply, notices },
+    ranked('answer', ...reasons),
+    ranked('last', context.answerButton('Undo', undo)),
+  )
 }
 
 export const countListed = subcommand({

@@ -13,8 +13,7 @@ import { mention } from '../../../format/mentions.ts'
 import { cut, listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { actingWith } from '../../../store/decisions.ts'
-import { nextRevisionColumns } from '../../../store/revisions.ts'
-import type { IncidentRow, Ms, SloRow } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
@@ -34,16 +33,14 @@ import {
 import { alreadyDecided, decisionReply, reasonKind } from '../../slo/decisions/decision.ts'
 import { AS_PLANNED, whyText } from '../../slo/decisions/entry-text.ts'
 import { findIncident } from '../../slo/edit.ts'
-import { auditColumns, INCIDENT_COLUMNS } from '../../slo/history.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { checkTime } from '../../slo/incident-time.ts'
 import { incidentNumber, sloName, yesOrNo } from '../../slo/options.ts'
 import { isInPeriod, outageText, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
 import { loadPendingImpacts } from '../../slo/pending/load.ts'
 import { findNumbered, type NumberedOutage } from '../../slo/pending/numbered.ts'
 import { assessBudget, decideVerdict } from '../../slo/pending/verdict.ts'
-import { type Counting, countElsewhere, countRow } from '../outages/exclusion.ts'
+import { type Counting, countElsewhere, countLogged, countRow } from '../outages/exclusion.ts'
 import { findRow } from '../outages/rows.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
 
@@ -135,27 +132,6 @@ async function findMeant(call: Call, isCounted: boolean, context: Context): Prom
       call: withArguments(call, { incident: numberOf(each) }),
     })),
   )
-}
-
-/** False if it was like that already. */
-async function countLogged(
-  slo: SloRow,
-  number: number,
-  planned: IncidentRow['planned'],
-  context: Context,
-): Promise<boolean> {
-  const { workspace, place } = slo
-  return withStore(context, async ({ slos }) => {
-    const row = await slos.incident(workspace, place, number)
-    if (!row || row.planned === planned) return false
-    if (!planned) checkTime({ ...row, planned }, context.asker.now.epochMilliseconds)
-    return slos.change({
-      ...row,
-      planned,
-      ...auditColumns(context.asker),
-      ...nextRevisionColumns(row, INCIDENT_COLUMNS),
-    })
-  })
 }
 
 async function countUnconfirmed(outage: UnloggedOutage, counting: Counting, context: Context): Promise<boolean> {

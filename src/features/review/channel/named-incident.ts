@@ -18,10 +18,10 @@ import { hasReview, outageText } from '../../slo/pending/impact.ts'
 import { loadUnloggedHistory, onePerReview, referenceTo, referredKey } from '../record/channel.ts'
 import { hasOwnReview, NEW, RECENT_DAYS } from '../record/find.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
+import { withNumberResolved } from '../record/resolve-number.ts'
 import { serviceNamed } from '../record/services.ts'
 import { incidentId, indexIncidents, lineMatcher, searchWords } from '../search/incident-index.ts'
 import { loadChoices } from './ask.ts'
-import { withNumberResolved } from './by-number.ts'
 
 const MOST_CHOICES = 4
 

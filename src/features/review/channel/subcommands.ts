@@ -14,15 +14,16 @@ import { idOf } from '../actions/find-action.ts'
 import { unlessUnfit } from '../offers/proposals.ts'
 import { loadCounted } from '../outages/counted.ts'
 import { dropCounted } from '../outages/review-rows.ts'
+import { reviveStillDown, withRevived } from '../outages/revive.ts'
 import { settleUpdates } from '../outages/rows.ts'
 import { findListed, referenceTo, referredKey } from '../record/channel.ts'
 import { NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
+import { withNumberResolved } from '../record/resolve-number.ts'
 import { hasOutage, loggedIncidents } from '../record/review.ts'
 import { addsMessage, findWatchedHere } from './added-message.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
-import { withNumberResolved } from './by-number.ts'
 import { followCall } from './follow-call.ts'
 import { addToLatest, findTarget, stayingHere } from './meant-action.ts'
 import { withNamedIncident } from './named-incident.ts'
@@ -89,7 +90,9 @@ type Run = (call: Call, context: Context) => Promise<Reply>
 async function runInChannel(subcommand: Subcommand, given: Call, asked: Context): Promise<Reply> {
   /** Runs the subcommand itself, and adds what is still unconfirmed to its reply. */
   const run: Run = async (call, each) => {
-    const reply = await subcommand.call(call.raw, each).catch(offeringTeamSlo(each))
+    // That comes first, so that the reply's figures have the outage.
+    const revived = subcommand.changes ? await reviveStillDown(call, each) : []
+    const reply = withRevived(await subcommand.call(call.raw, each).catch(offeringTeamSlo(each)), revived)
     // Once a logged incident changes, an earlier count of it mustn't come back. The change is stored, whatever happens here.
     for (const { before, after } of call.form === 'undo-lines' ? [] : (reply.receipts ?? [])) {
       await dropCounted({ ...before, incidents: loggedIncidents(before) }, each).catch(() => {})

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { type Call, partsOf } from '../../../declarations/call.ts'
+import { type Call, partsOf, withArguments } from '../../../declarations/call.ts'
 import { hasTrait } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
@@ -28,11 +28,14 @@ import { withoutEach } from '../../../values/review/unlogged.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { hasGuessHere } from '../../slo/pending/channel-list.ts'
-import { hasReview } from '../../slo/pending/impact.ts'
+import { hasReview, referredKey } from '../../slo/pending/impact.ts'
 import { toPart } from '../outages/doubt-rows.ts'
 import { findRow, mayList, putRow, removeRow } from '../outages/rows.ts'
+import { findListed, loadListed } from '../record/channel.ts'
 import { loadReview, loggedAround, threadReview } from '../record/load.ts'
+import { withNumberResolved } from '../record/resolve-number.ts'
 import { findCorrections } from './amendments.ts'
+import { proposals, unlessUnfit } from './proposals.ts'
 
 const bareOutages = (outages: readonly Outage[] | undefined): Outage[] | undefined =>
   outages?.map(
@@ -130,15 +133,32 @@ async function changeAfterLook(question: QuestionBack, context: Context): Promis
   return { about, slo: beforeLook.slo === subject?.slo ? beforeLook.slo : undefined, besides }
 }
 
+async function saveProposed(proposal: PendingChange, context: Context): Promise<string | undefined> {
+  const { thread } = context
+  const review = keyFor([thread.subject?.review, proposal], context)
+  const waiting = [...(thread.waiting ?? []), { outage: review, proposal, calls: [outline(proposal.call)], keys: [] }]
+  return (await saveCorrection(review, { ...context, thread: { ...thread, waiting } })) ? review : undefined
+}
+
+/** Stores a correction that names an unconfirmed outage, as that outage's own thread would. */
+async function saveNamedCorrection(question: QuestionBack, context: Context): Promise<string | undefined> {
+  if (question.kind !== 'confirm') return undefined
+  const named = partsOf(question.call).find(({ form, raw }) => ['edit', 'end'].includes(form) && raw.incident)
+  const call = named && (await withNumberResolved(named, context))
+  const key = referredKey(call?.raw.incident)
+  if (!call || key === undefined) return undefined
+  const { subject } = await loadListed(await findListed(key, context), context)
+  const there = { ...context, thread: { subject } }
+  const proposal = await proposals.proposalOf({ ...question, call: withArguments(call, { incident: '' }) }, true, there)
+  return proposal && saveProposed(proposal, there)
+}
+
 async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
   const { proposal } = question
   const { thread } = context
-  if (proposal && isCorrection(proposal, thread)) {
-    const review = keyFor([thread.subject?.review, proposal], context)
-    const waiting = [...(thread.waiting ?? []), { outage: review, proposal, calls: [outline(proposal.call)], keys: [] }]
-    const isSaved = isPublic && (await saveCorrection(review, { ...context, thread: { ...thread, waiting } }))
-    return isSaved ? review : undefined
-  }
+  const named = isPublic && (await saveNamedCorrection(question, context).catch(unlessUnfit))
+  if (named) return named
+  if (proposal && isCorrection(proposal, thread)) return isPublic ? saveProposed(proposal, context) : undefined
   const report = (await changeAfterLook(question, context)) ?? reportIn(question, await clockOf(context))
   const audience = isPublic && (await mayList(context)) ? 'channel' : 'thread'
   return report && saveReport(report, { audience, succeeds: proposal && findRetold(proposal, thread) }, context)

@@ -1,17 +1,21 @@
-// Takes an unconfirmed outage out of the budget, or counts it again, in one transaction.
+// Takes an outage out of the budget, or counts it again, in one transaction.
 
 import type { Context } from '../../../declarations/context.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import type { Entry } from '../../../store/decisions.ts'
 import { type Exclusion, keyOf } from '../../../store/outage-writes.ts'
-import type { Act, Ms, OutageRow, StoredOutage } from '../../../store/schema.ts'
+import { nextRevisionColumns } from '../../../store/revisions.ts'
+import type { Act, IncidentRow, Ms, OutageRow, SloRow, StoredOutage } from '../../../store/schema.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { auditColumns, INCIDENT_COLUMNS } from '../../slo/history.ts'
+import { checkTime } from '../../slo/incident-time.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
 import { barePhase, sortedPhases } from '../../slo/phases.ts'
 import { lacksEnd } from '../../slo/size.ts'
 import { loadListed } from '../record/channel.ts'
+import { missingSlots } from '../record/facts.ts'
 import { unloggedIncidents } from '../record/review.ts'
 import { planGainedTime } from './counted.ts'
 import { joinWrites, type OutageWrites } from './rows.ts'
@@ -32,14 +36,17 @@ async function planExcludedPhases(
   context: Context,
 ): Promise<OutageWrites> {
   const old = parseReviewListing(row)
-  if (old?.kind !== 'review' || old.joined || row.audience !== 'channel') return {}
+  if (!old || old.joined || row.audience !== 'channel') return {}
   const review = await loadListed({ subject: old.subject, review: row.review }, context)
   const incidents = unloggedIncidents(review).filter(({ id }) => id === (part ?? id))
   const phases = sortedPhases(incidents)
     .filter(({ clocked, startsAt }) => clocked && startsAt < until)
     .map(barePhase)
   const dismissed = part === undefined ? phases : [...(old.dismissed ?? []), ...phases]
-  const hasNoEnd = incidents.some(({ endsAt }) => endsAt === null) || old.ranges?.some(lacksEnd)
+  // An outage that only has a start makes no incident.
+  const hasOnlyStart = incidents.length === 0 && review.facts?.some((facts) => missingSlots(facts).includes('end'))
+  if (old.kind === 'sum' && !hasOnlyStart) return {}
+  const hasNoEnd = hasOnlyStart || incidents.some(({ endsAt }) => endsAt === null) || old.ranges?.some(lacksEnd)
   const mayRevive = hasNoEnd && !isPlanned && old.revivesAfter !== 0
   const revivesAfter = mayRevive ? context.asker.now.epochMilliseconds : old.revivesAfter && 0
   const listing = { ...old, dismissed, revivesAfter }
@@ -99,5 +106,26 @@ export async function countElsewhere(outage: UnloggedOutage, isCounted: boolean,
     const replaces = (await decisions.inForce(entry)).find(({ governs }) => governs === outage.key)
     if (isCounted === (replaces === undefined)) return isOverruled
     return (await decisions.decide(entry, { governs: outage.key, replaces, isEnd: isCounted })) !== undefined
+  })
+}
+
+/** False if it was like that already. */
+export async function countLogged(
+  slo: SloRow,
+  number: number,
+  planned: IncidentRow['planned'],
+  context: Context,
+): Promise<boolean> {
+  const { workspace, place } = slo
+  return withStore(context, async ({ slos }) => {
+    const row = await slos.incident(workspace, place, number)
+    if (!row || row.planned === planned) return false
+    if (!planned) checkTime({ ...row, planned }, context.asker.now.epochMilliseconds)
+    return slos.change({
+      ...row,
+      planned,
+      ...auditColumns(context.asker),
+      ...nextRevisionColumns(row, INCIDENT_COLUMNS),
+    })
   })
 }

@@ -22,9 +22,10 @@ import {
   type ReviewListing,
 } from '../../slo/pending/listing.ts'
 import { hasUncountedPart, weightedMs } from '../facts/doubts.ts'
+import { isStated } from '../facts/slots.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { findWaitingReport } from '../record/channel.ts'
-import { placeMoment, placeSpells } from '../record/facts.ts'
+import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
 import { affectedService, unloggedIncidents } from '../record/review.ts'
 import { figuresOf, planGainedTime, planTakeOver } from './counted.ts'
 import { planDoubts } from './doubt-rows.ts'
@@ -210,6 +211,15 @@ function hasOutgrownExclusion(before: Snapshot, after: Snapshot): boolean {
   })
 }
 
+/** An outage without a size takes any figures that its thread gives. If those are of another day, its exclusion may not be for them. */
+function mayBeOtherOutage(before: Snapshot, after: Snapshot): boolean {
+  const [old] = before.facts ?? []
+  if (before.incidents.length > 0 || !old?.day || !isStated('day', old)) return false
+  const hasOtherDay = ({ facts }: Snapshot): boolean => facts?.[0]?.doubts?.some(({ day }) => day) === true
+  const isMoved = after.incidents.some(({ startsAt }) => `${dateOf(startsAt, old.zone)}` !== old.day)
+  return isMoved || (hasOtherDay(after) && !hasOtherDay(before))
+}
+
 async function buildReviewRow(
   found: OutageRow | undefined,
   revision: Revision,
@@ -237,7 +247,7 @@ async function buildReviewRow(
     toldBy,
     isCounted: 1,
     // "Don't count it" was said of a guess, and now somebody has told of that outage.
-    setsCounted: !known || hasOutgrownExclusion(revision.before, after),
+    setsCounted: !known || hasOutgrownExclusion(revision.before, after) || mayBeOtherOutage(revision.before, after),
     listedAt: now,
     changedAt: known && act === 'calculates' ? known.changedAt : now,
     ...revision.columns,

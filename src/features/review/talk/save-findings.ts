@@ -22,7 +22,7 @@ import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
 import { loadRecord } from './load-record.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
 import type { TalkRecord } from './record.ts'
-import { reviveExcluded } from './revive.ts'
+import { reviveExcluded } from './still-failing.ts'
 
 /** The starts of these outages, for `loadRecord`. */
 export const startsOf = ({ outages }: Findings): Ms[] =>

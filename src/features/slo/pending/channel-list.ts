@@ -64,7 +64,7 @@ function withLabels(all: readonly UnloggedOutage[]): UnloggedOutage[] {
 }
 
 /** One that a reading has withdrawn isn't counted either, but has no figures left. */
-const isExcluded = (outage: UnloggedOutage | undefined): boolean =>
+export const isExcluded = (outage: UnloggedOutage | undefined): boolean =>
   outage?.isDismissed === true && outage.incident !== undefined
 
 /** Leaves out what another row has made needless: a guess or a report whose outage is known by now, and a dismissed review's doubts. */

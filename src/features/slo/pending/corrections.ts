@@ -14,6 +14,14 @@ function hasLostOutage({ kind, corrects, replaces, incident }: PendingImpact, ou
   return !outages.some((each) => replaces.includes(each.startsAt) || overlap(each, incident))
 }
 
+/** Whether a waiting correction has the figures that its outage has by now. */
+function isMade({ kind, incident, replaces }: PendingImpact, outages: readonly Incident[]): boolean {
+  if (kind !== 'correction' || !replaces || !incident?.clocked) return false
+  return outages.some(
+    (each) => !each.proposed && each.planned === incident.planned && figuresKey(each) === figuresKey(incident),
+  )
+}
+
 /** The outage that a reading's row is about: one of the budget's own incidents, or else some of the list's. */
 function findCorrected(impact: PendingImpact, known: readonly Incident[], pending: readonly PendingImpact[]) {
   const isIt = (other: Incident): boolean => figuresKey(other) === impact.of && !other.proposed
@@ -35,7 +43,7 @@ export function withCorrectionsPlaced(known: readonly Incident[], pending: reado
   const outages = [...known, ...compact(pending.map((each) => !each.replaces && each.incident))]
   const placed = pending.flatMap((impact): PendingImpact | PendingImpact[] => {
     const { of, holdsOld, incident, doubt } = impact
-    if (!of && hasLostOutage(impact, outages)) return []
+    if (!of && (hasLostOutage(impact, outages) || isMade(impact, outages))) return []
     if (!incident || !(of || isUpdate(impact))) return impact
 
     const { own, listed } = findCorrected(impact, known, pending)
