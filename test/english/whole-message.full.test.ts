@@ -78,6 +78,16 @@ describe('/slo edit', () => {
   })
 })
 
+test.each(['search was down from 12:00 to 12:20', '/slo log search 12:00-12:20'])(
+  'another thread can correct %j by its service',
+  async (report) => {
+    const { chat, reply } = await withSlos(`${report} || ^the search outage actually lasted 50 minutes`)
+
+    expect(reply.text).toMatch(/^Should I change .*20 → 50 minutes/)
+    expect((await chat.say('^/slo deploy search')).text).not.toMatch(/^Yes/)
+  },
+)
+
 test('"write up" a period gets its report', async () => {
   const { chat, reply } = await withSlos('Write up November for our investor')
 

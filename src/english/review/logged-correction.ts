@@ -58,7 +58,12 @@ async function loadCorrected(subject: string, { text, names }: Message, readerCo
   const described = descriptionIn(subject, readerContext).words
   // "Yesterday checkout was only down for 5 minutes" may be news.
   const isKnown = words(subject).includes('the') || subject.includes("'s ")
-  if (!length && !(isKnown && (day || described[0] || namesIncident(subject)))) return []
+  // In "the outage actually lasted", the noun still ends its phrase.
+  const phrase = subject
+    .split(' ')
+    .filter((word) => !MARKS.has(word))
+    .join(' ')
+  if (!length && !(isKnown && (day || described[0] || namesIncident(phrase)))) return []
   const name = findName(names[0] ?? '', readerContext.slos)?.name
   return loadDescribed({ name, words: described, day, length }, readerContext)
 }
