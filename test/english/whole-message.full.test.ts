@@ -12,7 +12,12 @@ describe('a question that names several SLOs', () => {
     ['can we deploy checkout? and search?', /^No.*search is over/s],
     ['is it safe to release checkout along with search', /^No.*search is over/s],
     ['do we need to freeze checkout or search?', /^Yes, hold/],
-    ['can we ship checkout, pay-eu-2?', /^Yes(?!.*(search|Every SLO)).*pay-eu-2/s],
+    [
+      'can we ship checkout, pay-eu-2?',
+      /^There's budget to deploy checkout and pay-eu-2, but(?!.*(search|Every SLO))/s,
+    ],
+    ['can we deploy everything except checkout and pay-eu-2?', /^There's budget.*haven't checked any other/],
+    ['can we deploy everything except checkout?', /^There's budget.*haven't checked any other/],
     ['can checkout and search afford 10 minutes of downtime?', /only for checkout.*search/s],
   ])('is answered for each, or says which it left out: %s', async (question, answer) => {
     expect((await withSlos(`/slo log search 01:00-11:30 || ^${question}`)).reply.text).toMatch(answer)

@@ -1,11 +1,11 @@
 // Tells what a yes would mean to a question. "Did we meet it?" and "did we breach it?" get the same figures and opposite answers, so
 // wording that leaves any doubt gets the figures alone.
 
-import type { Message } from '../../declarations/message.ts'
-import { NAME } from '../../declarations/message.ts'
+import { type Message, NAME } from '../../declarations/message.ts'
 import { mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop, words } from '../../values/scan/words.ts'
+import { LEAVES_OUT } from '../rules/deciding-words.ts'
 
 /** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */
 export type Claim = 'met' | 'missed' | 'credit' | 'lasts' | 'runs out'
@@ -156,8 +156,15 @@ function possibleServices({ masked }: Message): string[] {
   })
 }
 
-/** Whether a question about releases may name a service that has no SLO here. A reply mustn't claim that it does. */
-export const mayNameOtherService = (message: Message): boolean => possibleServices(message).length > 0
+/** In "everything except checkout", the name isn't what is to be deployed. */
+function namesException({ masked }: Message): boolean {
+  const [before = '', after] = masked.split(NAME)
+  return after !== undefined && LEAVES_OUT.test(before)
+}
+
+/** Whether a question about releases may mean a service that it has no SLO's name for. A reply mustn't claim to cover that. */
+export const mayNameOtherService = (message: Message): boolean =>
+  possibleServices(message).length > 0 || namesException(message)
 
 const HOW_OR_WHEN = words('anyway anyways regardless asap soon early late ahead forward live afterwards everywhere')
 const SHIPPED = words('code changes fixes hotfixes updates patches migrations deployments stuff something main master')

@@ -90,12 +90,14 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
       const loaded = await Promise.all(slos.map((slo) => loadAssessedStatus(slo, undefined, context)))
       const all = worstFirst(loaded)
       const one = all.length === 1 ? all.map(requireData)[0] : undefined
+      // The names may be exceptions, as in "everything but checkout and search", so a yes has to say what it's for.
+      const hasOthers = isOfNamed(name, context) && (await slosMeant(undefined, context)).length > slos.length
       const lead = await withVerdict(
         all,
         one
           ? [...statusLine(one), correctedNameText(name, one.slo)]
           : [bold(overviewLead(all, isOfNamed(name, context) ? 'Each of them' : undefined))],
-        context,
+        hasOthers ? { ...context, mayMeanOtherService: true } : context,
         isFreeze,
         Boolean(one && correctedNameText(name, one.slo)),
       )

@@ -273,7 +273,7 @@ describe('the report', () => {
   })
 
   test.each([
-    ['nothing', 'start,minutes', '\nNo incidents logged.\n'],
+    ['nothing', 'start,minutes', 'of api on 20 Nov. No incidents logged.\n'],
     ['one incident', 'start,minutes\n2026-11-02 10:00,70', '| api | Missed | 99.753% | 99.9% | 70 | 43.2 |'],
     ['only an earlier one', 'start,minutes\n2026-10-02 10:00,70', 'No incidents logged, against 1 (70 minutes down)'],
     [
