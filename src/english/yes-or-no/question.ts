@@ -5,7 +5,6 @@ import { type Message, NAME } from '../../declarations/message.ts'
 import { mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop, words } from '../../values/scan/words.ts'
-import { LEAVES_OUT } from '../rules/deciding-words.ts'
 
 /** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */
 export type Claim = 'met' | 'missed' | 'credit' | 'lasts' | 'runs out'
@@ -156,10 +155,12 @@ function possibleServices({ masked }: Message): string[] {
   })
 }
 
+const EXCEPTS = words('except excluding besides apart everything')
+
 /** In "everything except checkout", the name isn't what is to be deployed. */
 function namesException({ masked }: Message): boolean {
   const [before = '', after] = masked.split(NAME)
-  return after !== undefined && LEAVES_OUT.test(before)
+  return after !== undefined && words(before).some((word) => EXCEPTS.includes(word))
 }
 
 /** Whether a question about releases may mean a service that it has no SLO's name for. A reply mustn't claim to cover that. */
