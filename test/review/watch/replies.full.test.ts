@@ -115,7 +115,7 @@ test('a time to repair says that it leaves out vague outages', async () => {
   const team = await withCard()
   await team.send('/slo log checkout yesterday 09:00-09:05')
   expect(await team.ask('/slo incidents')).toContain(
-    '(1 of 2 incidents). Those with vague times may have taken far longer.',
+    '(1 of 2 incidents). That leaves out outages whose times are too vague.',
   )
 })
 

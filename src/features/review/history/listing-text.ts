@@ -73,7 +73,7 @@ function timeText(time: ResponseMetric, figures: PeriodStats): string {
   const times =
     count > 1 ? `mean ${tookText(mean)}, median ${tookText(median)}, longest ${tookText(longest)}` : tookText(mean)
   const isSkewed = time === 'repair' && count < all && areOftenVague(figures)
-  return `Time to ${time}: ${times} (${among}).${isSkewed ? ' Those with vague times may have taken far longer.' : ''}`
+  return `Time to ${time}: ${times} (${among}).${isSkewed ? ' That leaves out outages whose times are too vague.' : ''}`
 }
 
 function numbersText(incidents: readonly PastIncident[]): string {
