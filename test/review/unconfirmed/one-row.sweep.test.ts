@@ -80,6 +80,14 @@ describe.each([
       { numRuns },
     ))
 
+  test("a bare length doesn't take the day of an old incident that the thread has looked at", async () => {
+    const team = await open(hasModel)
+    const thread = team.thread()
+    await thread.say('/slo review 1')
+    const { text } = await play(thread, SPENDS.at(-1) as Step)
+    expect(await team.gate(), text).not.toBe('enough')
+  })
+
   test("if any one write fails, the outage counts or the reply says that it wasn't stored", () => {
     expectFaults()
     const tables = fc.constantFrom('outages', 'outage_numbers', 'unlogged_incidents', 'review_lines', 'threads')

@@ -17,8 +17,8 @@ import { withAssumptions } from '../../../values/outage/known.ts'
 import { isPrinted } from '../../../values/outage/print.ts'
 import { badWhen, readReport } from '../../../values/outage/report.ts'
 import { findName } from '../../../values/slo-names.ts'
-import type { Target } from '../../../values/target.ts'
-import { targetKind } from '../../../values/target.ts'
+import { type Target, targetKind } from '../../../values/target.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { loadSlos, sloMeant } from '../../slo/command-context.ts'
@@ -67,6 +67,20 @@ function narrows(told: Incident, known: Incident, { now }: Clock): boolean {
   return size !== undefined && told.clocked === 1 && overlap(told, withSize(known, now.epochMilliseconds))
 }
 
+/**
+ * If a further outage names no day, it's on the same day as the review's last one. But the thread may only have looked at an old
+ * incident, so a message's bare length then counts as today's, as in a new thread. On the old day, it could fall outside the budget's window.
+ */
+function impliedDay(times: string, review: Review, clock: Clock, { exchange }: Context): string {
+  const last = review.incidents.findLast(({ clocked }) => clocked)
+  const values = valuesIn(times)
+  if (!last || values.some(namesDay)) return ''
+  const isOld = last.number > 0 && clock.now.epochMilliseconds - last.startsAt > 7 * DAY_MS
+  const isBareLength = values.every(({ kind }) => kind === 'length' || kind === 'percent')
+  if (isOld && isBareLength && exchange?.message) return ''
+  return `${incidentToOutage(last, clock).day} `
+}
+
 async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
   const { when: words, phases, share } = args
   const times = [words, phases].filter(Boolean).join(' ')
@@ -81,9 +95,7 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   const { clock, remark } = review.clock.isAssumed
     ? { clock: await clockForTimes(times, call, context), remark: '' }
     : await clockForOptions(['when', 'phases'], call, review, context)
-  // If a further outage names no day, it's on the same day as the review's last one.
-  const last = review.incidents.findLast(({ clocked }) => clocked)
-  const day = last && !valuesIn(times).some(namesDay) ? `${incidentToOutage(last, clock).day} ` : ''
+  const day = impliedDay(times, review, clock, context)
   const details = detailsOf(args)
   const reported = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
   const edits = reported.flatMap((incident): Edit[] => {
