@@ -20,6 +20,8 @@ export interface PendingImpact {
   readonly incident?: Incident | undefined
   /** People have told of more than that, such as a relapse, but not the times. */
   readonly isPartial?: true | undefined
+  /** When its thread last gave it figures that may be another outage's. An earlier override doesn't cover those. */
+  readonly retoldAt?: Ms | undefined
   readonly doubt?: Doubt | undefined
   /** In place of `incident`, what a reading knows of an outage that lacks a start or an end. */
   readonly ranges?: readonly ToldPhase[] | undefined

@@ -16,7 +16,9 @@ import {
   toldOutageOf,
   utcText,
 } from '../../features/review/reading.ts'
+import { loadUnloggedOutages } from '../../features/slo/pending/channel-list.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
+import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -216,6 +218,25 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     read({ number }, _, { slos, thread, context }) {
       const call = sloCall('edit', { incident: number, end: 'running' })
       return !number && hasOutage(thread.subject) ? call : slos[0] && askBeforeAll([call], context)
+    },
+  },
+  {
+    does: 'Reopens it from any thread',
+    templates: [
+      "[<sorry>] {incident} (is still (down|failing|ongoing|happening|going [on])|(isn't|is not) over [yet])",
+    ],
+    examples: ['U1 is still going'],
+    after: `${SAVED} || checkout was down from 16:02 to 16:49`,
+    async read(_, { text }, { context, thread }) {
+      const { incident = '' } = pointerIn(text)
+      if (!isOutageNumber(incident)) return undefined
+      const call = sloCall('edit', { incident, end: 'running' })
+      // "#1" may also be an action. Deploys wait for the answer.
+      if (Number(incident)) return { ...(await askBeforeAll([call], context)), askedAbout: { leavesOut: false } }
+      const unlogged = (await loadUnloggedOutages(context)).find(({ label }) => label === incident.toUpperCase())
+      if (!unlogged || unlogged.incident) return call
+      // It has no end to take back.
+      return unlogged.review === thread.subject?.review ? sloCall('facts', { end: 'running' }) : undefined
     },
   },
   {

@@ -180,6 +180,7 @@ async function buildListing(
     link: asker.direct || asker.isPrivateThread ? undefined : await linkOf(old, asker),
     ...whileRead(old, after),
     ...gatheredIn(old),
+    ...(mayBeOtherOutage(revision.before, after) && { retoldAt: asker.now.epochMilliseconds }),
     isReported: isReported(revision, old, (await loadSlos(context)).length > 0) || undefined,
     ...withdrawalOf(revision, old),
     ...revision.listing,
@@ -211,7 +212,7 @@ function hasOutgrownExclusion(before: Snapshot, after: Snapshot): boolean {
   })
 }
 
-/** An outage without a size takes any figures that its thread gives. If those are of another day, its exclusion may not be for them. */
+/** An outage without a size takes any figures that its thread gives. If those are of another day, an exclusion or override may not be for them. */
 function mayBeOtherOutage(before: Snapshot, after: Snapshot): boolean {
   const [old] = before.facts ?? []
   if (before.incidents.length > 0 || !old?.day || !isStated('day', old)) return false

@@ -86,6 +86,8 @@ const review = common.extend({
   dismissed: maybe(z.array(objectOf<Phase>()).readonly()),
   /** It was excluded at this time while it was running, so later trouble makes it count again. 0 once that has happened. */
   revivesAfter: maybe(instant),
+  /** When its thread last gave it figures that may be another outage's. */
+  retoldAt: maybe(instant),
   /** What a reading knows of an outage that lacks a start or an end. */
   ranges: maybe(z.array(objectOf<ToldPhase>()).min(1).readonly()),
   /** A model gave it an SLO that couldn't be used, so it keeps holding deploys until it has one. */
@@ -155,6 +157,6 @@ export const listingColumns = ({ kind, ...fields }: Listing): Columns => ({ kind
 
 /** What a review's row has gathered besides its figures, and keeps when those change. */
 export function gatheredIn(old: Partial<ReviewListing>): Partial<ReviewListing> {
-  const { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, hasLostSlo } = old
-  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, hasLostSlo }
+  const { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo } = old
+  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo }
 }

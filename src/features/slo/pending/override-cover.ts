@@ -36,12 +36,13 @@ function stretchesOf(incident: Incident, id: string): KnownTrouble[] {
 }
 
 function troubleOf(impact: PendingImpact): KnownTrouble[] {
-  const { kind, incident, startsAt, seenAt = startsAt, isPartial } = impact
+  const { kind, incident, startsAt, seenAt = startsAt, isPartial, retoldAt } = impact
   const id = isListed(impact) ? (impact.label ?? impact.key) : kind
   const untimed = (what: string): KnownTrouble => ({ id: what, from: seenAt, to: null, isTimed: false })
+  const retold = retoldAt === undefined ? [] : [untimed(`${id} retold ${retoldAt}`)]
   // Later talk is one row for its thread, so its last sign tells what's new.
-  if (!incident) return [untimed(hasReview(impact) ? id : `${kind} ${seenAt}`)]
-  return compact([...stretchesOf(incident, id), isPartial && untimed(`${id} again`)])
+  if (!incident) return [untimed(hasReview(impact) ? id : `${kind} ${seenAt}`), ...retold]
+  return compact([...stretchesOf(incident, id), isPartial && untimed(`${id} again`), ...retold])
 }
 
 const pendingOf = ({ counted, uncounted, duplicates, disputed }: Assessment): PendingImpact[] =>

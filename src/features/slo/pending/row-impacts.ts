@@ -116,6 +116,7 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
     askedIn: listing.askedIn,
     answered: listing.answered,
     toExclude: listing.toExclude,
+    retoldAt: listing.retoldAt,
     title: row.title ?? undefined,
     during,
     percent,
