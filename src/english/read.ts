@@ -28,6 +28,7 @@ import { reportsOtherOutage } from './review/other-outage.ts'
 import { withRangeNote } from './review/range-note.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
+import { proposesLength } from './slo/asked-hours.ts'
 import { askAboutCondition, withConditionNamed } from './slo/conditions.ts'
 import { BURNS } from './slo/measured.ts'
 import { askAboutPartOfPeriod } from './slo/part-of-period.ts'
@@ -76,8 +77,10 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
         onlySoundsLikeReport(message) && { leavesOut: true }),
     },
   })
-  if (call.form === 'would' && isGuessedOutage(call, readerContext))
-    return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), ...proposal(read) }
+  if (call.form === 'would' && isGuessedOutage(call, readerContext)) {
+    const guess = withArguments(call, { unsure: 'yes', ...(proposesLength(message) && { imagined: 'yes' }) })
+    return ask ? read : { ...read, call: guess, ...proposal(read) }
+  }
   if (ask || !isWrite(call, readerContext.context)) return withoutKeeping(read, readerContext)
   const offered = await orQuestionBack(async () => {
     const offer = await offerWrite(read, message, readerContext)

@@ -42,6 +42,17 @@ test.each([
   ['how much downtime did checkout have from 9am to 11am?', "can't apply"],
   ['can we deploy checkout between 2pm and 4pm?', "can't apply"],
   ['checkout uptime ignoring the dns outage', "can't apply “ignoring the dns outage”"],
+  ['checkout budget ignoring the dns outage', "can't apply “ignoring the dns outage”"],
+  ['checkout status without the dns outage', "can't apply “without the dns outage”"],
+  ['give checkout another hour', "can't add to a budget"],
+  ["reserve 50 minutes of checkout's budget", "can't add to a budget"],
+  ['can you mute checkout for 2 hours?', "can't do that"],
+  ['freeze checkout deploys for 2 hours', "can't do that"],
+  ['please block releases on checkout from 09:00 to 11:00', "can't do that"],
+  ['watch checkout for the next 2 hours', "can't do that"],
+  ['can we pause checkout for an hour?', 'If you mean an outage'],
+  ['should we freeze checkout deploys for 2 hours?', 'If you mean an outage'],
+  ['let checkout through for 2 hours', 'An override lets checkout deploy'],
   ["bump checkout's allowance by an hour", "can't add to a budget"],
   ['can we deploy checkout including planned maintenance?', "haven't applied “including planned maintenance”"],
 ])('%j says what it leaves out, and writes no outage', async (message, reason) => {
@@ -58,6 +69,11 @@ test.each([
   'can we deploy checkout after the trouble from 9am to 11am?',
   'pay-eu-2 was down for 30 to 40 minutes yesterday',
   'search was down 50-70 min',
+  'can we deploy? checkout down for 2 hours',
+  'should we freeze checkout after errors for 2 hours?',
+  'can we log checkout for 2 hours?',
+  'freeze on checkout for 2 hours',
+  'freeze checkout deploys, it was down for 2 hours',
 ])('%j holds deploys', async (report) => {
   expect((await withSlos(`${report} || ^/slo deploy`)).reply.text).toMatch(/^(No|That depends)/)
 })

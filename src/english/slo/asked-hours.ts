@@ -8,13 +8,20 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { valuesIn } from '../../values/values.ts'
 import { splitPeriods } from './history.ts'
 
 const BEFORE_HOURS = wordSet('between from since until')
 const ASKS_WHETHER = wordSet('was were any')
 const ASKS_OTHER = wordSet('how what can')
+const PROPOSES = wordSet('can could should')
+/** What somebody proposes to record has happened. */
+const RECORDS = wordSet('log record count add book charge mark put note')
 /** With these, a question takes something for granted, as in "can we deploy after the trouble from 9 to 11?" */
 const PRESUPPOSES = wordSet('the a an that this it after with because since as when and but though being cost')
+
+const tellsOfTrouble = (text: string): boolean => TROUBLE.test(text) || cuesOf(text).start >= START.fault
+const isOneClause = (text: string): boolean => ![...'?,:;.'].some((mark) => text.includes(mark))
 
 /** Whether the words before the hours ask one plain question, and nowhere say that something failed. */
 function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
@@ -23,9 +30,21 @@ function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
   if (askedFigure(said.filter((word) => word !== NAME)) === 'uptime') return true
   if (mood !== 'question' || clauses.length > 0 || hasOtherTopic(lead)) return false
   if (said.some((word) => PRESUPPOSES.has(word))) return false
-  const rest = lead.replace('much downtime', '')
-  const tellsOfTrouble = TROUBLE.test(rest) || cuesOf(rest).start >= START.fault
-  return ASKS_WHETHER.has(first) || (ASKS_OTHER.has(first) && !tellsOfTrouble)
+  return ASKS_WHETHER.has(first) || (ASKS_OTHER.has(first) && !tellsOfTrouble(lead.replace('much downtime', '')))
+}
+
+/** "Can we pause checkout for an hour?" proposes that hour, so it hasn't happened. */
+export function proposesLength({ masked }: Message): boolean {
+  const [length, other] = valuesIn(masked)
+  if (length?.kind !== 'length' || other || words(masked.slice(length.to)).length > 0) return false
+  const lead = masked.slice(0, length.from)
+  const [modal = '', subject, verb = '', ...rest] = words(lead)
+  if (RECORDS.has(verb)) return false
+  // With more than a verb and its object, it may tell why.
+  const isProposal = PROPOSES.has(modal) && subject === 'we' && rest.length <= 3 && rest.at(-1) === 'for'
+  return (
+    isProposal && isOneClause(lead) && !rest.some((word) => PRESUPPOSES.has(word)) && !tellsOfTrouble(rest.join(' '))
+  )
 }
 
 /** The "between 9 and 5" that ends "what was the uptime between 9 and 5?" Undefined if the hours may be an outage's. */
@@ -36,7 +55,6 @@ export function askedHours(message: Message): string | undefined {
   const before = masked.slice(0, start.from).trimEnd()
   const from = before.lastIndexOf(' ') + 1
   const lead = splitPeriods(before.slice(0, from)).rest
-  const isOneClause = ![...'?,:;.'].some((mark) => lead.includes(mark))
-  const isAsked = BEFORE_HOURS.has(before.slice(from)) && isOneClause && onlyAsks(lead, message)
+  const isAsked = BEFORE_HOURS.has(before.slice(from)) && isOneClause(lead) && onlyAsks(lead, message)
   return isAsked ? masked.slice(from, end.to) : undefined
 }

@@ -74,6 +74,12 @@ const isPlainFigure = ({ command, form, raw }: Call): boolean =>
   ['show', 'would', 'report'].includes(form) &&
   !(raw.without ?? raw.outages ?? raw.incident ?? raw.deploy)
 
+/** "Checkout budget" asks for it without any question word. */
+function onlyNamesBudget({ masked }: Message): boolean {
+  const said = words(masked).filter((word) => word !== NAME)
+  return said.length === 1 && ['budget', 'status'].includes(said.join())
+}
+
 /** The figure that the message asks for apart from its condition, which may be all that kept it from being understood. */
 async function figureWithout(
   condition: string,
@@ -88,9 +94,10 @@ async function figureWithout(
   // "Including this morning's outage" may well report one.
   const isMisread = isTakenForOutage && (LEAVES_OUT.test(condition) || isHours)
   if (!read.ask && !isUnanswered(read) && !isMisread) return undefined
-  const { call } =
-    (await FIGURE.propose(analyse(message.text.replace(condition, ''), readerContext), readerContext)) ?? {}
+  const rest = analyse(message.text.replace(condition, ''), readerContext)
+  const { call } = (await FIGURE.propose(rest, readerContext)) ?? {}
   if (call?.raw.figure && isPlainFigure(call)) return call
+  if (onlyNamesBudget(rest)) return sloCall('show', { name: rest.names[0] })
   return unsure && isHours ? sloCall(deploy ? 'deploy' : 'show', { name }) : undefined
 }
 
