@@ -52,7 +52,7 @@ test.each([
   ['watch checkout for the next 2 hours', "can't do that"],
   ['can we pause checkout for an hour?', 'If you mean an outage'],
   ['should we freeze checkout deploys for 2 hours?', 'If you mean an outage'],
-  ['let checkout through for 2 hours', 'An override lets checkout deploy'],
+  ['let checkout through for 2 hours', '/slo override'],
   ["bump checkout's allowance by an hour", "can't add to a budget"],
   ['can we deploy checkout including planned maintenance?', "haven't applied “including planned maintenance”"],
 ])('%j says what it leaves out, and writes no outage', async (message, reason) => {
@@ -72,6 +72,11 @@ test.each([
   'can we deploy? checkout down for 2 hours',
   'should we freeze checkout after errors for 2 hours?',
   'can we log checkout for 2 hours?',
+  'can we please log checkout for 50 minutes?',
+  'let it through, checkout is down',
+  'unfreeze checkout, it was down for 50 minutes this morning',
+  'checkout was down for 10 minutes || U1 is still down',
+  'checkout was down from 16:00 to 16:10 || U2 is still down',
   'freeze on checkout for 2 hours',
   'freeze checkout deploys, it was down for 2 hours',
 ])('%j holds deploys', async (report) => {

@@ -3,7 +3,7 @@
 import { allOf, type Call, defined, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { confirmation } from '../../declarations/refusal.ts'
+import { confirmation, unlessBug } from '../../declarations/refusal.ts'
 import { eventsFor } from '../../features/review/calls.ts'
 import {
   findExcludedRunning,
@@ -232,9 +232,14 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       if (!isOutageNumber(incident)) return undefined
       const call = sloCall('edit', { incident, end: 'running' })
       // "#1" may also be an action. Deploys wait for the answer.
-      if (Number(incident)) return { ...(await askBeforeAll([call], context)), askedAbout: { leavesOut: false } }
+      if (Number(incident)) {
+        const asked = await askBeforeAll([call], context).catch(unlessBug)
+        return asked && { ...asked, askedAbout: { leavesOut: false } }
+      }
       const unlogged = (await loadUnloggedOutages(context)).find(({ label }) => label === incident.toUpperCase())
-      if (!unlogged || unlogged.incident) return call
+      // What can't be reopened is read as a new report.
+      if (!unlogged) return undefined
+      if (unlogged.incident) return unlogged.incident.clocked ? call : undefined
       // It has no end to take back.
       return unlogged.review === thread.subject?.review ? sloCall('facts', { end: 'running' }) : undefined
     },

@@ -24,6 +24,7 @@ export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
       `${WE} add ${AMOUNT} to ${BUDGET} [?]`,
       `${WE} (give|grant) ({service}|us) [${AMOUNT}] [more|extra] (of|more|extra) [error] budget [?]`,
       `${WE} (give|grant) {service} (another|an extra) (hour|{length}) [?]`,
+      `${WE} (let ${DEPLOYS} through|unfreeze ${DEPLOYS}) ${FOR_A_WHILE} [?]`,
       `${WE} (reserve|set aside) ${AMOUNT} (of|from) ${BUDGET} [?]`,
       `${WE} (pause|suspend|snooze) (${BUDGET}|[the|our] [{service}] (SLO|SLOs)) [{term}] [?]`,
     ],

@@ -15,8 +15,8 @@ const BEFORE_HOURS = wordSet('between from since until')
 const ASKS_WHETHER = wordSet('was were any')
 const ASKS_OTHER = wordSet('how what can')
 const PROPOSES = wordSet('can could should')
-/** What somebody proposes to record has happened. */
-const RECORDS = wordSet('log record count add book charge mark put note')
+/** With any other verb, such as "log", the length may well be an outage's. */
+const SUSPENDS = wordSet('pause suspend stop freeze block hold mute silence')
 /** With these, a question takes something for granted, as in "can we deploy after the trouble from 9 to 11?" */
 const PRESUPPOSES = wordSet('the a an that this it after with because since as when and but though being cost')
 
@@ -39,7 +39,7 @@ export function proposesLength({ masked }: Message): boolean {
   if (length?.kind !== 'length' || other || words(masked.slice(length.to)).length > 0) return false
   const lead = masked.slice(0, length.from)
   const [modal = '', subject, verb = '', ...rest] = words(lead)
-  if (RECORDS.has(verb)) return false
+  if (!SUSPENDS.has(verb)) return false
   // With more than a verb and its object, it may tell why.
   const isProposal = PROPOSES.has(modal) && subject === 'we' && rest.length <= 3 && rest.at(-1) === 'for'
   return (

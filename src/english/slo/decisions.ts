@@ -19,16 +19,7 @@ const ASKING = wordSet("please pls can could you we i let's lets just ok so to w
 const VERBS = {
   exclude: ['exclude', "don't count", 'dont count', 'do not count', 'stop counting'],
   include: ['include', 'count'],
-  override: [
-    'override',
-    'open the gate',
-    'deploy anyway',
-    'ship anyway',
-    'ship it anyway',
-    'bypass the gate',
-    'unfreeze',
-    'let',
-  ],
+  override: ['override', 'open the gate', 'deploy anyway', 'ship anyway', 'ship it anyway', 'bypass the gate'],
   rename: ['rename'],
   audit: [
     'audit log',
@@ -62,7 +53,7 @@ function splitReason(rest: string): readonly [object: string, reason: string] {
 }
 
 const OF_THE_RECORD = wordSet(
-  'it this that the our one outage incident again from in budget against slo target policy gate freeze for on of last through',
+  'it this that the our one outage incident again from in budget against slo target policy gate freeze for on of last',
 )
 
 /** Whether the words only point at something of the record, unlike "the timeout" or "weekends". */
