@@ -3,8 +3,10 @@
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { openQuestions } from '../../../declarations/question-back.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
+import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -14,10 +16,11 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadSlos, SET_EXAMPLE, slosMeant } from '../../slo/command-context.ts'
+import { loadSlos, placeKey, SET_EXAMPLE, slosMeant, withStore } from '../../slo/command-context.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { dayText } from '../../slo/incident-time.ts'
+import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import { freeText } from './options.ts'
 import {
@@ -219,6 +222,13 @@ export const reviewArguments = ({ subject, key, isUnsaved }: Snapshot): Record<s
   incident: subject.incidents.join(','),
 })
 
+/** What only a review's thread and its row know. Without it, a change through a button would store the review without these. */
+async function loadUncarried(review: string, slo: string | undefined, context: Context): Promise<Partial<Subject>> {
+  const row = await withStore(context, ({ outages }) => outages.find({ ...placeKey(context.asker), review }))
+  const { zone, firstZone, service, target, window }: Partial<Subject> = parseReviewListing(row)?.subject ?? {}
+  return omitUndefined({ zone, firstZone, ...(slo === undefined && { service, target, window }) })
+}
+
 /**
  * Loads the review that a button's `CARRIED` options describe. If it's the thread's own review, the thread's subject is
  * used instead of the options.
@@ -230,8 +240,9 @@ export async function carriedReview(
   const { subject } = context.thread
   if (subject?.review === review) return loadReview(subject, context)
   const incidents = (incident?.match(/\d{1,9}/g) ?? []).slice(0, 10).map(Number)
+  const outages = told === undefined ? [] : readOutages(told, await clockOf(context))
   return loadReview(
-    { slo: name, review, incidents, told: told === undefined ? [] : readOutages(told, await clockOf(context)) },
+    { ...(await loadUncarried(review, name, context)), slo: name, review, incidents, told: outages },
     context,
   )
 }
