@@ -12,13 +12,13 @@ import type { Phase, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { isMember, placeKey } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
-import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import { isAccountedFor, isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import { FULLY_COVERED, overlap, uncoveredPart } from '../../slo/same-outage.ts'
 import { byService, type Snapshot } from '../record/review.ts'
-import { buildRow, findRow, joinWrites, nextWeekdayMorning, type OutageWrites, originOf } from './rows.ts'
+import { buildRow, joinWrites, nextWeekdayMorning, type OutageWrites, originOf } from './rows.ts'
 
 /** The channel's own, dismissed ones too. */
 export const loadCounted = async (context: Context): Promise<UnloggedOutage[]> =>

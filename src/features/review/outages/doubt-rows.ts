@@ -9,11 +9,12 @@ import { keyOf, type OutageKey } from '../../../store/outage-writes.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { loadSlos } from '../../slo/command-context.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
 import type { ListingPart } from '../../slo/pending/listing.ts'
 import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
 import { figuresOf } from './counted.ts'
-import { audienceHere, buildRow, findRow, mayList, type OutageWrites } from './rows.ts'
+import { audienceHere, buildRow, mayList, type OutageWrites } from './rows.ts'
 
 /** Words that Nines couldn't place in these slots may have made the outage longer by any amount. */
 const OF_LENGTH = ['relapse', 'start', 'end', 'length']

@@ -13,6 +13,7 @@ import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { checkMember, isMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import {
   gatheredIn,
@@ -33,7 +34,6 @@ import {
   audienceHere,
   buildRow,
   findOwner,
-  findRow,
   joinWrites,
   linkOf,
   movedGuess,

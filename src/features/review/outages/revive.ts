@@ -11,13 +11,12 @@ import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { isMember, loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
 import { STILL_FAILING } from '../../slo/decisions/entry-text.ts'
-import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
 import { RUNNING } from '../facts/slots.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { countLogged } from './exclusion.ts'
-import { findRow } from './rows.ts'
 
 /** The audit log has it as Nines' own act, since whoever told of the trouble decided nothing. */
 const asNines = <T>({ asker }: Context, work: () => T): T =>

@@ -8,10 +8,10 @@ import { mayBeOfIncident, namesWhole } from '../../../declarations/history.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
-import type { Ms, OutageRow, SloRow, StoredOutage } from '../../../store/schema.ts'
+import type { Ms, OutageRow, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { isMember, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
-import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { type Listing, type ListingWithout, listingColumns, parseListing } from '../../slo/pending/listing.ts'
 import { figuresKey } from '../../slo/phases.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
@@ -38,9 +38,6 @@ export const mayList = async ({ asker }: Context, isDirect = false): Promise<boo
 /** The key of the one row of a kind that a thread may have. Old buttons hold these prefixes. */
 export const threadRow = (prefix: 'later' | 'unread', { asker }: Context): string =>
   `${prefix}/${asker.conversation?.id}`
-
-export const findRow = (review: string, context: Context): Promise<StoredOutage | undefined> =>
-  withStore(context, ({ outages }) => outages.find({ ...placeKey(context.asker), review }))
 
 /** Most calls find none, and then write nothing. */
 export async function removeRow(review: string, context: Context): Promise<void> {

@@ -16,10 +16,11 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadSlos, placeKey, SET_EXAMPLE, slosMeant, withStore } from '../../slo/command-context.ts'
+import { loadSlos, SET_EXAMPLE, slosMeant } from '../../slo/command-context.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { dayText } from '../../slo/incident-time.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import { freeText } from './options.ts'
@@ -224,7 +225,7 @@ export const reviewArguments = ({ subject, key, isUnsaved }: Snapshot): Record<s
 
 /** What only a review's thread and its row know. Without it, a change through a button would store the review without these. */
 async function loadUncarried(review: string, slo: string | undefined, context: Context): Promise<Partial<Subject>> {
-  const row = await withStore(context, ({ outages }) => outages.find({ ...placeKey(context.asker), review }))
+  const row = await findRow(review, context)
   const { zone, firstZone, service, target, window }: Partial<Subject> = parseReviewListing(row)?.subject ?? {}
   return omitUndefined({ zone, firstZone, ...(slo === undefined && { service, target, window }) })
 }

@@ -7,6 +7,7 @@ import type { Writes } from '../../../store/reviews.ts'
 import type { Ms, OutageRow } from '../../../store/schema.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { untilWritten } from '../../slo/history.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
 import {
   gatheredIn,
   type Listing,
@@ -16,7 +17,7 @@ import {
 } from '../../slo/pending/listing.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
 import { listingOf } from '../outages/review-rows.ts'
-import { findOwner, findRow, nextWeekdayMorning, originOf } from '../outages/rows.ts'
+import { findOwner, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
 import { loadRecord } from './load-record.ts'

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
-import type { InPlace, Ms, SloRow } from '../../../store/schema.ts'
+import type { InPlace, Ms, SloRow, StoredOutage } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
@@ -243,3 +243,7 @@ export const hasGuessHere = async (slo: string | undefined, context: Context): P
     ({ kind, thread, name, isDismissed }) =>
       kind === 'guess' && !isDismissed && thread === context.asker.conversation?.id && name === (slo || name),
   )
+
+/** One row of this channel as it is stored, whether it counts or not. */
+export const findRow = (review: string, context: Context): Promise<StoredOutage | undefined> =>
+  withStore(context, ({ outages }) => outages.find({ ...placeKey(context.asker), review }))
