@@ -184,7 +184,16 @@ describe('inside the reader', () => {
     // The last resort for a term
     'named-term.ts',
     // The order in which they're heard
-    ...['plain.ts', 'intents.ts', 'understand.ts', 'read.ts', 'without-aside.ts', 'about-action.ts', 'explain.ts'],
+    ...[
+      'plain.ts',
+      'intents.ts',
+      'understand.ts',
+      'read.ts',
+      'without-aside.ts',
+      'report-beside.ts',
+      'about-action.ts',
+      'explain.ts',
+    ],
   ]
   const isInside = (file: string): boolean => file.startsWith(READER)
   const partOf = (file: string): string => file.slice(READER.length).split('/')[0] ?? ''

@@ -8,8 +8,10 @@ import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { askAboutAction } from '../../english/about-action.ts'
 import { analyse } from '../../english/analyse.ts'
+import { isWrite } from '../../english/is-write.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
+import { findReportBeside } from '../../english/report-beside.ts'
 import { FIGURE } from '../../english/slo/figure.ts'
 import { helpOnCommand } from '../../english/sources/help.ts'
 import { threadForNamedSlo } from '../../english/topic/question.ts'
@@ -88,6 +90,23 @@ export async function readGuess(
   return { ...(line ? await confirmingWrite(read, context) : read), message, readerContext }
 }
 
+/** Keeps an outage that the reading has left out, and then answers the rest of the message with that outage counted. */
+async function withReportFirst(
+  whole: Chosen,
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Chosen | undefined> {
+  const { calls: [first, ...others] = [], request } = (await findReportBeside(whole, message, readerContext)) ?? {}
+  if (!first || !request) return undefined
+  const after = { ...readerContext, thread: { ...readerContext.thread, ...first.next } }
+  const alone = await withChosenSource(await readMessage(request, after, false), request, after)
+  // The report may say which SLO the request is about, or give its reason.
+  const needsReport = alone.call.command === 'slo' && alone.call.form === whole.call.form && !request.names[0]
+  const writesUnasked = !alone.ask && isWrite(alone.call, readerContext.context)
+  const { steps, next, following = [], ...answer } = needsReport || writesUnasked ? whole : alone
+  return { ...first, following: [...others, answer, ...following] }
+}
+
 export async function readSentence(
   line: string,
   { hasGaps, isCommand, isPasted }: Origin,
@@ -112,6 +131,8 @@ export async function readSentence(
   const isMadeAsItIs = isPasted && 'translation' in candidate
   const chosen = isMadeAsItIs ? candidate : await withChosenSource(reading, message, readerContext)
   const isBuiltIn = !('translation' in candidate)
+  const both = isBuiltIn && !isPasted && !reading.lacksStore && (await withReportFirst(chosen, message, readerContext))
+  if (both) return { ...both, message, readerContext, modelFailure }
   const alone = isBuiltIn && !modelFailure && (await readWithoutAside(chosen, message, readerContext))
   if (alone) return { ...alone, readerContext }
   const asked = isBuiltIn && !reading.lacksStore && (await askAboutAction(chosen, message, readerContext))

@@ -61,6 +61,7 @@ const fixedTokens = (calls: Readonly<Record<string, Call>>): Record<string, stri
 
 /** No button has this label any more, but its words still save a review without logging it. */
 const KEEP_KEY = labelKey('Keep this review')
+const BACK_KEY = labelKey("It's back")
 const HELP_TOKENS = fixedTokens(HELP_BUTTONS)
 /** The card's other labels need no entry, because the reader understands them as sentences. */
 const CARD_TOKENS = fixedTokens({ Edit: sloCall('record'), Add: sloCall('add') })
@@ -96,6 +97,9 @@ export async function typedPress(turn: Turn): Promise<Input | undefined> {
   const shown = [mine, thread.buttons].find((each) => each?.tokens[key])
   const token = shown?.tokens[key] ?? HELP_TOKENS[key] ?? (isReview(thread) ? CARD_TOKENS[key] : undefined)
   if (token === undefined) return undefined
+  // That button may only open a form, while the same words end the thread's own outage.
+  const endsOwnOutage = key === BACK_KEY && thread.subject?.told.some(({ running }) => running)
+  if (endsOwnOutage && !(await decides(token, turn))) return undefined
   const mayDecide =
     shown?.waitsFor === asker.person && asker.now.epochMilliseconds <= shown.waitsUntil && !hasQuestionMark(input.say)
   return mayDecide || !(await decides(token, turn)) ? { press: token, on: 'public' } : undefined

@@ -3,6 +3,7 @@
 import { allOf, type Call, defined, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
 import { confirmation, unlessBug } from '../../declarations/refusal.ts'
 import { eventsFor } from '../../features/review/calls.ts'
 import {
@@ -16,13 +17,14 @@ import {
   toldOutageOf,
   utcText,
 } from '../../features/review/reading.ts'
+import { findIncident } from '../../features/slo/edit.ts'
 import { loadUnloggedOutages } from '../../features/slo/pending/channel-list.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
-import { askBeforeAll } from '../offer.ts'
+import { askBeforeAll, offerWrite } from '../offer.ts'
 import { reviewGoingOn } from '../review/read.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
@@ -87,6 +89,10 @@ async function doubtOf(slot: 'length' | 'share', readerContext: ReaderContext): 
   const isClear = review?.incidents.length === 1 && !isRunning(review)
   return isClear ? sloCall('facts', { doubts: printJson([{ unplaced: slot }]) }) : undefined
 }
+
+/** A bare length has no end to take back, so what goes on is counted from now. */
+const offerFromNow = (name: string, message: Message, readerContext: ReaderContext): Promise<Candidate> =>
+  offerWrite({ call: sloCall('log', { name, when: 'since now' }) }, message, readerContext)
 
 export const RECORD_FORMS: readonly PlainForm[] = [
   {
@@ -227,19 +233,23 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     ],
     examples: ['U1 is still going'],
     after: `${SAVED} || checkout was down from 16:02 to 16:49`,
-    async read(_, { text }, { context, thread }) {
-      const { incident = '' } = pointerIn(text)
+    async read(_, message, readerContext) {
+      const { context, thread } = readerContext
+      const { incident = '' } = pointerIn(message.text)
       if (!isOutageNumber(incident)) return undefined
       const call = sloCall('edit', { incident, end: 'running' })
       // "#1" may also be an action. Deploys wait for the answer.
       if (Number(incident)) {
+        const found = await findIncident(incident, undefined, context).catch(unlessBug)
+        if (found && !found.incident.clocked) return offerFromNow(found.slo.name, message, readerContext)
         const asked = await askBeforeAll([call], context).catch(unlessBug)
         return asked && { ...asked, askedAbout: { leavesOut: false } }
       }
       const unlogged = (await loadUnloggedOutages(context)).find(({ label }) => label === incident.toUpperCase())
       // What can't be reopened is read as a new report.
       if (!unlogged) return undefined
-      if (unlogged.incident) return unlogged.incident.clocked ? call : undefined
+      if (unlogged.incident?.clocked) return call
+      if (unlogged.incident) return unlogged.slo && offerFromNow(unlogged.slo.name, message, readerContext)
       // It has no end to take back.
       return unlogged.review === thread.subject?.review ? sloCall('facts', { end: 'running' }) : undefined
     },
