@@ -3,7 +3,7 @@
 import { type Call, partsOf as callsOf, withArguments } from '../declarations/call.ts'
 import { type Candidate, hasTrait } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
-import { type Message, NAME } from '../declarations/message.ts'
+import { type Clause, type Message, NAME } from '../declarations/message.ts'
 import { unlessBug } from '../declarations/refusal.ts'
 import { isRunning } from '../features/review/reading.ts'
 import { isSaidToBeDown, isSaidToFail } from '../values/outage/name-place.ts'
@@ -28,6 +28,11 @@ export interface ReportBeside {
   readonly request: Message
 }
 
+const LEADS = wordSet('the our and but because so ok hey hi fyi btw also now looks like i think')
+/** These go on to say when, where or for whom it fails. */
+const DETAILS = wordSet(
+  'again now right atm today yesterday since from between at for in on after with and but because due hard completely',
+)
 const OURS = wordSet('we it prod production site everything')
 
 /** Each way to cut a text in two. The longest report comes first, so that it keeps a "but only on staging". */
@@ -41,17 +46,28 @@ function splitsOf(text: string): (readonly [report: string, request: string])[] 
     .sort(([a], [b]) => b.length - a.length)
 }
 
-/**
- * Whether it says that the service itself is failing, unlike "the checkout tests are failing". Beside any request but a verdict it needs
- * the SLO's name, because it may be a symptom for the library.
- */
-function mayBeReport({ masked, mood, asks }: Message, isVerdict: boolean): boolean {
-  if (asks || mood !== 'statement') return false
+/** Whether a clause begins with the service and says that it fails, unlike "next time checkout is down" or "checkout is failing lint". */
+function statesFailure({ masked }: Clause, isVerdict: boolean): boolean {
   const said = words(masked.replaceAll('’', "'").replaceAll("'s ", ' is ').replaceAll("'re ", ' are '))
-  return said.some((word, at) => {
-    const around = { before: [], after: said.slice(at + 1) }
-    return (word === NAME || (isVerdict && OURS.has(word))) && (isSaidToBeDown(around) || isSaidToFail(around))
-  })
+  const [subject = '', ...rest] = said.slice(said.findIndex((word) => !LEADS.has(word)))
+  // Trouble that names no SLO may be a symptom for the library.
+  if (subject !== NAME && !(isVerdict && OURS.has(subject))) return false
+  const after = rest.slice(rest.findIndex((word) => word !== 'and' && word !== NAME))
+  const last = after.findIndex((_, at) =>
+    [isSaidToBeDown, isSaidToFail].some((test) => test({ before: [], after: after.slice(0, at + 1) })),
+  )
+  const next = after[last + 1]
+  return last >= 0 && (next === undefined || DETAILS.has(next))
+}
+
+/** Without its times, "checkout was down" only points at an outage that people know of. */
+function mayBeReport({ clauses, report, mood, asks }: Message, isVerdict: boolean): boolean {
+  if (asks || mood !== 'statement') return false
+  const hasTimes = report.outages.some(({ running }) => !running)
+  const isPast = (word: string): boolean => word === 'was' || word === 'were' || (word === 'went' && !isVerdict)
+  return clauses.some(
+    (clause) => statesFailure(clause, isVerdict) && (hasTimes || !clause.masked.split(' ').some(isPast)),
+  )
 }
 
 const isRequest = ({ text, asks, mood }: Message): boolean =>
@@ -81,24 +97,32 @@ async function readReport(report: Message, readerContext: ReaderContext): Promis
 /** Undefined unless one half of the message asks for something, and the other would be kept as an outage if it stood alone. */
 export async function findReportBeside(
   whole: Candidate & { readonly isPlain?: boolean | undefined },
-  { text, mood, names, targets }: Message,
+  { text, names, targets }: Message,
   readerContext: ReaderContext,
 ): Promise<ReportBeside | undefined> {
   const { slos, context } = readerContext
   const isVerdict = hasTrait(context.commands, whole.call, 'givesVerdict')
   if (!slos[0] || text.length > LONGEST_SENTENCE || !(names[0] || isVerdict)) return undefined
   // With its own target it's a sum, and the words of a cause or an action are only that line's text.
-  if (mood === 'hypothetical' || targets[0] || (!whole.ask && isWrite(whole.call, context))) return undefined
+  if (targets[0] || (!whole.ask && isWrite(whole.call, context))) return undefined
+  const halves = splitsOf(text)
+    .values()
+    .map(([told, asked]) => ({
+      report: analyse(told, readerContext),
+      request: analyse(asked, readerContext),
+      asksFirst: text.startsWith(asked),
+    }))
+    .find(
+      ({ report, request, asksFirst }) =>
+        mayBeReport(report, isVerdict) && (isRequest(request) || (whole.isPlain && asksFirst)),
+    )
+  if (!halves) return undefined
+  const { report, request, asksFirst } = halves
+  // An "if" before the report, or a "right?" after it, puts the report itself in doubt.
+  const isInDoubt = (asksFirst && request.mood === 'hypothetical') || (!isVerdict && words(request.text).length < 2)
   const made = [whole, ...(whole.following ?? [])].flatMap(({ call }) => callsOf(call))
-  for (const [told, asked] of splitsOf(text)) {
-    const [report, request] = [analyse(told, readerContext), analyse(asked, readerContext)]
-    if (!mayBeReport(report, isVerdict) || !(isRequest(request) || (whole.isPlain && text.startsWith(asked)))) continue
-    // "Right?" makes a question of the report itself.
-    if (!isVerdict && words(asked).length < 2) return undefined
-    if (plannedIn(report.masked) !== undefined || made.some((call) => coversReport(call, report, readerContext)))
-      return undefined
-    const calls = await readReport(report, readerContext).catch(unlessBug)
-    return calls?.[0] && { calls, request }
-  }
-  return undefined
+  const isCovered = made.some((call) => coversReport(call, report, readerContext))
+  if (isInDoubt || isCovered || plannedIn(report.masked) !== undefined) return undefined
+  const calls = await readReport(report, readerContext).catch(unlessBug)
+  return calls?.[0] && { calls, request }
 }

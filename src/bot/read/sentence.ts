@@ -101,7 +101,8 @@ async function withReportFirst(
   const after = { ...readerContext, thread: { ...readerContext.thread, ...first.next } }
   const alone = await withChosenSource(await readMessage(request, after, false), request, after)
   // The report may say which SLO the request is about, or give its reason.
-  const needsReport = alone.call.command === 'slo' && alone.call.form === whole.call.form && !request.names[0]
+  const needsReport =
+    !request.names[0] && (alone.ask || (alone.call.command !== 'concept' && alone.call.form === whole.call.form))
   const writesUnasked = !alone.ask && isWrite(alone.call, readerContext.context)
   const { steps, next, following = [], ...answer } = needsReport || writesUnasked ? whole : alone
   return { ...first, following: [...others, answer, ...following] }

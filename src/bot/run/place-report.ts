@@ -57,7 +57,9 @@ export async function withReportPlaced(
   const hasAnswer =
     results.some(
       ({ call, reply }) => reply.restsOn && !hasTrait(context.commands, call, 'supposesOutage') && !reply.receipts,
-    ) || 'words' in answered.outcome.reply.answer
+    ) ||
+    results.some(({ call, reply }) => call.command === 'concept' || reply.blocks.some(({ kind }) => kind === 'form')) ||
+    'words' in answered.outcome.reply.answer
   const answer = { ...answered, whole: undefined, awaits: undefined, changes: {} }
   const shown = hasAnswer ? joinReplies({ shown: [answer, placed] }, buttons, context) : placed
   const undo = isJoined ? changes.undo : answered.changes.undo

@@ -8,6 +8,7 @@ test.each([
   ['checkout is down can we deploy?', /^Hold/],
   ['can we deploy? checkout is throwing 500s', /^No/],
   ['checkout is timing out for everyone, can we ship?', /^No/],
+  ["checkout is down, can we deploy if we're careful?", /^No|^Hold/],
   ["we're down, can we deploy?", /^No|^That depends/],
   ['checkout is down, how much budget is left?', /unconfirmed outage/],
   ['checkout is down, list the incidents', /U1/],
@@ -43,8 +44,8 @@ test("it's counted against the service that is down, and not the one that is ask
   expect(await team.gate()).not.toBe('enough')
 })
 
-test("it's still an override's reason", async () => {
-  const team = await teamAfter()
+test.each(['/slo show', '/slo log checkout 10m'])("it's still an override's reason after %s", async (first) => {
+  const team = await teamAfter(first)
   const { form } = await team.aside('override the gate, checkout is down')
 
   expect(form?.fields).toContainEqual(expect.objectContaining({ name: 'reason', value: 'checkout is down' }))
@@ -80,6 +81,10 @@ test.each([
   'github is down, can we deploy checkout?',
   'the checkout tests are failing, can we deploy?',
   'checkout is down, right?',
+  'next time checkout is down, how do I log it?',
+  'nobody said checkout is down, can we deploy?',
+  'checkout is down too often, should we lower the target?',
+  'checkout is failing lint, can we deploy?',
   'deploy anyway, we need the hotfix for the checkout outage',
   'action: add an alert, checkout is down too often',
 ])('“%s” reports nothing', async (words) => {

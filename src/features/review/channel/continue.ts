@@ -29,6 +29,7 @@ import { placeKey, withStore } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { sloName } from '../../slo/options.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
 import { listingColumns, parseReviewListing, type ReviewListing } from '../../slo/pending/listing.ts'
 import { haveSameClockTimes } from '../../slo/same-outage.ts'
 import { bringBack, copiedLines, subjectSchema } from '../editing/bring-back.ts'
@@ -276,7 +277,7 @@ async function part({ review = '', lines, unlogged, subject: scope, undo, was }:
 async function partListed(review: string, context: Context): Promise<boolean> {
   const { asker } = context
   const { thread } = await findListed(review, context, true)
-  const row = await withStore(context, ({ outages }) => outages.find({ ...placeKey(asker), review }))
+  const row = await findRow(review, context)
   const listed = parseReviewListing(row)
   if (!row || !listed) throw changedSince()
   const { joined, ...listing } = listed
