@@ -24,7 +24,7 @@ import type { Which } from '../record/find.ts'
 import { proposalBlocks } from './proposal-text.ts'
 
 // Every further wish here becomes a paragraph that nobody has asked for.
-const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and then stop. Don't repeat what people have just said. Give a cost with its times and its sum, and what in this thread could make it differ. If they want a text for somebody else, give only that text, ready to paste, in the form and the words that its reader needs. Give due days as dates, and a target that you only suggest or compare with as {= 99.5% as target}.
+const INSTRUCTIONS = `Answer the new message as briefly as a colleague would type it, in the asker's language: the answer first, then the reason or the sum behind it, and last the one thing that the asker should do or watch out for right now, if the thread shows one. Don't repeat what people have just said. Give a cost with its times and its sum, and what in this thread could make it differ. If they want a text for somebody else, give only that text, ready to paste, in the form and the words that its reader needs. Give due days as dates, and a target that you only suggest or compare with as {= 99.5% as target}.
 If it asks for a change that hasn't been made, propose all calls for it, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
