@@ -17,6 +17,7 @@ import {
   type Command,
   type Commands,
   hasSubcommands,
+  overflowName,
   overflowSubcommands,
   type Subcommand,
   shownSubcommands,
@@ -48,29 +49,38 @@ interface Entry {
   readonly autocomplete?: true
 }
 
+/** Version 1.12 had these under the home command, so they stay there too. It has no room for more. */
+const ALSO_UNDER_HOME = 'disconnect tracker override rename audit exclude include join reminders write confirm'.split(
+  ' ',
+)
+
 export function commandList(commands: Commands, prefix: string): RESTPutAPIApplicationCommandsJSONBody {
-  const home = commands.find(({ name }) => name === HOME)
-  const others = commands.filter((command) => command !== home)
-  const list = commands.map((command) => ({
+  const chatCommand = (name: string, description: string, options: readonly Entry[]) => ({
     type: CHAT,
-    name: menuName(command.name, prefix),
-    description: command.about,
-    options:
-      command === home
-        ? [
-            ...subcommandEntries(command),
-            ...others.flatMap(overflowSubcommands).map(subcommandEntry).map(terse),
-            ...others.map(nestedCommandEntry),
-          ]
-        : hasSubcommands(command)
-          ? subcommandEntries(command)
-          : optionsOf(command),
+    name: menuName(name, prefix),
+    description,
+    options,
     ...EVERYWHERE,
-  }))
+  })
+  const full = commands.filter((command) => overflowSubcommands(command).length > 0)
   return [
-    ...list,
+    ...commands.map((command) => chatCommand(command.name, command.about, entriesOf(command, commands))),
+    ...full.map((command) =>
+      chatCommand(
+        overflowName(command),
+        `The rest of /${menuName(command.name, prefix)}, since a menu only holds 25`,
+        overflowSubcommands(command).map(subcommandEntry),
+      ),
+    ),
     ...MESSAGE_MENU.map(({ name }) => ({ type: MESSAGE, name, ...EVERYWHERE })),
   ] as RESTPutAPIApplicationCommandsJSONBody
+}
+
+function entriesOf(command: Command, commands: Commands): Entry[] {
+  if (command.name !== HOME) return hasSubcommands(command) ? subcommandEntries(command) : optionsOf(command)
+  const others = commands.filter((each) => each !== command)
+  const kept = others.flatMap(overflowSubcommands).filter(([name]) => ALSO_UNDER_HOME.includes(name))
+  return [...subcommandEntries(command), ...kept.map(subcommandEntry).map(terse), ...others.map(nestedCommandEntry)]
 }
 
 const optionsOf = (command: Command): Entry[] =>

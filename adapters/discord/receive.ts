@@ -3,7 +3,13 @@
 import { stripAddressing } from '../../src/bot/read/formatting.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
 import { asCall, type Call, HOME, type Raw } from '../../src/declarations/call.ts'
-import { type Commands, findCommand, overflowSubcommands, VALUES } from '../../src/declarations/command.ts'
+import {
+  type Commands,
+  findCommand,
+  overflowName,
+  overflowSubcommands,
+  VALUES,
+} from '../../src/declarations/command.ts'
 import { type Asker, INSIDER } from '../../src/declarations/context.ts'
 import { compact, type Maybe } from '../../src/declarations/reply.ts'
 import { mention } from '../../src/format/mentions.ts'
@@ -62,10 +68,11 @@ export function readAsker(from: From, now: Temporal.Instant): Asker {
 /**
  * The call that a command makes with its options. A command with several forms has a subcommand for each form.
  * The other commands can be reached through the home command too: as a subcommand, or as a group if they have several subcommands.
- * So can a subcommand that doesn't fit into its own command's menu.
+ * A subcommand that doesn't fit into its own command's menu comes under a further command, or under the home command.
  */
 export function readCall(name: string, options: readonly CommandOption[], commands: Commands, prefix: string): Call {
-  const command = prefix !== '' && name.startsWith(prefix) ? name.slice(prefix.length) : name
+  const inMenu = prefix !== '' && name.startsWith(prefix) ? name.slice(prefix.length) : name
+  const command = commands.find((each) => overflowName(each) === inMenu)?.name ?? inMenu
   const [first] = options
   const inner = first?.value === undefined ? first?.options : undefined
   const found = findCommand(commands, command)

@@ -93,13 +93,16 @@ export function shownSubcommands(declared: Command): [string, Subcommand][] {
 
 const MENU_SIZE = 25
 
-/** The subcommands that can be typed, but that a full menu has no room for. Menus list them under the home command. */
+/** The subcommands that can be typed, but that a full menu has no room for. Menus list them under `overflowName`. */
 export function overflowSubcommands(declared: Command): [string, Subcommand][] {
   if (declared.picks !== undefined || shownSubcommands(declared).length < MENU_SIZE) return []
   return Object.entries(declared.subcommands).filter(
     ([name, { hidden, example }]) => hidden === 'askable' && example?.startsWith(`/${declared.name} ${name}`),
   )
 }
+
+/** The further command in a menu, such as "slo-more". */
+export const overflowName = ({ name }: Command): string => `${name}-more`
 
 /** Whether a menu names the subcommands of a command one by one. More subcommands than a menu holds are chosen by an option, with another for their values. */
 export const hasSubcommands = (declared: Command): boolean =>

@@ -39,15 +39,15 @@ describe('on Discord', () => {
       },
     )
 
-    expect(lines).toEqual(expect.arrayContaining(['/nines write for:managers', '/nines reminders turn:off']))
+    expect(lines).toEqual(expect.arrayContaining(['/slo-more write for:managers', '/slo-more reminders turn:off']))
     for (const line of new Set(lines)) expect(() => people.typed(line)).not.toThrow()
   })
 
-  test("the forms that /slo's menu has no room for work under /nines", async () => {
+  test("the forms that /slo's menu has no room for work under /slo-more and /nines", async () => {
     await using team = await prepared(await onDiscord())
     await team.command(`/slo log when:${YESTERDAY} 10:00-10:10`)
 
-    expect(textOf(await team.command('/nines reminders turn:off'))).toContain('Reminders are off')
+    expect(textOf(await team.command('/slo-more reminders turn:off'))).toContain('Reminders are off')
     expect(textOf(await team.command('/nines write for:managers'))).toContain('10 minutes')
     expect(textOf(await team.command('/nines join'))).toContain('Which incidents should I join?')
   })

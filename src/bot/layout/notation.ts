@@ -1,12 +1,13 @@
 // Writes an example command in the platform's notation: "/budget 99.9 30d 47m" or "/budget left target:99.9 window:30d outages:47m".
 
 import { LRUCache } from 'lru-cache'
-import { type Call, HOME, homeCall } from '../../declarations/call.ts'
+import { type Call, homeCall } from '../../declarations/call.ts'
 import {
   type Commands,
   findCommand,
   findSubcommand,
   hasSubcommands,
+  overflowName,
   overflowSubcommands,
   VALUES,
 } from '../../declarations/command.ts'
@@ -58,9 +59,9 @@ function namedLine(
   const command = findCommand(commands, name)
   const subcommand = findSubcommand(commands, { command: name, form: subcommandName })
   if (!command || !subcommand) return undefined
-  const isUnderHome = overflowSubcommands(command).some(([each]) => each === subcommandName)
-  if (subcommand.hidden && !isUnderHome) return undefined
-  const begin = `/${menuName(isUnderHome ? HOME : name, prefix)}`
+  const overflows = overflowSubcommands(command).some(([each]) => each === subcommandName)
+  if (subcommand.hidden && !overflows) return undefined
+  const begin = `/${menuName(overflows ? overflowName(command) : name, prefix)}`
   if (command.picks !== undefined) {
     const values = line.replace(/^\S+\s*\S*\s*/, '')
     return `${begin} ${command.picks}:${subcommandName}${values === '' ? '' : ` ${VALUES}:${values}`}`

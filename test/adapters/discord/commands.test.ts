@@ -7,7 +7,7 @@ import { LIMITS } from '../../../adapters/discord/limits.ts'
 import { commandList } from '../../../adapters/discord/manifest.ts'
 import { type CommandOption, readCall, readCommand } from '../../../adapters/discord/receive.ts'
 import { commands } from '../../../src/commands.ts'
-import { shownSubcommands } from '../../../src/declarations/command.ts'
+import { type Command, overflowSubcommands, shownSubcommands } from '../../../src/declarations/command.ts'
 import { ConfigError, readConfig } from '../../../src/runtime/config.ts'
 import { checkCommands, checkSchema, type Json } from './check.ts'
 import { typed } from './people.ts'
@@ -29,6 +29,7 @@ describe.each(['', 'ops-', 'abcdefghijklmno-'])('the command list with the prefi
   test('names the commands with the prefix, and the message command without', () => {
     expect(list.map(({ type, name }) => [type, name])).toEqual([
       ...commands.map(({ name }) => [1, `${prefix}${name}`]),
+      [1, `${prefix}slo-more`],
       [3, 'Explain terms'],
       [3, 'Log as incident'],
       [3, 'Add to review'],
@@ -79,6 +80,33 @@ describe.each(['', 'ops-', 'abcdefghijklmno-'])('the command list with the prefi
         }
       }
     }
+  })
+
+  const callOf = (line: string, known = commands) => {
+    const sent = typed(`/${prefix}${line}`, commandList(known, prefix) as unknown as Json[])
+    const { name, options } = sent as { name: string; options: CommandOption[] }
+    return readCall(name, options, known, prefix)
+  }
+
+  test.each([
+    ...['disconnect', 'tracker', 'override', 'rename name:a to:b', 'audit', 'exclude', 'include'],
+    ...['join', 'reminders', 'write for:managers', 'confirm'],
+  ])('has "%s" under /slo-more, and still under /nines', (rest) => {
+    expect(callOf(`slo-more ${rest}`)).toMatchObject({ command: 'slo', form: rest.split(' ')[0] })
+    expect(callOf(`nines ${rest}`)).toEqual(callOf(`slo-more ${rest}`))
+  })
+
+  test('has room for further subcommands of /slo', () => {
+    const slo = commands.find(({ name }) => name === 'slo') as Command
+    const [[, model] = []] = overflowSubcommands(slo)
+    const added = ['one', 'two', 'three'].map((name) => [name, { ...model, example: `/slo ${name}` }])
+    const grown = commands.with(commands.indexOf(slo), {
+      ...slo,
+      subcommands: { ...slo.subcommands, ...Object.fromEntries(added) },
+    })
+
+    expect(checkCommands(commandList(grown, prefix) as unknown as Json[])).toEqual([])
+    expect(callOf('slo-more three', grown)).toEqual({ command: 'slo', form: 'three', raw: {} })
   })
 })
 
