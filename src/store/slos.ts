@@ -64,6 +64,11 @@ export interface ToldPhase {
   readonly shares?: readonly [low: number, high: number] | undefined
   /** Its share is a language model's estimate, which nobody has stated. */
   readonly isEstimate?: true | undefined
+  /** The values that no message states or was written at. `seconds` is also here if its times are guessed and nobody has stated its length. */
+  readonly guessed?: readonly ('from' | 'lastSign' | 'to' | 'shortest' | 'seconds' | 'percent')[] | undefined
+  /** In place of a guessed start or end: the first message that told of trouble, and the first that was written after it. */
+  readonly reportedAt?: Ms | undefined
+  readonly overBy?: Ms | undefined
 }
 
 export interface Size {
@@ -97,6 +102,37 @@ export interface ReadMark {
   readonly mayRepeat?: { readonly slo: string; readonly start: Ms | string } | undefined
   /** A later reading has found that it was no outage. */
   readonly isWithdrawn?: true | undefined
+  /** On a measured SLO: what Prometheus showed of it, once that has answered. */
+  readonly match?: BurnMatch | undefined
+  /** The starts of the burns that a member has said it was. Empty if it was none of them. */
+  readonly picked?: readonly Ms[] | undefined
+}
+
+export interface DatedPhase extends ToldPhase {
+  /** 'YYYY-MM-DD'. It's all that is known of the start if there's no `from`. */
+  readonly day: string
+}
+
+export interface BurnMatch {
+  /**
+   * - `burn`: the outage has the figures of `burns`. In every other case it has chat's.
+   * - `choice`: it may be one of `burns`, and a member has to say which
+   * - `declined`: a member has said that it's none of them
+   * - `nothing`: Prometheus has data for its time, and no burn near it
+   * - `no-data`: Prometheus has a gap then
+   */
+  readonly found: 'burn' | 'choice' | 'declined' | 'nothing' | 'no-data'
+  /** `bad` and `total` are requests, or seconds for a gauge. */
+  readonly burns: readonly { readonly from: Ms; readonly to: Ms; readonly bad: number; readonly total: number }[]
+  /** The key of the SLO that was asked about. */
+  readonly slo: string
+  /** Chat's figures, while the outage has those of a burn. */
+  readonly told?: Pick<ReadMark, 'rough'> & {
+    readonly phases: readonly DatedPhase[]
+    readonly failed?: string | undefined
+  }
+  /** It's long enough ago that asking again would change nothing. */
+  readonly isFinal?: true
 }
 
 export const withPrintedPhases = (row: IncidentRow): StoredIncident => ({
