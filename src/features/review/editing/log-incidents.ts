@@ -3,7 +3,7 @@
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { withParts } from '../../../declarations/parts.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
@@ -17,7 +17,10 @@ import { mayLog, placeKey, sloMeant, writableSlo } from '../../slo/command-conte
 import { combinedReply, ledgerChange, wholeNote } from '../../slo/edit.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER } from '../../slo/options.ts'
+import { isExcluded, loadChannelList } from '../../slo/pending/channel-list.ts'
+import { isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { isAlike, readIncidents } from '../../slo/read-incidents.ts'
+import { sameness } from '../../slo/same-outage.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { loadReview } from '../record/load.ts'
 import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
@@ -187,6 +190,21 @@ interface Logging {
   readonly name?: string | undefined
 }
 
+/** Says which excluded outages count again once these are logged. Empty if none does. */
+async function endedExclusionsText(entries: readonly LedgerEntry[], clock: Clock, context: Context): Promise<string> {
+  const isLoggedNow = (outage: UnloggedOutage): boolean =>
+    entries.some(
+      ({ slo, incident }) =>
+        !incident.planned &&
+        isOnSlo(outage, slo) &&
+        outage.incident &&
+        sameness(incident, outage.incident, clock) === 'same',
+    )
+  const rows = (await loadChannelList(context)).filter((each) => isExcluded(each) && isLoggedNow(each))
+  const labels = compact(rows.map(({ label }) => label))
+  return labels.length > 0 ? `That ends the exclusion of ${listText(labels)}, since a logged outage counts.` : ''
+}
+
 async function logEntries(logging: Logging, context: Context): Promise<Reply> {
   const { entries, after, clock, existingReview, belongs, sharesWith, name } = logging
   const { subject: before = NO_SUBJECT } = context.thread
@@ -195,6 +213,7 @@ async function logEntries(logging: Logging, context: Context): Promise<Reply> {
   const review = belongs && before.review ? existingReview : undefined
   const subjectAfter = (logged: readonly LedgerEntry[]): Subject =>
     belongs ? subjectAfterLogging(logged, before, existingReview) : before
+  const ended = await endedExclusionsText(entries, clock, context)
   const moved = await addToLedger({ entries, after, zone: clock.zone, review, sharesWith, subjectAfter }, context)
 
   // All is stored, and the rest builds the reply. If outages have left the review for the ledger, Undo moves them back.
@@ -237,9 +256,10 @@ async function logEntries(logging: Logging, context: Context): Promise<Reply> {
   const remark = omitsThreadsOutage
     ? "That's without this thread's outage, which isn't logged."
     : leftOutText(review, context)
+  const remarks = compact([isNew && ended, remark]).join(' ')
   const [first] = moved.logged
   const offer = isNew && first && offerToNoteAlert(first.slo.name, first.incident, context)
-  return withParts(withReceipt(figures, { ...receipt, remark }, context), offer)
+  return withParts(withReceipt(figures, { ...receipt, remark: remarks }, context), offer)
 }
 
 /** Returns the record with each newly logged incident in place of its unlogged version. */

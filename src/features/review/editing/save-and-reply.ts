@@ -60,6 +60,8 @@ interface Extras extends Pick<Receipt, 'lead'> {
   readonly oldObjective?: Pick<Review, 'service' | 'target'>
 }
 
+const GAINED = "The new time wasn't excluded or planned, so it counts as an outage of its own."
+
 /** Saves edits to a review, and replies with what changed, the budget if that changed too, and Undo. */
 export async function editReply(
   review: Review,
@@ -70,7 +72,9 @@ export async function editReply(
   const saved = await saveEdits(review, edits, context, { check: extras.check })
   const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
-  const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
+  const remark = compact([extras.remark, saved.hasGains && GAINED]).join(' ')
+  const receipt = { ...extras, remark, before, after: saved.review }
+  const reply = withChanged(withReceipt(figures, receipt, context), saved, context)
   const next = extras.instead ?? moveLinesChoice(saved)
   return next ? withParts(reply, ranked('first', context.button(next.label, next.call))) : reply
 }

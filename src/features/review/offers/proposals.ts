@@ -18,6 +18,7 @@ import {
 import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Subject, Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { CORRECTING } from '../../../replies/change-text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -31,8 +32,9 @@ import { words } from '../../../values/scan/words.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos } from '../../slo/command-context.ts'
+import { splitGainedTime } from '../../slo/gained-time.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
-import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { outagesText, readIncidents } from '../../slo/read-incidents.ts'
 import { planEnd } from '../editing/end.ts'
@@ -71,10 +73,17 @@ async function correctionBy({ form, raw }: Call, context: Context): Promise<Corr
 const marked = (outages: readonly Outage[], instead: readonly Incident[]): Outage[] =>
   outages.map((each, at) => (each.continues ? each : { ...each, proposed: { instead: at === 0 ? instead : [] } }))
 
+/** An excluded or planned incident spends nothing, so the time that it would gain stands for it. */
+function countedPart(old: ReviewedIncident, next: ReviewedIncident, clock: Clock): ReviewedIncident {
+  const { gained } = splitGainedTime([old], next, clock) ?? {}
+  return gained ? { ...next, ...gained, reported: incidentToOutages(gained, clock) } : next
+}
+
 async function withCorrection({ call, zone }: PendingChange, context: Context): Promise<Subject | undefined> {
   const zones = zone ? { ...context.zones, get: async () => zone } : context.zones
-  const { after, old, next } = (await correctionBy(call, { ...context, zones })) ?? {}
-  if (!after || !old || !next || next.service) return undefined
+  const { after, old, next: whole } = (await correctionBy(call, { ...context, zones })) ?? {}
+  if (!after || !old || !whole || whole.service) return undefined
+  const next = call.raw.planned ? whole : countedPart(old, whole, after.clock)
   const { subject = NO_SUBJECT } = context.thread
   const instead = old.proposed?.instead ?? [old]
   if (next.number > 0) {
@@ -82,7 +91,9 @@ async function withCorrection({ call, zone }: PendingChange, context: Context): 
     return { ...subject, corrected: [{ ...incident, proposed: { instead } }, ...(subject.corrected ?? [])] }
   }
   const own = unloggedIncidents(after).filter(({ service }) => !service)
-  const told = own.flatMap(({ id, reported = [] }) => (id === next.id ? marked(reported, instead) : reported))
+  const told = own.flatMap(({ id, reported = [] }) =>
+    id === next.id ? marked(next.reported ?? [], instead) : reported,
+  )
   return { ...subject, told }
 }
 

@@ -1,4 +1,5 @@
-// Asks once whether an incident that has been running for hours is still down, because a forgotten one keeps spending the budget.
+// Asks once whether an incident that has been running for hours is over. A forgotten one keeps spending the budget, and forgotten
+// planned work hides new trouble.
 
 import type { Poster } from '../../../declarations/adapter.ts'
 import { encodePress } from '../../../declarations/buttons.ts'
@@ -8,6 +9,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { zoneLabel } from '../../../format/zone.ts'
+import { EXCLUDED } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
@@ -27,16 +29,18 @@ export async function askStillDown(store: Store, poster: Poster, instant: Tempor
   for (const row of await store.slos.claimRunning(now - ASK_AFTER_MS, now, BATCH)) {
     const { workspace, place, number, startsAt } = row
     const slo = (await store.slos.list(workspace, place)).find((each) => each.place === place && each.key === row.slo)
-    if (!slo || slo.removed || row.planned) continue
+    if (!slo || slo.removed || row.planned === EXCLUDED) continue
     const token = encodePress({ act: 'call', call: sloCall('ended', { incident: String(number) }) })
     const blocks = [
       text(
-        bold(`Is ${slo.name} still down?`),
+        bold(row.planned ? `Is the planned work on ${slo.name} over?` : `Is ${slo.name} still down?`),
         ` #${number} has been running for ${tookText(now - startsAt)}, since `,
         { kind: 'time', at: startsAt },
-        ". If it's over, tell me when it was back.",
+        row.planned
+          ? ". I don't count that time, so tell me when it ended."
+          : ". If it's over, tell me when it was back.",
       ),
-      ...buttons([token === undefined ? undefined : { label: "It's back", token }]),
+      ...buttons([token === undefined ? undefined : { label: row.planned ? "It's over" : "It's back", token }]),
     ]
     const posted = await poster.post(
       workspace,

@@ -11,11 +11,11 @@ import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Phase, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { isMember, placeKey } from '../../slo/command-context.ts'
+import { excludedTimes } from '../../slo/gained-time.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import { isAccountedFor, isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { sortedPhases } from '../../slo/phases.ts'
 import { FULLY_COVERED, overlap, uncoveredPart } from '../../slo/same-outage.ts'
 import { byService, type Snapshot } from '../record/review.ts'
 import { buildRow, joinWrites, nextWeekdayMorning, type OutageWrites, originOf } from './rows.ts'
@@ -80,13 +80,6 @@ export async function planTakeOver(review: Snapshot, context: Context): Promise<
     rows.filter(isOf(slo, context)).map((row) => cut(row, incidents)),
   )
   return joinWrites(...(await Promise.all(cuts)))
-}
-
-/** The phases of an exclusion as incidents. One that was still running is excluded up to its end. */
-function excludedTimes(phases: readonly Phase[], incidents: readonly Incident[]): Incident[] {
-  const endOf = (phase: Phase) =>
-    phase.endsAt ?? sortedPhases(incidents).find((each) => overlap(each, phase))?.endsAt ?? null
-  return phases.map((phase) => ({ ...(incidents[0] as Incident), ...phase, endsAt: endOf(phase), phases: null }))
 }
 
 /**

@@ -6,7 +6,7 @@ import { caveat, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { actingAs } from '../../../store/decisions.ts'
 import { keyOf } from '../../../store/outage-writes.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { IncidentRow, Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { isMember, loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
@@ -66,9 +66,15 @@ export async function runsExcluded(review: Review, context: Context): Promise<bo
   return row?.isCounted === 0 && Boolean(parseReviewListing(row)?.revivesAfter)
 }
 
-/** Resolves to what to say, if the incident counts again. */
-async function reviveLogged(slo: SloRow, number: number, context: Context): Promise<string | undefined> {
-  if ((await findExcludedRunning(slo, context))?.number !== number) return undefined
+/** Resolves to what to say, if the SLO's excluded incident that is running counts again. */
+export async function reviveLogged(
+  slo: SloRow,
+  goesOn: (incident: IncidentRow) => boolean,
+  context: Context,
+): Promise<string | undefined> {
+  const { number } = (await findExcludedRunning(slo, context)) ?? {}
+  const row = number && (await withStore(context, ({ slos }) => slos.incident(slo.workspace, slo.place, number)))
+  if (!row || !goesOn(row)) return undefined
   const entries = await withStore(context, ({ decisions }) => decisions.latest(slo, { incident: number }, 100))
   if (entries.some(({ reason }) => reason === STILL_FAILING)) return undefined
   const isChanged = await asNines(context, () => countLogged(slo, number, 0, context))
@@ -85,7 +91,11 @@ export async function reviveStillDown({ raw }: Call, context: Context): Promise<
   const unconfirmed = await reviveUnconfirmed(isMeant, context)
   const slo = findName(name ?? subject?.slo ?? '', await loadSlos(context))
   const number = Number(raw.incident ?? subject?.incidents.at(-1))
-  const logged = slo && number > 0 && mayLog(slo, context.asker) && (await reviveLogged(slo, number, context))
+  const logged =
+    slo &&
+    number > 0 &&
+    mayLog(slo, context.asker) &&
+    (await reviveLogged(slo, (row) => row.number === number, context))
   return compact([...unconfirmed.map(revivedText), logged])
 }
 

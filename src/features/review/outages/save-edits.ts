@@ -13,10 +13,11 @@ import { isAlike } from '../../slo/read-incidents.ts'
 import type { Edit } from '../record/edits.ts'
 import { readableRecord, readRows } from '../record/load.ts'
 import { hasSeveralServices, withNextService } from '../record/review.ts'
-import { inTurn, loadSaved, planSave, type SavedReview, type SavePlan, sharesLinesWith } from '../record/save.ts'
+import { inTurn, loadSaved, type SavedReview, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { channelForCorrections } from '../record/sharing.ts'
 import { planOutageRows, type Revision } from './review-rows.ts'
 import { findOwner } from './rows.ts'
+import { planSaveWithGains } from './split-gains.ts'
 
 interface SaveOptions extends Partial<Omit<Revision, 'before' | 'after'>> {
   /** Gets the stored review just before the edits are applied, and may throw a Refusal. */
@@ -56,12 +57,9 @@ export async function saveEdits(
         const rows = await readRows(store, review, slos)
         const before = { ...review, ...readableRecord(rows, review, asker) }
         check?.(before)
-        const plan = planSave(rows, before, withoutRepeats(edits, review, before), {
-          asker,
-          lastId,
-          sharedWith,
-          correctedIn,
-        })
+        const fresh = withoutRepeats(edits, review, before)
+        const saving = { asker, lastId, sharedWith, correctedIn }
+        const plan = await planSaveWithGains(rows, before, fresh, saving, store)
         const act = plan.unlogged.length > 0 ? 'tells' : 'edits'
         const outageRows = await planOutageRows({ before, after: asLoaded(plan, slos), act, ...how }, context)
         if (await store.reviews.commit({ ...plan.written, ...outageRows })) return plan

@@ -43,6 +43,8 @@ export interface SavedReview {
   readonly incidents: readonly IncidentRow[]
   readonly unlogged: readonly UnloggedIncident[]
   readonly lines: readonly ReviewLine[]
+  /** An excluded or planned incident has gained time, which is now an incident of its own. */
+  readonly hasGains?: boolean
 }
 
 /** The name of the channel that gets a review's new lines too, if one does. */
@@ -55,7 +57,7 @@ const isNewLine = ({ id }: ReviewLine): boolean => id < 0
 // Of n people who save at once, one wins each round. Without a queue that's n² / 2 rounds, and the last ones time out.
 export const inTurn = createQueue()
 
-interface Saving {
+export interface Saving {
   readonly asker: Asker
   /** The highest id of a line before `rows` were read. */
   readonly lastId: number
@@ -81,6 +83,7 @@ export function planSave(rows: Rows, before: Review, edits: readonly Edit[], sav
   const next = unloggedAfter(rows, before, after)
   const written = {
     incidents: incidentWrites(rows, after, asker),
+    logged: [] as readonly IncidentRow[],
     unlogged: unloggedWrites(next, asker.now),
     lines: lines.map(withReaders),
     added: added.map((line, at) => ({
@@ -91,12 +94,12 @@ export function planSave(rows: Rows, before: Review, edits: readonly Edit[], sav
   }
   const unlogged = next.filter((row) => !rows.unlogged.includes(row))
   const newestId = Math.max(lastId + added.length, ...rows.lines.map(({ id }) => id))
-  return { before, after, written, unlogged, newestId }
+  return { before, after, written, unlogged, newestId, hasGains: false }
 }
 
 /** Call it once the plan's rows are written. */
 export async function loadSaved(plan: SavePlan, context: Context): Promise<SavedReview> {
-  const { before, after, written, unlogged, newestId } = plan
+  const { before, after, written, unlogged, newestId, hasGains } = plan
   const added = written.added.filter(({ kind }) => !FIELDS.includes(kind))
   const loaded = await loadReview({ ...withNextService(after.subject, after), told: [] }, context)
   return {
@@ -104,7 +107,8 @@ export async function loadSaved(plan: SavePlan, context: Context): Promise<Saved
     // A line that somebody else has added since would be named in this receipt too.
     review: { ...loaded, lines: loaded.lines.filter(({ id }) => id <= newestId) },
     changes: changesBetween(before, { ...after, lines: [...after.lines.filter((line) => !isNewLine(line)), ...added] }),
-    incidents: written.incidents,
+    incidents: [...written.incidents, ...written.logged],
+    hasGains,
     unlogged,
     lines: [...written.added, ...written.lines].filter((line) => mayRead(audienceOf(context.asker), line)),
   }

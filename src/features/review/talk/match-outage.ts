@@ -1,6 +1,7 @@
 // Finds the record's outage that a finding is about, and the part of a finding that people haven't dismissed.
 
 import { unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import {
@@ -97,23 +98,52 @@ export function matchOutage(finding: TalkOutage, { outages, about }: TalkRecord)
   return doubted ? { named: undefined, known, doubted } : { named, known }
 }
 
-/** The phases that people have dismissed or removed, unless they've put the known outage in their place. */
-function dismissedPhases(finding: TalkOutage, { named, known }: Match, record: TalkRecord): TalkPhase[] {
+/** The outages that people have dismissed or removed, unless they've put the known outage in their place. */
+function dismissedOutages(finding: TalkOutage, { named, known }: Match, record: TalkRecord): RecordOutage[] {
   const isNewer = (gone: RecordOutage): boolean => !areComparable(gone, finding) && lastSourceAt(finding) > gone.since
   return [...record.outages, ...record.gone]
     .filter((each) => each.holder === 'gone' && mayShareSlo(each, finding) && (each === named || !isNewer(each)))
     .filter(({ phases }) => !known || !areAtOnce(phases, known.phases))
-    .flatMap(({ phases }) => phases)
+}
+
+/** The parts of a phase before and after another. */
+function partsOutside(phase: TalkPhase, covered: TalkPhase, finding: TalkOutage): TalkPhase[] {
+  if (!areAtOnce([covered], [phase])) return [phase]
+  const { from, to, lastSign } = phase
+  const start = covered.earliest ?? covered.from
+  if (from === undefined || start === undefined) return []
+  const end = covered.to ?? Infinity
+  const lastsUntil = to === null ? lastSourceAt(finding) : (lastSign ?? to ?? 0)
+  return compact([
+    from < start && { ...phase, to: start, lastSign: undefined, settlesAt: undefined },
+    lastsUntil > end && { ...phase, from: end, earliest: undefined, began: undefined },
+  ])
+}
+
+/** What newer talk adds to an outage that people have excluded, or marked as planned. */
+export function gainedPhases(finding: TalkOutage, known: RecordOutage): readonly TalkPhase[] {
+  if (lastSourceAt(finding) <= known.since) return []
+  return known.phases.reduce(
+    (rest, covered) => rest.flatMap((phase) => partsOutside(phase, covered, finding)),
+    finding.phases,
+  )
 }
 
 /**
- * Leaves out the time that people have dismissed. What goes on for far longer than that is another outage from then on.
+ * Leaves out the time that people have dismissed. All that an excluded outage gains is left. Of a removed one, that's only what goes on for
+ * far longer, since its times were wrong.
  * Undefined if nothing is left that could have happened.
  */
 export function withoutDismissed(finding: TalkOutage, match: Match, record: TalkRecord): TalkOutage | undefined {
   if (match.named?.holder === 'gone' && lastSourceAt(finding) <= match.named.since) return undefined
-  const dismissed = dismissedPhases(finding, match, record)
-  const phases = finding.phases.flatMap((phase) => {
+  const isExcluded = (each: RecordOutage): boolean =>
+    record.outages.includes(each) && each.row?.kind !== 'guess' && lastSourceAt(finding) > each.since
+  const { excluded = [], others = [] } = Object.groupBy(dismissedOutages(finding, match, record), (each) =>
+    isExcluded(each) ? 'excluded' : 'others',
+  )
+  const dismissed = others.flatMap(({ phases }) => phases)
+  const gained = excluded.reduce((phases, each) => gainedPhases({ ...finding, phases }, each), finding.phases)
+  const phases = gained.flatMap((phase) => {
     const ends = dismissed.flatMap((each) => (areAtOnce([each], [phase]) ? (each.to ?? Infinity) : []))
     if (ends.length === 0) return phase
     const from: Ms = Math.max(...ends)

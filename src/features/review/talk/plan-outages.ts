@@ -1,13 +1,22 @@
 // Decides what a reading's findings may change of a record's outages. People win, and budget isn't given back lightly. It's all pure.
 
+import { compact } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { EXCLUDED } from '../../../store/slos.ts'
 import { figuresKey } from '../../slo/phases.ts'
 import { rangesOf } from '../../slo/size.ts'
 import { detectedWithoutIncident } from '../record/detection.ts'
 import { planEdits } from '../record/planner.ts'
 import { affectedService, type ReviewedIncident } from '../record/review.ts'
-import { type Findings, figuresOfIncident, lastSourceAt, type TalkOutage } from './findings.ts'
-import { areSameOutage, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
+import {
+  type Findings,
+  figuresOfIncident,
+  haveSameFigures,
+  lastSourceAt,
+  type TalkOutage,
+  type TalkPhase,
+} from './findings.ts'
+import { areSameOutage, gainedPhases, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
 import { type Draft, draftOf, edit, emptyPlan, type Plan, type Scope } from './plan.ts'
 import { addOutage, changeOwn } from './plan-own-outage.ts'
 import { offerUpdate } from './plan-update.ts'
@@ -25,6 +34,16 @@ function homeOfTwin(finding: TalkOutage, { outages }: Findings, { homes }: Plan)
   return twin && homes.get(twin.id)
 }
 
+/** Offers an update of people's figures. Returns the phases that are an outage of their own instead. */
+function planForPeoples(finding: TalkOutage, known: RecordOutage, plan: Plan): readonly TalkPhase[] {
+  const gained = known.isPlanned && !finding.isWithdrawn ? gainedPhases(finding, known) : []
+  if (gained.length > 0) return gained
+  // That an excluded outage really happened is no news.
+  const isExcluded = known.incident?.planned === EXCLUDED
+  const told = isExcluded ? { ...finding, isPlanned: true } : finding
+  return isExcluded && haveSameFigures(told, known) ? [] : compact([offerUpdate(told, known, plan)])
+}
+
 /** Adds the finding, writes it over a reading's outage, or offers it as an update of people's. Returns the review that it has changed. */
 function planChange(
   finding: TalkOutage,
@@ -33,9 +52,11 @@ function planChange(
   plan: Plan,
 ): Draft | undefined {
   if (known?.holder === 'people') {
-    const relapse = offerUpdate(finding, known, plan)
-    if (relapse)
-      planOutage({ ...finding, id: finding.id + RELAPSE, with: undefined, phases: [relapse] }, findings, plan)
+    const phases = planForPeoples(finding, known, plan)
+    // A model is shown an excluded outage as planned, so its word on that says nothing of the new time.
+    const isPlanned = finding.isPlanned && !known.isPlanned
+    if (phases.length > 0)
+      planOutage({ ...finding, id: finding.id + RELAPSE, with: undefined, isPlanned, phases }, findings, plan)
     return undefined
   }
   const isOutdated = known && lastSourceAt(finding) <= known.since
