@@ -338,7 +338,7 @@ export function sentencesPage(): string {
     '',
     'Without a [language model](../model.md), Nines acts at once on a pasted timeline, a labelled line such as "cause: …", and the plain forms below. In a review, it also [keeps what you tell it](reviews.md#what-a-sentence-changes) in your own words. Any other sentence changes nothing until you press a button.',
     '',
-    '- **A change waits for Yes.** The question says all that it would do, and names any clause that it leaves out. You can correct a proposed outage before you agree: "no, that was yesterday".',
+    '- **A change waits for Yes.** The question says all that it would do, and names any clause, date, time or option that it leaves out. A command that leaves one out asks too. You can correct a proposed outage before you agree: "no, that was yesterday".',
     '- **On a saved SLO, an outage only counts with an "if" until you confirm it.** So do [later answers](reviews.md#what-counts-before-a-yes). **Count it** keeps it in the thread without logging it.',
     "- **Every budget counts what's logged**, also with another target or period. **Only my numbers** leaves that out. A sum that can't include it, such as one of request counts, says so.",
     '',

@@ -75,6 +75,8 @@ export interface AuditFilter {
   /** One outage, by either of its numbers. */
   readonly outage?: number | undefined
   readonly incident?: number | undefined
+  /** Only entries that were made then. `to` isn't included. */
+  readonly during?: { readonly from: number; readonly to: number } | undefined
   /** Only entries with a lower id. */
   readonly before?: number | undefined
 }
@@ -109,6 +111,7 @@ export function storedDecisions(db: Db) {
       let found = of(channel)
       if (filter.slo) found = found.where(sql<boolean>`coalesce(slo, ${filter.slo}) = ${filter.slo}`)
       if (filter.outage || filter.incident) found = found.where(isOfOutage(channel, filter))
+      if (filter.during) found = found.where('at', '>=', filter.during.from).where('at', '<', filter.during.to)
       if (filter.before) found = found.where('id', '<', filter.before)
       return found.orderBy('id', 'desc').limit(limit).execute()
     },

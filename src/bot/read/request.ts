@@ -14,6 +14,7 @@ import { checkFiles } from './files.ts'
 import { checkLength, readInput } from './input.ts'
 import { readMentioning } from './mentions.ts'
 import { type HeardRequest, leaveToModel, readOverheard } from './overheard.ts'
+import { askIfWordsUnused } from './unused-words.ts'
 
 /**
  * Reads a turn's input into a request. It never throws: an error is passed on, for `runRequest` to turn into a reply.
@@ -37,7 +38,8 @@ export async function readRequest(turn: Turn, given?: Request): Promise<Reading>
       await askIfStale(request, context)
     }
     const heard = await withOverheard(unpackCalls(request), turn, contextIfConfirmed, !given)
-    const meant = asMeantInWords(heard.request, context)
+    const inWords = asMeantInWords(heard.request, context)
+    const meant = given ? inWords : await askIfWordsUnused(inWords, input, context)
     return {
       ...heard,
       // What came with the same message isn't "from earlier".

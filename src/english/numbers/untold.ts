@@ -18,6 +18,13 @@ interface Untold {
 
 const isDown = ({ outages }: Facts): boolean => outages !== undefined
 
+/** Whether "only" stands before a length for each period, as in "only 4 hours a month". */
+const hasCap = (text: string): boolean =>
+  scan(text).some(
+    ({ kind, from, to }, at, all) =>
+      kind === 'length' && all[at + 1]?.from === to + 1 && text.slice(0, from).endsWith('only '),
+  )
+
 const UNTOLD: readonly Untold[] = [
   {
     // "From 9h10 to 9h45" and "10m to 20m" aren't two outages.
@@ -65,6 +72,13 @@ const UNTOLD: readonly Untold[] = [
     // "Only the overrun counts", "a minor one counts half"
     said: /\bonly (?:the |what |\w+ing )?(?:\w+ ){1,3}counts?\b|\bcounts? (?:as |for |only )?(?:half|double|twice)\b|\bgrace\b/i,
     open: (facts) => isDown(facts) || facts.excluded !== undefined,
+    ask: 'How much downtime counts, in all?',
+    option: 'outages',
+  },
+  {
+    // "Only 4 hours a month are excluded" caps the planned work, and isn't an outage.
+    said: /\bexclude/i,
+    open: (facts, text) => facts.excluded !== undefined && hasCap(text),
     ask: 'How much downtime counts, in all?',
     option: 'outages',
   },

@@ -14,6 +14,7 @@ import {
 } from '../../features/review/reading.ts'
 import type { Ms } from '../../store/schema.ts'
 import { leavesShareOpen, saysAllFailed } from '../../values/outage/extent.ts'
+import { plannedIn } from '../../values/outage/planned.ts'
 import { BEGAN, vagueShares } from '../../values/outage/report.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { saysFullyDown } from '../../values/outage/share.ts'
@@ -76,6 +77,9 @@ function shareInWords({ kind, text }: MessagePart): Pick<Claim, 'role' | 'text'>
   return { role: kind === 'share' ? 'share' : 'shift', text: !isVague && meansEverybody(text) ? '100%' : UNPLACED }
 }
 
+/** The tagger may take "outside the maintenance window" for a place that was hit. */
+const isOfPlannedWork = ({ text, chance }: MessagePart): boolean => chance < SURE && plannedIn(text) !== undefined
+
 /** Whether a part has a value in one of these roles. */
 type HasRole = (...roles: ValueRole[]) => boolean
 
@@ -115,7 +119,9 @@ function impliedClaims(part: MessagePart, has: HasRole, facts: Facts, now: Ms): 
       return impliedByRelapse(part, has, facts, time)
     case 'share':
     case 'sharenow':
-      return has('share', 'shift') || onlyNamesOutage(part.text, facts) ? [] : [shareInWords(part)]
+      return has('share', 'shift') || onlyNamesOutage(part.text, facts) || isOfPlannedWork(part)
+        ? []
+        : [shareInWords(part)]
     default:
       return []
   }

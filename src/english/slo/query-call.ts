@@ -99,6 +99,8 @@ function listCall({ message, readerContext, text, named, name, period, followed 
 }
 
 function exportCall({ message, text }: Query): Call {
+  // The audit log has no file, and the incidents' mustn't pass for it.
+  if (words(text).includes('audit')) return sloCall('audit', { name: message.names[0] })
   return sloCall('export', {
     name: message.names[0],
     as: /csv|spreadsheet|excel/i.test(text) ? 'csv' : /alert|rule|prometheus|openslo|yaml/i.exec(text)?.[0],

@@ -7,6 +7,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
 import { SET_EXAMPLE } from '../../features/slo/command-context.ts'
+import { firstDayIn } from '../../features/slo/later-target.ts'
 import { latencyIn, latencyRefusal } from '../../features/slo/set.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -60,9 +61,10 @@ export const SAVE: Intent = {
 
 /** What the words of a message ask for. */
 interface Request {
-  /** Without what is denied, questions and business hours. */
+  /** Without what is denied, questions, business hours and the first day. */
   readonly text: string
   readonly hours: string | undefined
+  readonly firstDay: string | undefined
   /** It has a verb such as "set" or "raise". */
   readonly saves: boolean
   /** It says "remember" or "save", which leaves no doubt. */
@@ -103,11 +105,13 @@ function readSlo(message: Message, readerContext: ReaderContext): Call | undefin
 function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
   const statements = message.asks ? message.clauses.map(({ text }) => text).join(' ') : message.text
   const whole = withoutDenied(statements).replace(/ +/g, ' ')
-  const { rest: text = whole, words: hours } = businessHoursIn(whole) ?? {}
+  const { rest: undated = whole, day: firstDay } = firstDayIn(whole) ?? {}
+  const { rest: text = undated, words: hours } = businessHoursIn(undated) ?? {}
   const saves = SAVES.test(text) && !/\b(?:don'?t|do not|never|i remember|should)\b/i.test(text)
   return {
     text,
     hours,
+    firstDay,
     saves,
     remembers: saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text),
     corrects: (about?.form === 'set' || about?.form === 'offer') && CORRECTS.test(text),
@@ -162,7 +166,7 @@ function meansSomethingElse(
 
 /** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
 function saveCall(
-  { text, hours, saves, corrects, shares }: Request,
+  { text, hours, firstDay, saves, corrects, shares }: Request,
   objective: MentionedObjective,
   { thread, slos }: ReaderContext,
 ): Call {
@@ -181,8 +185,8 @@ function saveCall(
   }
   // If nothing is saved yet and nobody asks for it, the thread only calculates with this SLO.
   if (!slos[0] && !saves) return sloCall('offer', raw)
-  if (!shares) return sloCall('set', raw)
-  return sloCall('set', { ...raw, shared: /\bnot shared/i.test(text) ? 'no' : 'yes' })
+  const shared = /\bnot shared/i.test(text) ? 'no' : 'yes'
+  return sloCall('set', { ...raw, from: firstDay, shared: shares ? shared : undefined })
 }
 
 export const LATENCY_SLO: Intent = {

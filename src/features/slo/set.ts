@@ -34,7 +34,7 @@ import {
 } from './command-context.ts'
 import { FIRST_REVISION, nextRevisionColumns, untilWritten } from './history.ts'
 import { threadAboutSlo } from './incident.ts'
-import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
+import { firstDay, firstDayText, readFirstDay, scheduledText } from './later-target.ts'
 import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
 import { window as overKind, sharing, sloName, yesOrNo } from './options.ts'
 
@@ -229,7 +229,8 @@ async function proposedObjective(given: string, goal: Target, over: string | und
   const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
   const objective = { name, target: targetToPercent(goal), window }
   const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
-  return { objective, question: `Should I remember that ${name} is ${promiseText(objective)}?${replaced}` }
+  const since = await firstDayText(raw.from, context)
+  return { objective, question: `Should I remember that ${name} is ${promiseText(objective)}${since}?${replaced}` }
 }
 
 const changesMoreThanTarget = ({ window, shared, traffic }: Raw): boolean => Boolean(window || shared || traffic)

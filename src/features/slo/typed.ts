@@ -28,6 +28,7 @@ import { isStop } from '../../values/scan/words.ts'
 import { findName, nameKey, type SloName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { editValues, logCall, onlyOnce } from './calls.ts'
+import { firstDayIn } from './later-target.ts'
 
 export interface Words extends UnnamedWords {
   readonly slos: readonly SloName[]
@@ -212,11 +213,12 @@ function readSet({ text: typed, given, isTail, slos }: Words): Call {
   const hours = findName(words, slos) || text.startsWith('"') ? undefined : businessHoursIn(words)
   const [name, limit = ''] = hours?.rest && words.startsWith(hours.rest) ? [hours.rest, hours.words] : [words]
   const target = given.target ? '' : (TARGET.exec(values)?.[0] ?? '')
-  const over = values.slice(target.length).trim()
+  const terms = values.slice(target.length).trim()
+  const { rest: over = terms, day } = firstDayIn(terms) ?? {}
   const [sharing = ''] = SHARING.exec(over) ?? []
   const shared = /^(?:open)?$/i.test(sharing) ? sharing : sharing.toLowerCase() === 'shared' ? 'yes' : 'no'
   const window = over.replace(SHARING, '').replace(/^(?:over|per|in)\s+/i, '')
-  return sloCall('set', { name, target: target.trim(), window: `${window} ${limit}`.trim(), shared })
+  return sloCall('set', { name, target: target.trim(), window: `${window} ${limit}`.trim(), shared, from: day })
 }
 
 /**

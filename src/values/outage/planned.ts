@@ -41,6 +41,10 @@ export const withPlannedHour = (text: string): string =>
       )
     : text
 
+/** In "since 14:00 planned" the first word belongs to the time, unlike in "since the maintenance". A value is "·" by now. */
+const withoutEdgeWords = (bare: string): string =>
+  ['since', 'until', 'till'].reduce((rest, word) => rest.replaceAll(`${word}  ·`, '·'), bare)
+
 /** In "postmortem scheduled" and "maintenance script crashed" the word belongs to something else. */
 export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (!/plan|schedul|maint|count|exclude/i.test(phrase)) return undefined
@@ -50,7 +54,7 @@ export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (UNPLANNED.test(phrase)) return isPlain || /unplanned/i.test(phrase) ? false : undefined
   const [word] = PLANNED.exec(phrase) ?? []
   if (word === undefined) return undefined
-  const [before = '', after = ''] = withoutValues(phrase).split(word)
+  const [before = '', after = ''] = withoutEdgeWords(withoutValues(phrase)).split(word)
   if (!/planned/i.test(word) && foreignWords(after.trim().split(' ')[0] ?? '').length > 0) return undefined
   if (OF_OUTAGE.test(before)) return NOT_QUITE.test(after) || before.includes('one of') ? 'doubt' : true
   return /maintenance|(?:planned|scheduled) (?:work|downtime|window)/i.test(phrase) && !/\bno\b/i.test(before)

@@ -98,7 +98,9 @@ async function findRunning(
 /** Reads when the service was back, from a time or from the outage's length. */
 function readEndTime(words: string, incident: Incident, clock: Clock): Ms {
   const { startsAt } = incident
-  const { seconds, day, ...times } = readChange(words, clock)
+  const { seconds, day, planned, percent = 100, ...times } = readChange(words, clock)
+  if (planned || percent < 100)
+    throw badWhen("That only takes the time when it was back, so I've changed nothing. /slo edit changes the rest.")
   const [time] = valuesIn(times.end ?? times.at ?? times.start ?? '')
   // With several phases, a length may be that of the last one or of all.
   if (!time && seconds !== undefined && !incident.phases) return startsAt + Math.round(seconds * 1000)

@@ -12,10 +12,13 @@ import type { AuditFilter } from '../../../store/decisions.ts'
 import type { DecisionRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { count } from '../../../values/literals.ts'
+import { readPeriod } from '../../../values/period.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
+import { scan } from '../../../values/scan/scan.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { loadChannelSlos, loadSlos, maySeeNames, placeKey, sloMeant, withStore } from '../command-context.ts'
 import { findIncident } from '../edit.ts'
+import { exclusiveEnd } from '../ledger.ts'
 import { incidentNumber, sloName } from '../options.ts'
 import { entryText } from './entry-text.ts'
 
@@ -45,6 +48,11 @@ async function filterFor(name: string | undefined, which: string | undefined, co
   if (!maySeeNames(slo ?? placeKey(context.asker), context.asker))
     throw new Refusal('not-here', "Who decided what stays in the SLO's own channel, so ask me there.", EXAMPLE)
   if (which === undefined) return { slo: slo?.key }
+  // A day names its incident, but "December" is the time in which the changes were made.
+  if (scan(which)[0]?.kind === 'period') {
+    const period = await readPeriod(which, context, (await clockOf(context)).zone)
+    return { slo: slo?.key, during: { from: period.from, to: exclusiveEnd(period) } }
+  }
   const outage = outageNumberIn(which)
   if (outage) return { outage }
   return {

@@ -44,8 +44,9 @@ function readOverride(words: Words): Call {
   if (isOneWord && !words.given.reason && !words.given.length) return sloCall('override-form', { name, reason: text })
   const rest = text.replace(/^for /, '')
   const [value] = scan(rest)
-  if (value?.from === 0)
-    return sloCall('override', { name, length: value.text, reason: asReason(rest.slice(value.to)) })
+  // "Until 18:00" stands where the length would, and the subcommand asks for that.
+  if (value && ['', 'until '].includes(rest.slice(0, value.from)))
+    return sloCall('override', { name, length: rest.slice(0, value.to), reason: asReason(rest.slice(value.to)) })
   // In "shop 2h the fix", the first word is a name that isn't saved. In "the fix for 2h", the length mustn't pass for a part of the reason.
   const lead = rest.slice(0, value?.from).trim()
   if (value?.kind === 'length' && !name && !lead.includes(' '))

@@ -2,6 +2,7 @@
 
 import type { SloRow } from '../../../store/schema.ts'
 import { findMentions } from '../../../values/mentions.ts'
+import { words } from '../../../values/scan/words.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { readShare } from '../../../values/table/cells.ts'
 import type { Column, ColumnRole } from '../../../values/table/columns.ts'
@@ -27,10 +28,14 @@ const holdsShares = (cells: readonly string[]): boolean =>
 const allMatch = (cells: readonly string[], shape: RegExp): boolean =>
   cells.length > 0 && cells.every((cell) => shape.test(cell))
 
+/** "Scheduled job failed" is a title, and no kind of row. */
+const isPlannedWord = (cell: string): boolean =>
+  words(cell).length > 0 && words(cell).every((word) => PLANNED.test(word))
+
 /** Whether the cells tell outages from planned work, down from up, or production from other environments. */
 function holdsKinds(cells: readonly string[], table: Table, column: Column): boolean {
-  const someMatch = (words: RegExp): boolean => cells.some((cell) => words.test(cell))
-  if (allMatch(cells, /^\p{L}[\p{L} -]{0,19}$/u) && someMatch(/^(?:planned|maintenance)$/i)) return true
+  const someMatch = (shape: RegExp): boolean => cells.some((cell) => shape.test(cell))
+  if (allMatch(cells, /^\p{L}[\p{L} -]{0,19}$/u) && cells.some(isPlannedWord)) return true
   return (someMatch(/^up$/i) && mostlyHas(table, column, UP, DOWN)) || someMatch(/^prod(?:uction)?$/i)
 }
 
