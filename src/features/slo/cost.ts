@@ -5,7 +5,7 @@
 
 import type { Context } from '../../declarations/context.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { type Ratio, sub } from '../../math/rational.ts'
+import { fromNumber, type Ratio, sub } from '../../math/rational.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
@@ -21,7 +21,7 @@ import {
   type SloStatus,
   type UnmeasuredStatus,
 } from './ledger.ts'
-import { isMeasured, measuredAt, withIncidents } from './measured.ts'
+import { isMeasured, measuredAt, secondsSpentBy, withIncidents } from './measured.ts'
 import { sortedPhases } from './phases.ts'
 import { vagueSizeOf, withSize } from './size.ts'
 import { hasVagueTimes } from './size-text.ts'
@@ -140,12 +140,8 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
   const all = window.incidents
 
   if (isMeasured(window)) {
-    const without = withIncidents(
-      window,
-      all.filter((each) => !isAskedAbout(each)),
-    )
     const [start, end] = [measuredAt(window, startsAt, 'start'), measuredAt(window, endsAt, 'end')]
-    return { ...of, spent: sub(window.spent, without.spent), start, end, window, stored }
+    return { ...of, spent: fromNumber(secondsSpentBy(window, ...incidents)), start, end, window, stored }
   }
 
   const balance = (counted: readonly Incident[], until: Ms, over = period): SloStatus => ({

@@ -24,7 +24,6 @@ import { timeText } from './incident-time.ts'
 import { type SloPeriod, type SloStatus, targetAsRatio } from './ledger.ts'
 import {
   allowedErrorRate,
-  budgetShareSpent,
   countsRequests,
   elapsedSpan,
   findDataGaps,
@@ -123,7 +122,8 @@ export function recordedFigureText(status: MeasuredStatus): string {
   const ours = toNumber(div(status.spent, status.budget))
   const says = `${origin.tool} says ${percentText(recordedFigure)} is spent`
   if (Math.abs(recordedFigure - ours) < 0.03) return kind === 'ratio' ? `${says}.` : ''
-  const isLogged = Math.abs(recordedFigure - budgetShareSpent(status, sumOf(status.measured.steps).bad)) < 0.03
+  const byCounters = sumOf(status.measured.steps).bad * toNumber(div(status.measured.secondsEach, status.budget))
+  const isLogged = Math.abs(recordedFigure - byCounters) < 0.03
   const why = isLogged
     ? "it doesn't know what you've logged"
     : kind === 'ratio'

@@ -3,7 +3,8 @@
 // Each moment has one source. Where there's data the counters decide, and in a gap a logged incident counts as an estimate.
 
 import type { MeasuredEvents, PrometheusSeries } from '../../declarations/domain/budget.ts'
-import type { Step, TimeSpan } from '../../declarations/domain/prometheus.ts'
+import type { Counts, Step, TimeSpan } from '../../declarations/domain/prometheus.ts'
+import { compact } from '../../declarations/reply.ts'
 import {
   add,
   complement,
@@ -13,7 +14,6 @@ import {
   mul,
   type Ratio,
   ratio,
-  sign,
   sub,
   sum,
   toNumber,
@@ -33,7 +33,7 @@ import {
   secondsSpent,
   targetAsRatio,
 } from './ledger.ts'
-import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
+import { shareAsRatio, sortedPhases } from './phases.ts'
 import { withSize } from './size.ts'
 
 export type MeasuredStatus = SloStatus & { readonly measured: MeasuredEvents }
@@ -126,9 +126,23 @@ export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, suppose
   }
 }
 
-/** The share of the budget that `bad` failed requests spend, or `bad` seconds of downtime for a gauge. */
-export const budgetShareSpent = ({ measured, budget }: MeasuredStatus, bad: number): number =>
-  sign(budget) === 0 ? 0 : (bad * toNumber(measured.secondsEach)) / toNumber(budget)
+/** The seconds of a full outage at average traffic that one failed request is worth. Time without data doesn't change that. */
+function costOfEach(status: MeasuredStatus): number {
+  const { counted, total } = status.measured
+  const elapsed = elapsedSpan(status)
+  const seen = counted.reduce((ms, step) => ms + overlapOf({ from: step.since ?? step.from, to: step.to }, elapsed), 0)
+  return countsRequests(status) ? seen / 1000 / total : 1
+}
+
+/** A cost in seconds as a share of a whole window's budget, however much of that window has passed or has data. */
+export function shareOfWindow(status: SloPeriod, seconds: number, { from, to }: TimeSpan = status.period): number {
+  const budget = (allowedErrorRate(status) * (to - from)) / 1000
+  return budget === 0 ? 0 : seconds / budget
+}
+
+/** What `bad` failed requests cost of a whole window's budget, or `bad` seconds of downtime for a gauge. */
+export const budgetShareSpent = (status: MeasuredStatus, bad: number, window?: TimeSpan): number =>
+  shareOfWindow(status, bad * costOfEach(status), window)
 
 /** The seconds of budget that were spent before a time. */
 export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
@@ -152,8 +166,53 @@ export function measuredAt(status: MeasuredStatus, at: Ms, edge: 'start' | 'end'
 
 const SMALLEST_BURN = 0.01
 
-export const notableBurns = (status: MeasuredStatus, steps = status.measured.counted): readonly Burn[] =>
-  findBurns(steps, allowedErrorRate(status)).filter(({ bad }) => budgetShareSpent(status, bad) >= SMALLEST_BURN)
+/** @param smallest as a share of the budget */
+export function notableBurns(
+  status: MeasuredStatus,
+  steps = status.measured.counted,
+  smallest = SMALLEST_BURN,
+): readonly Burn[] {
+  const each = budgetShareSpent(status, 1)
+  return findBurns(steps, allowedErrorRate(status)).filter(({ bad }) => bad * each >= smallest)
+}
+
+const errorRate = ({ bad, total }: Counts): number => (total > 0 ? bad / total : 0)
+
+/**
+ * The part of a step's errors and requests that belongs to these spans, both over the same time. If trouble begins or ends in the step,
+ * that's all of the trouble, since people's times are less exact than the counters. If it goes on beyond, it's the spans' own time.
+ * @param around the steps before and after it
+ */
+function countsInStep(step: Step, around: readonly Step[], spans: readonly TimeSpan[]): Counts {
+  const part = Math.min(1, addUp(spans.map((span) => overlapShare(step, span))))
+  if (part === 1) return step
+  const rate = errorRate(step)
+  const isInside = (other: Step): boolean => spans.some((span) => overlapOf(other, span) > 0)
+  const inner = Math.max(0, ...around.filter(isInside).map(errorRate))
+  const outer = Math.max(0, ...around.filter((other) => !isInside(other)).map(errorRate))
+  if (rate > 0 && outer >= rate / 2) return { bad: step.bad * part, total: step.total * part }
+  const failing = inner >= rate / 2 && rate > 0 ? Math.min(1, rate / inner) : 0
+  return { bad: step.bad, total: step.total * Math.max(part, failing) }
+}
+
+const addUp = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
+
+/** What these steps counted during some spans of time. */
+function countsDuring(steps: readonly Step[], spans: readonly TimeSpan[]): Counts {
+  return sumOf(
+    steps.flatMap((step, at) =>
+      spans.some((span) => touches(step, span))
+        ? countsInStep(step, compact([steps[at - 1], steps[at + 1]]), spans)
+        : [],
+    ),
+  )
+}
+
+const spansOf = (incidents: readonly Incident[], { clock }: SloPeriod): TimeSpan[] =>
+  sortedPhases(incidents).map((phase) => incidentSpan(phase, clock.now.epochMilliseconds))
+
+/** Whether it's an outage from chat that has been looked for, and has no burn. What Prometheus counted in its time isn't its cost. */
+export const isUnmatched = ({ read }: Incident): boolean => read?.match !== undefined && read.match.found !== 'burn'
 
 export interface Impact {
   /** The failed requests, or the seconds of downtime for a gauge. */
@@ -170,18 +229,13 @@ export interface Impact {
  */
 export function measuredImpact(status: SloPeriod, incident: Incident): Impact | undefined {
   if (!isMeasured(status)) return undefined
-  const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
-  const overSpans = (amount: (span: TimeSpan) => number): number => spans.reduce((all, span) => all + amount(span), 0)
-  const steps = status.measured.steps.filter(
-    (step) => step.since === undefined && spans.some((span) => touches(step, span)),
-  )
-  const badEvents = Math.max(0, Math.round(sumOf(steps).bad))
-  const totalEvents = Math.max(
-    badEvents,
-    Math.round(steps.reduce((all, step) => all + step.total * overSpans((span) => overlapShare(step, span)), 0)),
-  )
-  const seen = steps.reduce((ms, step) => ms + overSpans((span) => overlapOf(step, span)), 0)
-  if (totalEvents === 0 || seen < 0.8 * overSpans(({ from, to }) => to - from)) return undefined
+  const spans = spansOf([incident], status)
+  const steps = status.measured.steps.filter(({ since }) => since === undefined)
+  const { bad, total } = countsDuring(steps, spans)
+  const badEvents = Math.max(0, Math.round(bad))
+  const totalEvents = Math.max(badEvents, Math.round(total))
+  const seen = addUp(spans.flatMap((span) => steps.map((step) => overlapOf(step, span))))
+  if (totalEvents === 0 || seen < 0.8 * addUp(spans.map(({ from, to }) => to - from))) return undefined
   return {
     badEvents,
     totalEvents,
@@ -190,12 +244,11 @@ export function measuredImpact(status: SloPeriod, incident: Incident): Impact | 
   }
 }
 
-/** The seconds of budget that went during an incident, measured and estimated. */
-export function secondsSpentBy(status: MeasuredStatus, incident: Incident): number {
-  const { counted, secondsEach, blind } = status.measured
-  const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
-  const { bad } = sumOf(counted.filter((step) => spans.some((span) => touches(step, span))))
-  return bad * toNumber(secondsEach) + toNumber(spentDuringGaps({ ...status, incidents: [incident] }, blind))
+/** What incidents cost, measured and estimated, in seconds of a whole window's budget. Every reply's cost comes from here. */
+export function secondsSpentBy(status: MeasuredStatus, ...incidents: readonly Incident[]): number {
+  const { counted, blind } = status.measured
+  const { bad } = countsDuring(counted, spansOf(incidents, status))
+  return Math.max(0, Math.round(bad)) * costOfEach(status) + toNumber(spentDuringGaps({ ...status, incidents }, blind))
 }
 
 /** The steps with one incident's measured errors taken out, and another's put in. */

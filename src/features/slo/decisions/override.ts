@@ -23,7 +23,7 @@ import { shortTimeText } from '../incident-time.ts'
 import { isSavedSlo } from '../ledger.ts'
 import { sloName } from '../options.ts'
 import { loadPendingImpacts } from '../pending/load.ts'
-import { findOverride, hasNewTrouble, knownTrouble, overrideKey } from '../pending/override-cover.ts'
+import { findOverride, hasNewTrouble, knownBurns, knownTrouble, overrideKey } from '../pending/override-cover.ts'
 import { answerOf, assessBudget, type Verdict } from '../pending/verdict.ts'
 import { alreadyDecided, decisionReply, reasonKind, sloToDecideOn } from './decision.ts'
 
@@ -110,7 +110,8 @@ async function beginOverride({ name, length = '1h', reason }: Args<typeof OPTION
   const isRepeat =
     last?.reason === reason && Math.abs(since + lengthMs - last.until) < REPEAT_MS && !hasNewTrouble(assessment, last)
   if (isRepeat) return alreadyDecided(`That override of ${slo.name} is in force already.`)
-  return decideOverride(slo, { since, until: since + lengthMs, known: knownTrouble(assessment) }, reason, context)
+  const known = [...knownTrouble(assessment), ...knownBurns(assessment.logged)]
+  return decideOverride(slo, { since, until: since + lengthMs, known }, reason, context)
 }
 
 async function endOverride(name: string | undefined, context: Context): Promise<Reply> {

@@ -9,7 +9,7 @@ import type { DecisionRow, Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { isLogged } from '../ledger.ts'
-import { allowedErrorRate, isMeasured } from '../measured.ts'
+import { allowedErrorRate, isMeasured, notableBurns } from '../measured.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { isEndless } from '../size.ts'
 import type { Assessment } from './assessment.ts'
@@ -57,6 +57,13 @@ export function knownTrouble(assessment: Assessment): KnownTrouble[] {
       .filter(({ kind }) => kind !== 'unread')
       .flatMap(troubleOf),
   ]
+}
+
+/** The burns that Prometheus shows, so that logging one later is no news. One that reaches the latest data has no end. */
+export function knownBurns(status: SloStatus): KnownTrouble[] {
+  if (!isMeasured(status)) return []
+  const latest = status.measured.counted.at(-1)?.to ?? 0
+  return notableBurns(status).map(({ from, to }) => ({ id: 'burn', from, to: to < latest ? to : null, isTimed: true }))
 }
 
 /**
