@@ -21,6 +21,7 @@ import { countListed } from './channel/dont-count.ts'
 import { exclude, excludeForm, include, undoExclusion } from './channel/exclude.ts'
 import { afterReport } from './channel/find-same.ts'
 import { followCall } from './channel/follow-call.ts'
+import { joinOutages } from './channel/join-numbered.ts'
 import { logCorrected, logForm, logSized } from './channel/log-form.ts'
 import { answerLowered } from './channel/lowered.ts'
 import { withMissingSlo } from './channel/other-channels.ts'
@@ -32,7 +33,7 @@ import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
 import { deleteReview } from './editing/delete-review.ts'
 import { editLine, moveLines } from './editing/edit-line.ts'
 import { end } from './editing/end.ts'
-import { editIncident, joinIncidents, removeOutage } from './editing/incident-subcommands.ts'
+import { editIncident, removeOutage } from './editing/incident-subcommands.ts'
 import { showLines } from './editing/kept-lines.ts'
 import { askForShare, logFirst, logOnce, logReview, logSubcommand } from './editing/log-review.ts'
 import { moveOn } from './editing/move-on.ts'
@@ -54,6 +55,7 @@ import { outageLookup } from './heard/outage.ts'
 import { overhearing } from './heard/overhear.ts'
 import { readFile } from './heard/read-file.ts'
 import { openSlo, teamSlo } from './heard/team-slo.ts'
+import { withThreadBurns } from './heard/thread-burn.ts'
 import { addLines, offerLines } from './heard/thread-lines.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
@@ -94,6 +96,7 @@ import { linesAnswer } from './record/json.ts'
 import { reviewRunbook } from './search/review-runbook.ts'
 import { searchAnswer, searchSubcommand } from './search/search.ts'
 import { isBack } from './talk/is-back.ts'
+import { withMatchedBurns } from './talk/match-burns.ts'
 import { notPlanned } from './talk/not-planned.ts'
 import { sameOutage } from './talk/same-outage.ts'
 import { timesAnswer } from './timeline/times.ts'
@@ -113,9 +116,11 @@ import { watchAnswer } from './watch/status.ts'
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
 const FOR_OLD_BUTTONS = { settle, 'keep-outage': keepOutage }
 
+const inChannel: typeof withChannelReviews = (subcommands) => withMatchedBurns(withChannelReviews(subcommands))
+
 export const sloWithReviews = command({
   ...slo,
-  subcommands: withChannelReviews({
+  subcommands: inChannel({
     // Menus list the subcommands in this order.
     ...{ show: slo.subcommands.show, set: slo.subcommands.set },
     log: logSubcommand,
@@ -140,7 +145,7 @@ export const sloWithReviews = command({
     'since-last': sinceLast,
     once: logOnce,
     edit: editIncident,
-    join: joinIncidents,
+    join: joinOutages,
     remove: removeOutage,
     tell,
     facts: setFacts,
@@ -249,7 +254,7 @@ export const sloWithReviews = command({
   },
   waitingRows,
   findAmendments,
-  overhearing,
+  overhearing: withThreadBurns(overhearing),
   keepOutages,
   async afterChange(reply, context): Promise<Reply> {
     const { asker, watcher } = context

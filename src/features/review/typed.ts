@@ -63,7 +63,8 @@ const READERS: Readers = {
     return sloCall('confirm', { incident, share })
   },
   similar: ({ text }) => sloCall('similar', { text }),
-  join: (words) => sloCall('join', whichIncident(words)),
+  // "U1," would pass for a name.
+  join: (words) => sloCall('join', /^#?u\d+,/i.test(words.text) ? { incident: words.text } : whichIncident(words)),
   review(words) {
     const { part = [], other = [] } = Object.groupBy(words.text.split(/\s+/), (each) =>
       isPart(each) ? 'part' : 'other',

@@ -6,7 +6,7 @@ import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { type Block, bold, list, type Reply, spans, text } from '../../declarations/reply.ts'
+import { type Block, type Button, bold, list, type Reply, spans, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -27,12 +27,13 @@ import { loadStatus } from './budget-status.ts'
 import { buttonsOrMenu, correctedNameText, slosMeant } from './command-context.ts'
 import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
 import { isoText, readIncidentTime, timeText } from './incident-time.ts'
-import { periodAt } from './ledger.ts'
+import { periodAt, type SloPeriod } from './ledger.ts'
 import {
   allowedErrorRate,
   budgetShareSpent,
   countsRequests,
   incidentSpan,
+  isUnmatched,
   type MeasuredStatus,
   notableBurns,
 } from './measured.ts'
@@ -47,6 +48,9 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
+import { loadUnloggedOutages } from './pending/channel-list.ts'
+import { hasReview, isOnSlo, mayBeChanged, type UnloggedOutage } from './pending/impact.ts'
+import { accountsForBurn } from './same-outage.ts'
 import { logButton } from './status.ts'
 
 export const burnsAnswer = z.strictObject({
@@ -114,6 +118,20 @@ interface Found extends Burn {
   /** The SLO over its window, whose budget the burn is measured against. */
   readonly status: MeasuredStatus
   readonly logged: Incident | undefined
+  readonly unconfirmed: UnloggedOutage | undefined
+}
+
+/** The unconfirmed outage that has taken a burn, or whose times people have given for it. */
+export function outageOfBurn(
+  burn: Burn,
+  { slo, clock }: SloPeriod,
+  outages: readonly UnloggedOutage[],
+): UnloggedOutage | undefined {
+  return outages.find((each) => {
+    const { incident } = each
+    const isOwn = hasReview(each) && isOnSlo(each, slo) && incident && !incident.planned && !isUnmatched(incident)
+    return isOwn && accountsForBurn(incident, burn, clock)
+  })
 }
 
 /**
@@ -130,13 +148,15 @@ async function loadBurns(slo: SloRow, period: Period | undefined, context: Conte
   const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : currentWindow
   const read = (each: Period) => loadStatus(slo, context, clock, each) as Promise<MeasuredStatus>
   const [status, during, around] = await Promise.all([read(window), read(asked), read(wider)])
+  const unlogged = await loadUnloggedOutages(context, true)
   const found = notableBurns(status, around.measured.counted)
     .filter((burn) => overlapOf(burn, asked) > 0)
     .map(
       (burn): Found => ({
         ...burn,
         status,
-        logged: around.incidents.find((each) => !each.planned && overlapOf(incidentSpan(each, now), burn) > 0),
+        logged: around.incidents.find((each) => !each.planned && accountsForBurn(each, burn, clock)),
+        unconfirmed: outageOfBurn(burn, status, unlogged),
       }),
     )
   const others = during.incidents
@@ -145,10 +165,16 @@ async function loadBurns(slo: SloRow, period: Period | undefined, context: Conte
   return { during, found, others }
 }
 
-const isRunning = ({ to, status }: Found): boolean => status.clock.now.epochMilliseconds - to < 60_000
+export const isBurning = ({ to }: Burn, { clock }: SloPeriod): boolean => clock.now.epochMilliseconds - to < 60_000
+const isRunning = (burn: Found): boolean => isBurning(burn, burn.status)
+
+export function burnLogButton(label: string, burn: Burn, status: SloPeriod, context: Context): Button | undefined {
+  const { from, to, bad, total } = burn
+  return logButton(cut(label, 70), status, { from, to: isBurning(burn, status) ? null : to }, context, bad / total)
+}
 
 function burnLine(burn: Found, isOneSlo: boolean): string {
-  const { from, to, bad, total, status, logged, isInGap } = burn
+  const { from, to, bad, total, status, logged, unconfirmed, isInGap } = burn
   const start = timeText(from, status.clock)
   const took = tookText(to - from > 3 * HOUR_MS ? Math.round((to - from) / HOUR_MS) * HOUR_MS : to - from)
   const when = isInGap
@@ -159,7 +185,8 @@ function burnLine(burn: Found, isOneSlo: boolean): string {
   const what = countsRequests(status)
     ? `${plural(Math.round(bad), 'request')} ${failedText(status)}${isInGap ? '' : ` (${percentText(bad / total)})`}`
     : `${tookText(bad * 1000)} of downtime`
-  const note = logged ? ` It's #${logged.number}${logged.note && `: ${cut(logged.note, 100)}`}.` : ''
+  const known = logged ? `#${logged.number}${logged.note && `: ${cut(logged.note, 100)}`}` : unconfirmed?.label
+  const note = known ? ` It's ${known}.` : ''
   return `${isOneSlo ? capitalized(when) : `${status.slo.name}, ${when}`}: ${what}, ${percentText(budgetShareSpent(status, bad))} of the budget.${note}`
 }
 
@@ -180,7 +207,7 @@ function burnAsSubject([burn, second]: readonly Found[], { subject }: Thread): T
   const isOnlyEarlierBurn =
     subject?.isBurn && !subject.review && subject.told.length === 1 && subject.incidents.length === 0
   if (subject && !isOnlyEarlierBurn) return {}
-  if (!burn || second || burn.isInGap) return { subject: undefined }
+  if (!burn || second || burn.isInGap || (burn.unconfirmed && !burn.logged)) return { subject: undefined }
   const { status, logged, from, to, bad, total } = burn
   const percent = Number(((100 * bad) / total).toPrecision(2))
   const outage: Outage = {
@@ -206,12 +233,15 @@ function logButtons(shown: readonly Found[], periods: readonly MeasuredStatus[],
   const offers = shown
     .filter(({ logged }) => !logged)
     .map((burn) => {
-      const { status, from, to, bad, total } = burn
+      const { status, from, unconfirmed } = burn
       const label =
         shown.length === 1
           ? 'Log it'
           : `Log ${timeText(from, status.clock)}${periods.length > 1 ? ` on ${cut(status.slo.name, 30)}` : ''}`
-      return logButton(label, status, { from, to: isRunning(burn) ? null : to }, context, bad / total)
+      // It's one outage, so its story is logged with it.
+      if (unconfirmed?.label && mayBeChanged(unconfirmed) && !unconfirmed.isDismissed)
+        return context.button(label, sloCall('confirm', { incident: unconfirmed.label }))
+      return burnLogButton(label, burn, status, context)
     })
   const [gap] = periods.flatMap((status) =>
     unloggedGaps(status)

@@ -1,8 +1,9 @@
-// Decides whether two accounts from different threads tell of one outage.
+// Says how two accounts of an outage relate, and has a named rule for each use that takes them for one.
 
+import type { TimeSpan } from '../../declarations/domain/prometheus.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { compare } from '../../math/rational.ts'
-import type { Phase } from '../../store/schema.ts'
+import type { Ms, Phase } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
 import { incidentLength, timeToRecover } from './ledger.ts'
@@ -32,30 +33,80 @@ type Stretch = Pick<Phase, 'startsAt' | 'endsAt'>
 export const overlap = (a: Stretch, b: Stretch, margin = 0): boolean =>
   a.startsAt < (b.endsAt ?? Infinity) + margin && b.startsAt < (a.endsAt ?? Infinity) + margin
 
-/** Undefined if they're apart. Both are on one SLO. */
+/** The time between two spans. It's 0 if they touch or overlap. */
+export const gapBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
+
+/** How one outage relates to another. Without a time of day on both, only their days and lengths can be compared. */
+export type Relation =
+  | { readonly isTimed: false; readonly isSameDay: boolean; readonly isAlike: boolean }
+  | {
+      readonly isTimed: true
+      /** How much later the first began. It's negative if that was earlier. */
+      readonly later: Ms
+      /** The time between them. It's negative if one began before the other had ended. */
+      readonly gap: Ms
+      /** How long both were down, without their recoveries. */
+      readonly shared: Ms
+    }
+
+export function relate(one: Incident, other: Incident, clock: Clock): Relation {
+  if (!one.clocked || !other.clocked) {
+    const isAlikeToo = isAlike(one, other, clock.zone)
+    return { isTimed: false, isSameDay: isSameDay(one.startsAt, other.startsAt, clock), isAlike: isAlikeToo }
+  }
+  const now = clock.now.epochMilliseconds
+  const gap = Math.max(one.startsAt - (other.endsAt ?? Infinity), other.startsAt - (one.endsAt ?? Infinity))
+  const shared = splitIntoPhases(one)
+    .flatMap(({ startsAt, endsAt }) => phasesBetween(splitIntoPhases(other), startsAt, endsAt ?? now))
+    .reduce((total, phase) => total + timeToRecover(phase, now), 0)
+  return { isTimed: true, later: one.startsAt - other.startsAt, gap, shared }
+}
+
+/** For saving an outage twice: they overlap at all, or have the same day and length. */
+export function isRepeatOf(one: Incident, other: Incident, clock: Clock): boolean {
+  const relation = relate(one, other, clock)
+  return relation.isTimed ? relation.gap < 0 : relation.isAlike
+}
+
+/** For a recount or a relapse: they're within `margin` of each other, or else on one day. */
+export function isNear(one: Incident, other: Incident, clock: Clock, margin = 0): boolean {
+  const relation = relate(one, other, clock)
+  return relation.isTimed ? relation.gap < margin : relation.isSameDay
+}
+
+/** For taking a logged incident in place of an unconfirmed outage: it has most of that one's time, or its day and length. */
+export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock): boolean {
+  const relation = relate(unconfirmed, logged, clock)
+  if (!relation.isTimed) return relation.isAlike
+  return relation.gap <= 0 && relation.shared >= SAME_OUTAGE * incidentLength(unconfirmed, clock.now.epochMilliseconds)
+}
+
+/** For a report from another thread. Undefined if they're apart. Both are on one SLO. */
 export function sameness(report: Incident, known: Incident, clock: Clock): Sameness | undefined {
   if (report.planned !== known.planned) return undefined
-  if (!report.clocked || !known.clocked) {
-    if (!isSameDay(report.startsAt, known.startsAt, clock)) return undefined
-    return isAlike(report, known, clock.zone) ? 'same' : 'assumed'
-  }
-  const later = report.startsAt - known.startsAt
+  const relation = relate(report, known, clock)
+  if (!relation.isTimed) return relation.isSameDay ? (relation.isAlike ? 'same' : 'assumed') : undefined
+  const { later, gap, shared } = relation
   const startsTogether = Math.abs(later) <= LEEWAY_MS
   if (known.endsAt === null) {
     // Somebody may only have noticed it once it was over.
-    const isEarlier = (report.endsAt ?? Infinity) < known.startsAt - LEEWAY_MS / 2
+    const isEarlier = gap > LEEWAY_MS / 2
     return isEarlier || Math.abs(later) > DAY_MS ? undefined : startsTogether ? 'same' : 'assumed'
   }
-  if (report.endsAt === null) return startsTogether && report.startsAt < known.endsAt ? 'same' : undefined
+  if (report.endsAt === null) return startsTogether && gap < 0 ? 'same' : undefined
   const now = clock.now.epochMilliseconds
-  const phases = splitIntoPhases(known)
-  const overlap = splitIntoPhases(report)
-    .flatMap(({ startsAt, endsAt }) => phasesBetween(phases, startsAt, endsAt ?? now))
-    .reduce((total, { startsAt, endsAt }) => total + (endsAt ?? now) - startsAt, 0)
   const [length, knownLength] = [incidentLength(report, now), incidentLength(known, now)]
   // A few bad minutes in the middle of a long outage don't correct its times.
-  const isEpisode = 2 * length < knownLength && phases.every(({ startsAt }) => report.startsAt - startsAt > LEEWAY_MS)
-  return !isEpisode && 2 * overlap >= Math.min(length, knownLength) ? 'same' : undefined
+  const isEpisode =
+    2 * length < knownLength && splitIntoPhases(known).every(({ startsAt }) => report.startsAt - startsAt > LEEWAY_MS)
+  return !isEpisode && 2 * shared >= Math.min(length, knownLength) ? 'same' : undefined
+}
+
+/** For a burn: the outage overlaps it. A short outage during a slow burn doesn't account for that. */
+export function accountsForBurn(outage: Incident, { from, to }: TimeSpan, clock: Clock): boolean {
+  const relation = relate(outage, { ...outage, startsAt: from, endsAt: to, clocked: 1, phases: null }, clock)
+  const longest = Math.max(RELAPSE_MS, 2 * incidentLength(outage, clock.now.epochMilliseconds))
+  return relation.isTimed && relation.gap < 0 && to - from <= longest
 }
 
 /** Whether they start and end at the same times of day, on whatever days. */

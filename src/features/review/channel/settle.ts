@@ -57,6 +57,7 @@ const withoutRetelling = (undo: Call): Call =>
 async function measuredShare(key: string, context: Context): Promise<string | undefined> {
   const [outage, other] = (await loadChannelList(context)).filter((each) => each.key === key)
   if (!outage?.slo?.indicator || !outage.incident?.read || other) return undefined
+  if (outage.incident.read.match) return undefined
   const review = await loadListed(outage, context)
   const [measured] = asMeasured(review, await costsOfReview(review, context)).incidents
   const share = measured && toNumber(meanShare(measured, review.clock.now.epochMilliseconds))

@@ -19,8 +19,8 @@ import type { ReportedIncident } from '../../slo/incident-time.ts'
 import { incidentsOfOutages, withReportedValues } from '../../slo/incident-time.ts'
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSameTimesAndShares, splitIntoPhases } from '../../slo/phases.ts'
-import { isAlike, readIncidents } from '../../slo/read-incidents.ts'
-import { isSameDay, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
+import { readIncidents } from '../../slo/read-incidents.ts'
+import { isNear, isRepeatOf, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import { editsForFacts, toldOutageOf } from '../facts/told-outage.ts'
@@ -92,17 +92,11 @@ const hasShare = ({ reported }: ReportedIncident): boolean => reported.some(({ p
 
 /** The review's incidents that are this outage. One that it overlaps always is, so that saving it twice counts it once. */
 function findSame(given: Incident, own: readonly ReviewedIncident[], another: string | undefined, clock: Clock) {
-  const { zone } = clock
-  const ofDay = own.filter((each) => isSameDay(each.startsAt, given.startsAt, clock))
-  const sure = given.clocked
-    ? own.filter((each) => each.clocked && overlap(each, given))
-    : own.filter((each) => isAlike(each, given, zone)).slice(-1)
+  const repeated = own.filter((each) => isRepeatOf(each, given, clock))
+  const sure = given.clocked ? repeated.filter(({ clocked }) => clocked) : repeated.slice(-1)
   if (sure[0] || another === 'yes') return sure
   if (another === 'no') return own.slice(-1)
-  const near = own.filter((each) =>
-    each.clocked && given.clocked ? overlap(each, given, RELAPSE_MS) : ofDay.includes(each),
-  )
-  return near.slice(-1)
+  return own.filter((each) => isNear(each, given, clock, RELAPSE_MS)).slice(-1)
 }
 
 /**
@@ -177,7 +171,8 @@ async function loadTwins(
     const [from, to] = [outage.startsAt - DAY_MS, (outage.endsAt ?? context.asker.now.epochMilliseconds) + DAY_MS]
     const logged = outage.planned ? [] : await loadUnplannedIncidents([slo], from, to, context)
     const isTwin = (each: Incident): boolean =>
-      each.clocked && outage.clocked ? overlap(each, outage) : args.another !== 'yes' && isAlike(each, outage, zone)
+      (args.another !== 'yes' || Boolean(each.clocked && outage.clocked)) &&
+      isRepeatOf(each, outage, { now: context.asker.now, zone })
     return logged.flatMap(({ incident }) => (isTwin(incident) ? incident.number : []))
   })
   return [...new Set((await Promise.all(found)).flat())]

@@ -24,6 +24,7 @@ import { findRoom } from '../record/room.ts'
 import type { SavePlan } from '../record/save.ts'
 import { type Findings, lastSourceAt, type Said, type TalkLine } from '../talk/findings.ts'
 import { loadRecord } from '../talk/load-record.ts'
+import { matchBurnsOnce, withBurnsMatched } from '../talk/match-burns.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan, withUpdates } from '../talk/plan.ts'
 import { planLines } from '../talk/plan-lines.ts'
 import { planOutages } from '../talk/plan-outages.ts'
@@ -221,6 +222,7 @@ async function sharedLineEdits({ review }: UnloggedOutage, context: Context): Pr
 
 /** Loads the thread's review, and adds to a copy of it whatever of the findings couldn't be stored. */
 async function takeUp(found: Findings, link: Thread, context: Context): Promise<ThreadReading> {
+  await matchBurnsOnce(context)
   const record = await loadRecord(context, startsOf(found))
   const talk = await loadTalk(context)
   const [own] = record.entries
@@ -232,7 +234,7 @@ async function takeUp(found: Findings, link: Thread, context: Context): Promise<
     ({ id }) => plan.homes.get(id) === copy || (id === found.about && homeOf(id, plan) === copy),
   )
   if (other?.row?.isFoundHere) edit(copy, await sharedLineEdits(other.row, context))
-  const review = withUpdates(copy.edits[0] ? copy.review : copy.entry.review, plan)
+  const review = withUpdates(copy.edits[0] ? await withBurnsMatched(copy.review, context) : copy.entry.review, plan)
   const hasOutage = Boolean(copy.finding ?? other ?? record.about)
   const isListed =
     !plan.corrections[0] &&

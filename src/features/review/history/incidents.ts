@@ -31,6 +31,7 @@ import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer
 import { type Entry, isStandout, type Listing, loadListings, OPTIONS, standoutIncident, unloggedOf } from './listing.ts'
 import { areAllNamed, limitsText, listedLine, listedParts, namedLines, summaryBlock } from './listing-text.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
+import { loadListedBurns } from './undiscussed-burns.ts'
 import { uncountedAmong, unloggedRowButtons, withUnloggedButtons } from './unlogged-rows.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
@@ -182,11 +183,14 @@ export const incidents = subcommand({
     const { slos, only, periodName, figures, entries, clock } = listing
     const named = namedLines(listing)
     const connected = slos.find(({ indicator }) => indicator)
+    const isWhole = !listing.filtered && !args.figure && !listing.before
+    const burns = await loadListedBurns(isWhole ? slos : [], figures.period, reviewed, clock, context)
     const same = { ...raw, name: only?.name }
     const listed: Reply = {
       blocks: [
-        summaryBlock(listing, named, args.name),
+        summaryBlock(listing, compact([...named, burns.count]), args.name),
         ...listBlocks(listing, named, context),
+        ...burns.blocks,
         ...buttons([
           connected &&
             context.button('What Prometheus saw', sloCall('burns', { name: connected.name, period: periodName })),
@@ -195,7 +199,7 @@ export const incidents = subcommand({
             .map(([label, each]) => context.button(label, sloCall('incidents', { ...same, period: each }))),
         ]),
       ],
-      parts: compact([note(limitsText(listing))]),
+      parts: compact([note(compact([limitsText(listing), burns.limits]).join(' '))]),
       answer: listingAnswer(logged),
       thread: {
         // A follow-up such as "only the SEV1s" stays in the period that was shown.

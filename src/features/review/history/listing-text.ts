@@ -187,7 +187,7 @@ export function limitsText({ slos, filter, mainTime, among, entries }: Listing):
   const uncounted = entries.filter((each) => !('owner' in each || each.isDismissed)).length
   return compact([
     slos.some(({ indicator }) => indicator) &&
-      `That's only what was ${entries.some(unloggedOf) ? 'reported' : 'logged'}.`,
+      `I only count what was ${entries.some(unloggedOf) ? 'reported' : 'logged'}.`,
     uncounted > 0 && `I can't count ${plural(uncounted, 'unconfirmed outage')} in that.`,
     ...unjudgedText(among, filter),
     mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),

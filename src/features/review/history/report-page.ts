@@ -35,6 +35,7 @@ import {
   reportTime,
   summaryLines,
 } from './report-summary.ts'
+import { burnCells, burnCountText, shownBurns, undiscussedBurns } from './undiscussed-burns.ts'
 
 /** A page is read in a meeting, so each list stops early and says how many it leaves out. */
 const MOST = { outages: 12, causes: 8, examples: 3, actions: 25, uncounted: 10, severities: 10 }
@@ -173,11 +174,13 @@ function unreviewedText({ unreviewed }: ReliabilityReport): string {
 function outageBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { id, figures, budgetStatuses, planned, uncounted, clock } = report
   const rows = tabledIncidents(report).map((each) => outageRow(each, budgetStatuses, clock).map(named))
+  const burns = undiscussedBurns(budgetStatuses, report.unlogged)
   return [
-    table('Outages', OUTAGE_HEAD, rows),
+    table('Outages', OUTAGE_HEAD, [...rows, ...shownBurns(burns).map((each) => burnCells(each, clock))]),
     more(worstOutages(report).length, MOST.outages, `These cost the most. List all with /slo incidents ${id}.`),
     sentences(
       outagesText(figures),
+      burnCountText(burns),
       planned > 0 && `${plural(planned, 'planned window')} ${planned > 1 ? "aren't" : "isn't"} counted.`,
       unreviewedText(report),
       hiddenText(figures.began),

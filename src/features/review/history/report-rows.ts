@@ -6,13 +6,22 @@ import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, shortened } from '../../../format/text.ts'
 import { equal, floor, fromNumber, mul, ratio, round, sign, toNumber } from '../../../math/rational.ts'
 import { table } from '../../../replies/blocks.ts'
-import type { Size } from '../../../store/slos.ts'
+import type { Incident, Size } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { amountText } from '../../slo/amounts.ts'
 import { incidentWords } from '../../slo/incident.ts'
-import { isLogged, meanShare } from '../../slo/ledger.ts'
-import { isMeasured, measuredImpact, secondsSpentBy } from '../../slo/measured.ts'
+import { isLogged, meanShare, periodAt } from '../../slo/ledger.ts'
+import {
+  countsRequests,
+  isMeasured,
+  isUnmatched,
+  type MeasuredStatus,
+  measuredImpact,
+  secondsSpentBy,
+  shareOfWindow,
+} from '../../slo/measured.ts'
+import { percentText } from '../../slo/measured-text.ts'
 import { estimateCost, estimateText } from '../../slo/pending/estimate.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { reasonText, withFigures } from '../../slo/pending/text.ts'
@@ -99,13 +108,19 @@ export function openQuestions(statuses: readonly BudgetStatus[]): string[] {
   return [...new Set(rounds.flat())].slice(0, MOST_QUESTIONS)
 }
 
+/** A share is of the SLO's own window and not of the report's period, so that it's the same in every reply. */
+function measuredCostCell(incident: Incident, status: MeasuredStatus): string {
+  if (!measuredImpact(status, incident) || isUnmatched(incident)) return ''
+  const seconds = secondsSpentBy(status, incident)
+  if (!countsRequests(status)) return amountText(status, fromNumber(seconds), 'document')
+  const window = periodAt(status.slo, Temporal.Instant.fromEpochMilliseconds(incident.startsAt))
+  return `${percentText(shareOfWindow(status, seconds, window))} of the budget`
+}
+
 /** What it spent within the report's period. */
 function costCell(incident: PastIncident, status: SloStatus | undefined): string {
   if (!status) return ''
-  if (isMeasured(status))
-    return measuredImpact(status, incident)
-      ? amountText(status, fromNumber(secondsSpentBy(status, incident)), 'document')
-      : ''
+  if (isMeasured(status)) return measuredCostCell(incident, status)
   const [least, most] = costRange([incident], status)
   if (equal(least, most)) return amountText(status, least, 'document')
   const estimate = estimateCost([incident], status)
@@ -124,7 +139,7 @@ function estimatedShareText({ estimate }: Size): string {
 /** Prometheus knows better than any share that was told. */
 function lengthCell(incident: PastIncident, clock: Clock): string {
   const { size, owner } = incident
-  if (size && owner.indicator) return sizeLengthText(size)
+  if (size && owner.indicator && (size.isVague || !incident.read?.match?.told)) return sizeLengthText(size)
   if (size?.isVague) return sizeLengthText(size) + estimatedShareText(size)
   const { length, details } = incidentWords({ ...incident, proposed: undefined }, clock)
   return [length, ...details].join(', ')

@@ -60,6 +60,7 @@ export function listingOf(review: Review): ReviewListing {
     about,
     percent: incident ? undefined : facts.share?.percent,
     ranges: incident ? undefined : facts.read?.ranges,
+    match: incident ? undefined : facts.read?.match,
     stranger: service,
     isPartial: hasUncountedPart(outage) || undefined,
   }

@@ -19,6 +19,7 @@ import { CAUSES } from '../../../values/review/kinds.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
+import { burnMatchMark } from '../../slo/burn-text.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
@@ -29,6 +30,7 @@ import { loadChannelList, loadPrivateRows, loadUnloggedOutages } from '../../slo
 import { remainderOf } from '../../slo/pending/groups.ts'
 import {
   briefOutageText,
+  burnMatchOf,
   hasReview,
   isAccountedFor,
   isHeldCost,
@@ -157,6 +159,7 @@ export function outageRowParts(outage: PastOutage, clock: Clock): [string, strin
     when,
     title && shortened(title, 80),
     cost && !when.startsWith(`${cost},`) && `cost ${cost}`,
+    outage.slo?.indicator && burnMatchMark(burnMatchOf(outage)),
     isDismissed && 'not counted',
     update && 'unconfirmed update',
     isElsewhere && 'from another channel',

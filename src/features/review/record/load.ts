@@ -31,7 +31,7 @@ import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
 import { isAlike } from '../../slo/read-incidents.ts'
-import { SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { isLoggedAs } from '../../slo/same-outage.ts'
 import {
   distanceTo,
   incidentDetectedAt,
@@ -65,9 +65,7 @@ async function findLoggedTwin(
   if (!unlogged.clocked && !goesByLength) return undefined
   const [from, to] = [unlogged.startsAt, unlogged.endsAt ?? clock.now.epochMilliseconds]
   const isSame = (other: Incident): boolean =>
-    unlogged.clocked && other.clocked
-      ? Math.min(to, other.endsAt ?? to) - Math.max(from, other.startsAt) >= SAME_OUTAGE * (to - from)
-      : goesByLength && isAlike(unlogged, other, clock.zone)
+    (goesByLength || Boolean(unlogged.clocked && other.clocked)) && isLoggedAs(unlogged, other, clock)
   const twin = (await store.slos.incidents(workspace, place, key, from - DAY_MS, to + DAY_MS)).find(
     (other) =>
       !other.planned && !known.some((each) => each.place === place && each.number === other.number) && isSame(other),

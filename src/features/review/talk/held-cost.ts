@@ -31,6 +31,8 @@ const atItsMost = ({ phases }: Figures, { now }: Clock): Incident | undefined =>
 
 /** A relapse without an end has no most yet that a reading could lower. */
 function endedPart(known: RecordOutage, clock: Clock): Incident | undefined {
+  // Prometheus counts a burn whatever chat says later.
+  if (known.mark?.match?.burns.at(-1)?.to === known.incident?.endsAt && known.mark?.match?.told) return undefined
   if (!known.incident) return known.isPlanned || known.isWithdrawn ? undefined : atItsMost(known, clock)
   if (!known.incident.endsAt || !known.phases.some(lacksEnd)) return known.incident
   return placeFigures({ ...known, phases: known.phases.filter((phase) => !lacksEnd(phase)) }, clock).incident

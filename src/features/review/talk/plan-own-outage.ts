@@ -129,8 +129,9 @@ function isNews(finding: TalkOutage, known: RecordOutage, clock: Clock): boolean
 
 export function changeOwn(finding: TalkOutage, known: InReview, plan: Plan): Draft {
   const { review: stored, service, incident } = known.told
-  const mark = markOf({ ...finding, mayRepeat: known.mark?.mayRepeat }, plan.scope)
   const isMoved = !finding.isWithdrawn && finding.slo !== '' && finding.slo !== known.slo && mayMove(known)
+  const { mayRepeat, picked } = known.mark ?? {}
+  const mark = { ...markOf({ ...finding, mayRepeat }, plan.scope), ...(picked && !isMoved && { picked }) }
   const entry = plan.record.entries.find(({ review }) => review === stored) as Entry
   const draft = draftOf(plan, stored, isMoved ? onSlo(entry, finding, plan) : undefined)
   if (!isMoved && !isNews(finding, known, plan.record.clock)) return draft

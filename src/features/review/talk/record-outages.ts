@@ -17,9 +17,23 @@ import { areAtOnce, type Figures, figuresOfFacts, figuresOfIncident, withDays } 
 import { minuteText } from './phases.ts'
 import { type Entry, isAbout, type RecordOutage } from './record.ts'
 
+/** A reading goes on from what chat said, and not from the burn that has taken its place. */
+function figuresBeforeMatch(mark: ReadMark | undefined): Figures | undefined {
+  const told = mark?.match?.told
+  return told && { phases: told.phases, failed: told.failed, isPlanned: false }
+}
+
 function figuresOfOutages(outages: readonly Outage[], clock: Clock): Figures | undefined {
   const [incident] = incidentsOfOutages(outages, clock)
-  return incident && figuresOfIncident(incident, clock)
+  return incident && (figuresBeforeMatch(incident.read) ?? figuresOfIncident(incident, clock))
+}
+
+/** An outage's figures as people or a reading have given them. */
+export function figuresAsTold(told: ToldOutage, clock: Clock): Figures {
+  const { incident, facts } = told
+  if (!incident || hasUncountedPart(told))
+    return figuresBeforeMatch(incident?.read ?? facts.read) ?? figuresOfFacts(facts, clock)
+  return (!incident.number && figuresOfOutages(incident.reported ?? [], clock)) || figuresOfIncident(incident, clock)
 }
 
 const BLANK = { sources: [], rough: [], since: 0 }
@@ -64,7 +78,13 @@ function lastSet({ incident, review, facts }: ToldOutage, rows: Rows): { at: Ms;
 function heldByReading(mark: ReadMark, { zone }: Clock, { asker }: Context) {
   const isElsewhere = mark.thread !== asker.conversation?.id
   const remark = isElsewhere ? `as of ${minuteText(mark.at, zone)}` : undefined
-  return { holder: 'reading', mark, rough: mark.rough, remark, since: isElsewhere ? mark.at - 1 : 0 } as const
+  return {
+    holder: 'reading',
+    mark,
+    rough: (mark.match?.told ?? mark).rough,
+    remark,
+    since: isElsewhere ? mark.at - 1 : 0,
+  } as const
 }
 
 function heldByPeople(
@@ -101,10 +121,7 @@ export function outagesOf(
   return [...timed, ...untimed].flatMap((told): RecordOutage | [] => {
     const { incident, facts } = told
     const { slo, name } = told.service ?? affectedService(review)
-    const figures =
-      !incident || hasUncountedPart(told)
-        ? figuresOfFacts(facts, clock)
-        : (!incident.number && figuresOfOutages(incident.reported ?? [], clock)) || figuresOfIncident(incident, clock)
+    const figures = figuresAsTold(told, clock)
     if (!figures.phases[0]) return []
     const id = idOf(told)
     const base = {

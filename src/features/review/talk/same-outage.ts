@@ -52,7 +52,7 @@ interface Settled {
 
 function planApart(doubted: Doubted, plan: Plan): Settled {
   const { told, mark } = doubted
-  edit(draftOf(plan, told.review), figureEdits(told, doubted, { ...mark, mayRepeat: undefined }))
+  edit(draftOf(plan, told.review), figureEdits(told, doubted, { ...mark, mayRepeat: undefined, match: undefined }))
   return { sentence: 'these are two outages, so I count both.' }
 }
 

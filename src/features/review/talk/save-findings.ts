@@ -21,6 +21,7 @@ import { findOwner, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
 import { loadRecord } from './load-record.ts'
+import { matchBurns } from './match-burns.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'
 import type { TalkRecord } from './record.ts'
 import { reviveExcluded } from './still-failing.ts'
@@ -164,5 +165,7 @@ export async function saveFindings<T>(
   await reviveExcluded(findings, context)
   // What a model has read is no act of whoever asked. Without findings, the plan is that of their press.
   const actor = findings.outages.length > 0 ? undefined : currentActor()
-  return inTurn(asker.workspace, () => actingAs(actor, () => untilWritten(attempt)))
+  const saved = await inTurn(asker.workspace, () => actingAs(actor, () => untilWritten(attempt)))
+  if (saved.reviews.size > 0) await matchBurns(context)
+  return saved
 }

@@ -4,7 +4,7 @@ import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, OutageRow, SloRow } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
+import type { BurnMatch, Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { incidentText } from '../incident.ts'
@@ -41,6 +41,8 @@ export interface UnloggedOutage
   readonly askedIn?: readonly string[] | undefined
   readonly answered?: ReviewListing['answered']
   readonly toExclude?: ReviewListing['toExclude']
+  /** In place of its incident's, if it makes none. */
+  readonly match?: ReviewListing['match']
   /** The excluded review that has gained this time since. */
   readonly gainedBy?: string | undefined
   /** For a held cost: its outage as that is now, if it's still listed. */
@@ -62,6 +64,10 @@ export interface UnloggedOutage
 }
 
 export const isListed = (impact: PendingImpact): impact is UnloggedOutage => 'key' in impact
+
+/** What Prometheus showed of an outage that a reading has written. */
+export const burnMatchOf = ({ incident, match }: Pick<UnloggedOutage, 'incident' | 'match'>): BurnMatch | undefined =>
+  incident ? incident.read?.match : match
 
 /** Whether it has a review to open, correct and log. */
 export const hasReview = ({ kind }: Pick<PendingImpact, 'kind'>): boolean =>

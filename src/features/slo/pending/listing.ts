@@ -5,7 +5,7 @@ import type { Raw } from '../../../declarations/call.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { OutageRow, Phase } from '../../../store/schema.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
+import type { BurnMatch, ToldPhase } from '../../../store/slos.ts'
 
 /** Every budget of a channel reads all its rows, so a damaged field is left out and fails none of them. */
 const maybe = <T extends z.ZodType>(field: T) => field.optional().catch(undefined)
@@ -90,6 +90,8 @@ const review = common.extend({
   retoldAt: maybe(instant),
   /** What a reading knows of an outage that lacks a start or an end. */
   ranges: maybe(z.array(objectOf<ToldPhase>()).min(1).readonly()),
+  /** What Prometheus showed of such an outage. */
+  match: maybe(objectOf<BurnMatch>()),
   /** A model gave it an SLO that couldn't be used, so it keeps holding deploys until it has one. */
   hasLostSlo: maybe(z.literal(true)),
   /** Its card has asked for its size in a way that notifies people. */

@@ -7,7 +7,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { BudgetStatus } from '../ledger.ts'
 import { sortedPhases, splitIntoPhases } from '../phases.ts'
-import { FULLY_COVERED, isSameDay, overlap, uncoveredPart } from '../same-outage.ts'
+import { FULLY_COVERED, isNear, uncoveredPart } from '../same-outage.ts'
 import { loadChannelList, loadPrivateRows } from './channel-list.ts'
 import type { AssessOptions } from './groups.ts'
 import { hasReview, type PendingImpact, type UnloggedOutage } from './impact.ts'
@@ -18,10 +18,7 @@ import { assessBudget } from './verdict.ts'
  * without a time of day goes by its day.
  */
 function withoutRecounted(old: Incident, counted: readonly Incident[], clock: Clock): Incident | undefined {
-  const isRecounted = (phase: Incident): boolean =>
-    sortedPhases(counted).some((each) =>
-      each.clocked && phase.clocked ? overlap(each, phase) : isSameDay(each.startsAt, phase.startsAt, clock),
-    )
+  const isRecounted = (phase: Incident): boolean => sortedPhases(counted).some((each) => isNear(each, phase, clock))
   const replaced = splitIntoPhases(old).filter(isRecounted)
   return replaced[0] ? (old.phases ? uncoveredPart(old, replaced, clock, FULLY_COVERED) : undefined) : old
 }

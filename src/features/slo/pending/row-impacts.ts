@@ -117,6 +117,7 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
     answered: listing.answered,
     toExclude: listing.toExclude,
     retoldAt: listing.retoldAt,
+    match: listing.match,
     title: row.title ?? undefined,
     during,
     percent,

@@ -1,0 +1,209 @@
+// Finds the burn that an outage from chat was, and gives the outage that burn's times and share. It's all pure.
+//
+// A dead service counts no errors. So a match never ends an outage at a gap in the data, or well before chat's last sign of trouble.
+
+import type { Step, TimeSpan } from '../../declarations/domain/prometheus.ts'
+import { type Burn, findBurns } from '../../prometheus/burns.ts'
+import { floorTo } from '../../prometheus/chunks.ts'
+import { STEP_MS } from '../../prometheus/indicator.ts'
+import type { Ms } from '../../store/schema.ts'
+import type { BurnMatch, DatedPhase, ToldPhase } from '../../store/slos.ts'
+import { HOUR_MS } from '../../values/time.ts'
+import { findDataGaps } from './measured.ts'
+import { gapBetween, LEEWAY_MS } from './same-outage.ts'
+import { lacksEnd, RUNNING_MS, settledBy } from './size.ts'
+
+/** How far people's times may lag behind the counters, or run ahead of them. */
+const LAG_MS = 10 * 60_000
+/** A question has a button for each. */
+const MOST_OFFERED = 3
+
+/** A part of an outage without a recovery in it, as chat tells it. */
+interface Stretch {
+  readonly phases: readonly ToldPhase[]
+  /** When it may have begun. */
+  readonly start: TimeSpan
+  /** When chat is sure that there was trouble. */
+  readonly sure: TimeSpan | undefined
+  /** From its earliest start to its latest end. */
+  readonly reach: TimeSpan
+  /** Its length was told, and not its end. */
+  readonly isLength: boolean
+}
+
+function stretchOf(phases: readonly DatedPhase[], zone: string, now: Ms): Stretch {
+  const [first, last] = [phases[0], phases.at(-1)] as [DatedPhase, DatedPhase]
+  const midnight = (later: number): Ms =>
+    Temporal.PlainDate.from(first.day).add({ days: later }).toZonedDateTime(zone).epochMilliseconds
+  const lastSign = last.lastSign ?? last.to ?? last.from
+  const [earliest, latest] = first.began ?? [
+    first.earliest ?? first.from ?? midnight(0),
+    first.from ?? last.to ?? midnight(1),
+  ]
+  const isLength = (last.began ?? last.seconds) !== undefined
+  const longest = 1000 * (last.seconds ?? 0) || (last.to ?? 0) - (first.from ?? 0)
+  const end = isLength ? latest + longest : (last.to ?? Math.max(latest, (lastSign ?? 0) + RUNNING_MS))
+  const isSure = !isLength && first.from !== undefined && lastSign !== undefined && lastSign >= first.from
+  return {
+    phases,
+    start: { from: earliest, to: latest },
+    sure: isSure ? { from: latest, to: lastSign } : undefined,
+    reach: { from: earliest, to: Math.min(end, now) },
+    isLength,
+  }
+}
+
+function stretchesOf(told: readonly DatedPhase[], zone: string, now: Ms): Stretch[] {
+  const groups: DatedPhase[][] = []
+  for (const each of told) {
+    const phase = { ...settledBy(each, now), day: each.day }
+    const group = groups.at(-1)
+    if (group && group.at(-1)?.to === phase.from) group.push(phase)
+    else groups.push([phase])
+  }
+  return groups.map((group) => stretchOf(group, zone, now))
+}
+
+/** All the time in which an outage may have run. */
+export function toldSpan(told: readonly DatedPhase[], zone: string, now: Ms): TimeSpan {
+  const reaches = stretchesOf(told, zone, now).map(({ reach }) => reach)
+  return { from: Math.min(...reaches.map(({ from }) => from)), to: Math.max(...reaches.map(({ to }) => to)) }
+}
+
+const fits = (burn: Burn, { start, sure }: Stretch): boolean =>
+  !burn.isResumed &&
+  burn.from >= start.from - LEEWAY_MS &&
+  burn.from <= start.to + LAG_MS &&
+  (!sure || gapBetween(burn, sure) <= LAG_MS)
+
+/** What Prometheus has around an outage. */
+export interface Evidence {
+  readonly steps: readonly Step[]
+  /** The span that the steps were read for. */
+  readonly span: TimeSpan
+  /** The share that may fail, 0.001 for 99.9%. */
+  readonly allowed: number
+  /** The times of the SLO's other outages. Their burns are only taken on a member's word. */
+  readonly others: readonly TimeSpan[]
+  readonly zone: string
+  readonly now: Ms
+}
+
+/** The time after a burn in which the service may have been dead: it had no data, or no requests right away. */
+function silenceAfter(burn: Burn, until: Ms, { steps, span }: Evidence): TimeSpan | undefined {
+  const answering = steps.filter(({ total }) => total > 0)
+  const isWithin = (end: Ms) => (gap: TimeSpan) => gap.to > burn.to && gap.from < end
+  return (
+    findDataGaps(answering, span).find(isWithin(burn.to + LAG_MS)) ?? findDataGaps(steps, span).find(isWithin(until))
+  )
+}
+
+/** Chat's phases from a burn's end on, or none if the outage ends with that burn. */
+function restAfter(burn: Burn, stretch: Stretch, first: Burn, evidence: Evidence): ToldPhase[] {
+  const silence = silenceAfter(burn, stretch.reach.to, evidence)
+  if (!silence && (stretch.sure?.to ?? 0) <= burn.to + LAG_MS) return []
+  const phases = stretch.isLength ? stretch.phases.map((each) => placedAt(first.from, each, evidence)) : stretch.phases
+  const [next, ...later] = phases.filter(({ to }) => (to ?? Infinity) > burn.to)
+  // Chat thinks that it was over by then, but nothing shows that until the data is back.
+  const backAt = silence && silence.to < evidence.span.to ? silence.to : undefined
+  const { earliest, began, shortest, seconds, reportedAt, ...rest }: ToldPhase = next ?? {
+    ...phases.at(-1),
+    to: backAt,
+  }
+  const lastSign = Math.max(burn.to, rest.lastSign ?? (next?.to || 0))
+  return [{ ...rest, from: burn.to, lastSign: lastSign === rest.to ? undefined : lastSign }, ...later]
+}
+
+/** A phase whose length was told, once its start is known. */
+function placedAt(from: Ms, phase: ToldPhase, { now }: Evidence): ToldPhase {
+  const longest = 1000 * (phase.seconds ?? 0) || (phase.to ?? 0) - (phase.from ?? 0)
+  const shortest = phase.lastSign ? phase.lastSign - (phase.from ?? 0) : 1000 * (phase.shortest ?? longest / 1000)
+  return { ...phase, from, lastSign: Math.min(now, from + shortest), to: Math.min(now, from + longest) }
+}
+
+function phaseOf({ from, to, bad, total }: Burn): ToldPhase {
+  return { from, to, percent: Number(((100 * bad) / total).toPrecision(2)) }
+}
+
+/** A few healthy minutes only end an outage if chat says that it's over too. */
+function isStillBurning(burn: Burn, { phases }: Stretch, { steps, now }: Evidence): boolean {
+  const isLatest = burn.to >= (steps.at(-1)?.to ?? 0)
+  return now - burn.to < LAG_MS && (isLatest || lacksEnd(phases.at(-1) as ToldPhase))
+}
+
+/** The outage's phases with these burns in place of what chat says of their time. A stretch without a burn stays as it was told. */
+function phasesWith(burns: readonly Burn[], stretches: readonly Stretch[], evidence: Evidence): ToldPhase[] {
+  const nearest = (burn: Burn): Stretch | undefined =>
+    stretches.toSorted((a, b) => gapBetween(burn, a.reach) - gapBetween(burn, b.reach))[0]
+  const phases = burns.map(phaseOf)
+  for (const stretch of stretches) {
+    const own = burns.filter((burn) => nearest(burn) === stretch || gapBetween(burn, stretch.reach) === 0)
+    const [first, last] = [own[0], own.at(-1)]
+    phases.push(...(first && last ? restAfter(last, stretch, first, evidence) : stretch.phases))
+  }
+  phases.sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
+  const [burn, last] = [burns.at(-1) as Burn, phases.at(-1) as ToldPhase]
+  if (last.from !== burn.from || !isStillBurning(burn, stretches.at(-1) as Stretch, evidence)) return phases
+  // Whole steps, so that the record changes once in five minutes and not with every question.
+  return phases.with(-1, { ...last, to: null, lastSign: Math.max(burn.from, floorTo(burn.to, STEP_MS)) })
+}
+
+/** The burns to take without asking: one for each stretch at most, and none that is another outage's. */
+function certainBurns(burns: readonly Burn[], stretches: readonly Stretch[], { others }: Evidence): Burn[] {
+  const fitting = burns.filter((burn) => stretches.some((stretch) => fits(burn, stretch)))
+  const isDoubtful =
+    stretches.some((stretch) => fitting.filter((burn) => fits(burn, stretch)).length > 1) ||
+    fitting.some((burn) => others.some((other) => other.from < burn.to && burn.from < other.to))
+  return isDoubtful ? [] : fitting
+}
+
+/** The burns that fit, or else those within an hour. Of many, it's the largest. */
+function offeredBurns(burns: readonly Burn[], stretches: readonly Stretch[]): Burn[] {
+  const fitting = burns.filter((burn) => stretches.some((stretch) => fits(burn, stretch)))
+  const near = burns.filter((burn) => stretches.some(({ reach }) => gapBetween(burn, reach) <= HOUR_MS))
+  const largest = (fitting[0] ? fitting : near).toSorted((a, b) => b.bad - a.bad).slice(0, MOST_OFFERED)
+  return burns.filter((burn) => largest.includes(burn))
+}
+
+export interface Matched extends Pick<BurnMatch, 'found' | 'burns'> {
+  /** The outage's new phases, if a burn was taken. */
+  readonly phases?: readonly ToldPhase[]
+}
+
+const stored = ({ from, to, bad, total }: Burn): BurnMatch['burns'][number] => ({
+  from,
+  to,
+  bad: Math.round(bad),
+  total: Math.round(total),
+})
+
+/**
+ * Matches an outage with the burns around it, however small.
+ * @param picked the starts of the burns that a member has said it was
+ */
+export function matchOutageToBurns(
+  told: readonly DatedPhase[],
+  picked: readonly Ms[] | undefined,
+  evidence: Evidence,
+): Matched {
+  const { steps, span, allowed, zone, now } = evidence
+  const stretches = stretchesOf(told, zone, now)
+  const whole = toldSpan(told, zone, now)
+  const all = findBurns(steps, allowed)
+  const burns = all.filter(({ isInGap }) => !isInGap)
+  const blind = [...findDataGaps(steps, span), ...all.filter(({ isInGap }) => isInGap)]
+  const hasGap = (from: Ms, to: Ms): boolean => blind.some((gap) => gap.from < to && from < gap.to)
+
+  const taken = picked
+    ? burns.filter((burn) => picked.some((from) => gapBetween(burn, { from, to: from }) <= STEP_MS))
+    : certainBurns(burns, stretches, evidence)
+  const [first, last] = [taken[0], taken.at(-1)]
+  if (first && last) {
+    // It may have begun in a gap, unless a member says that it didn't. Nobody knows what failed in one between its edges.
+    if (hasGap(picked ? first.from : Math.min(whole.from, first.from), last.to)) return { found: 'no-data', burns: [] }
+    return { found: 'burn', burns: taken.map(stored), phases: phasesWith(taken, stretches, evidence) }
+  }
+  const offered = offeredBurns(burns, stretches).map(stored)
+  if (offered[0]) return { found: 'choice', burns: offered }
+  return { found: hasGap(whole.from, whole.to) ? 'no-data' : 'nothing', burns: [] }
+}

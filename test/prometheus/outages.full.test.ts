@@ -1,0 +1,258 @@
+// Outages from chat on an SLO that a real Prometheus measures. It has 1,000 requests a minute, and the budget is 43,200 of them.
+
+import { once } from 'node:events'
+import { createServer, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { plainReply } from '../../src/replies/plain-text.ts'
+import { at, openTeam, textOf } from '../review/watch/team.ts'
+import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
+import { finds } from '../support/readings.ts'
+import { direct } from '../support/stores.ts'
+import { openBot, remembering } from '../support/world.ts'
+
+/** Each job's troubles on 3 May, with the percentage that fails. Without one, it's dead. Its data begins on 30 April. */
+const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
+  one: [['09:00', '09:30', 20]],
+  two: [
+    ['03:00', '03:20', 10],
+    ['09:00', '09:30', 20],
+  ],
+  dies: [
+    ['09:00', '09:05', 20],
+    ['09:06', '09:55'],
+  ],
+}
+const HOME = { thread: 't1' }
+const VAGUE = '08:00..09:10-09:15..09:50 1%..5%'
+
+function samples(): string {
+  const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => at('04-30 00:00') + nth * 60_000)
+  const series = (name: string, job: string, perMinute: (percent: number) => number): string[] => {
+    let count = 0
+    return minutes.flatMap((time) => {
+      const trouble = JOBS[job]?.find(([from, to]) => at(`05-03 ${from}`) < time && time <= at(`05-03 ${to}`))
+      const isDead = trouble && trouble[2] === undefined
+      count = isDead ? 0 : count + perMinute(trouble?.[2] ?? 0)
+      return isDead ? [] : `${name}{job="${job}"} ${count} ${time / 1000}`
+    })
+  }
+  return [
+    ...Object.keys(JOBS).flatMap((job) => series('errors_total', job, (percent) => 10 * percent)),
+    ...Object.keys(JOBS).flatMap((job) => series('requests_total', job, () => 1000)),
+  ].join('\n')
+}
+
+describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
+  let server: PrometheusServer
+  beforeAll(async () => {
+    server = await startPrometheus([samples()])
+  })
+  afterAll(() => server?.stop())
+
+  async function open(job = 'one', slo = '99 3d') {
+    const state = { fault: '', requests: 0 }
+    const front = createServer((asked, reply) => {
+      const path = asked.url?.replace('/counted', '')
+      if (path !== asked.url) state.requests++
+      if (state.fault === 'down') return asked.socket.destroy()
+      if (state.fault === 'slow') return undefined
+      if (state.fault === 'partial')
+        return reply.end('{"status":"success","warnings":["a store is down"],"data":{"result":[]}}')
+      const options = { method: asked.method, headers: asked.headers }
+      const passed = request(`${server.url}${path}`, options, (got) =>
+        got.pipe(reply.writeHead(got.statusCode ?? 500, got.headers)),
+      )
+      return asked.pipe(passed.on('error', () => reply.destroy()))
+    })
+    await once(front.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void front.close().closeAllConnections())
+    const url = `http://127.0.0.1:${(front.address() as AddressInfo).port}`
+    const prometheus = { url, headers: {}, workspaces: ['W1'] }
+    const team = await openTeam({
+      prometheus,
+      orders: [
+        `/slo set checkout ${slo}`,
+        `/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`,
+        '/slo watch',
+      ],
+    })
+    /** Has the watch find this outage in a message of 10:00, and resolves to its card. */
+    async function tell(phases = VAGUE) {
+      await team.say('05-03 10:00', 'checkout had errors, because the cache filled up', HOME)
+      team.model.reads(finds({ outages: [phases], lines: [{ kind: 'cause', text: 'The cache filled up' }] }), '{}')
+      return (await team.tickAt('05-03 10:16', '05-03 10:31'))[0]
+    }
+    const ledger = () =>
+      direct(team.config, 'select share, (ends_at - starts_at) / 60000 as minutes from incidents where removed = 0')
+    const page = async (command: string): Promise<string> =>
+      ((await team.send(command)).answer as { markdown?: string }).markdown ?? ''
+    /** A second replica, which has nothing cached. */
+    function openWithoutModel(path = '') {
+      const parts = remembering({ store: team.config, prometheus: { ...prometheus, url: url + path } })
+      onTestFinished(parts.close)
+      return openBot({ ...parts, readsThreads: true, overhears: true })
+    }
+    return { ...team, front: state, openWithoutModel, tell, ledger, page }
+  }
+
+  test.each([VAGUE, '08:00..09:10-09:15..? ?', '-10m 1%..5%'])(
+    "%s gets its burn's figures, and Log stores them",
+    async (told) => {
+      const team = await open()
+      const card = await team.tell(told)
+
+      expect(textOf(card)).toMatch(/09:00 started.*09:30 ended · 30 minutes, 20%.*Took 14% of the budget/is)
+      expect(await team.ask('/slo incidents')).toMatch(/U1 on checkout: 30 minutes.*going by Prometheus/)
+      await team.press(card?.reply, /^Log/, HOME)
+      expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
+    },
+  )
+
+  test('logging the burn logs the story too, and it has one cost in every reply', async () => {
+    const team = await open('one', '99.9 30d')
+    await team.tell()
+    const burns = await team.send('/slo burns')
+    const receipt = plainReply(await team.press(burns, 'Log it'))
+    const postmortem = await team.page('/slo postmortem 1')
+
+    expect(plainReply(burns)).toContain("It's U1.")
+    expect(postmortem).toContain('The cache filled up')
+    for (const text of [plainReply(burns), receipt, postmortem, await team.page('/slo report')])
+      expect(text).toContain('14% of the budget')
+  })
+
+  test('a later reading sees what chat said, and its news is matched again', async () => {
+    const team = await open()
+    const card = await team.tell()
+    await team.say('05-03 10:40', 'it was over by 09:40', HOME)
+    team.model.reads(
+      finds({ day: '2027-05-03', outages: [{ id: 'o1', phases: VAGUE.replace('09:50', '09:40') }] }),
+      '{}',
+    )
+    await team.tickAt('05-03 10:56', '05-03 11:30')
+
+    expect(team.model.readings.at(-1)?.[1]).toContain('1%..5%')
+    expect(textOf(card)).toContain('09:00 started')
+    expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
+  })
+
+  test('a service that fails for five minutes and then dies gets no yes', async () => {
+    const team = await open('dies')
+    await team.tell('08:50..09:02-09:05..09:58 100%')
+
+    expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
+  })
+
+  test.each(['down', 'partial'])('if Prometheus is %s, a stored match stays', async (fault) => {
+    const team = await open()
+    await team.tell()
+    team.front.fault = fault
+    team.setClock('05-03 20:00')
+
+    expect(await team.ask('/slo incidents')).toMatch(
+      /U1 on checkout: 30 minutes.*going by Prometheus.*can't list the burns/s,
+    )
+    expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
+  })
+
+  test.each(['down', 'partial'])("if Prometheus is %s at first, it has chat's figures", async (fault) => {
+    const team = await open()
+    team.front.fault = fault
+    const card = await team.tell()
+
+    expect(textOf(card)).toContain('unknown right now')
+    expect(await team.ask('/slo incidents')).toMatch(/U1.*going by chat/)
+  })
+
+  test('a list comes while Prometheus is silent', { timeout: 120_000 }, async () => {
+    const team = await open()
+    await team.tell()
+    team.front.fault = 'slow'
+    team.setClock('05-03 20:00')
+
+    expect(await team.ask('/slo incidents')).toMatch(/U1.*going by Prometheus.*taking a while/s)
+  })
+
+  test('a list of 50 outages makes no more requests than one of five', { timeout: 240_000 }, async () => {
+    async function requestsFor(count: number): Promise<number> {
+      const team = await open()
+      team.front.fault = 'down'
+      for (let first = 0; first < count; first += 5) {
+        const outages = Array.from({ length: 5 }, (_, nth) => {
+          const start = new Date(at('05-01 10:00') + (first + nth) * 50 * 60_000).toISOString()
+          return `${start.slice(0, 10)} ${start.slice(11, 16)}-5m 50%`
+        })
+        const hour = 10 + first / 5
+        await team.say(`05-03 ${hour}:00`, 'checkout kept failing', { thread: `t${first}` })
+        team.model.reads(finds({ outages }), '{}')
+        await team.tickAt(`05-03 ${hour}:16`)
+      }
+      team.setClock('05-03 23:00')
+      team.front.fault = ''
+      const bot = await team.openWithoutModel('/counted')
+      const { reply } = await bot.answer({ command: '/slo incidents' }, team.askerIn({}))
+      expect(plainReply(reply)).toContain(`U${count} on`)
+      return team.front.requests
+    }
+    expect(await requestsFor(50)).toBeLessThanOrEqual(await requestsFor(5))
+  })
+
+  test('a burn that nobody discussed is a row, and only a press logs it', async () => {
+    const team = await open('two')
+    await team.tell()
+    const list = await team.send('/slo incidents')
+
+    expect(plainReply(list).match(/Only in Prometheus.*/g)).toEqual([expect.stringMatching(/03:00.*20 minutes, 10%/)])
+    expect(await team.page('/slo report')).toMatch(/\| Only in Prometheus, from 03:00 \| 3 May/)
+    expect(await team.ledger()).toEqual([])
+    await team.press(list, /^Log .*03:00/)
+    expect(await team.ledger()).toEqual([{ share: '1/10', minutes: 20 }])
+  })
+
+  test("a running incident's errors and requests are of the same minutes", async () => {
+    const team = await open()
+    team.setClock('05-03 09:19')
+
+    expect(await team.ask('/slo log checkout since 09:14')).toMatch(/[89]00 of 4,500 requests/)
+  })
+
+  test("a member's logged figures stay", async () => {
+    const team = await open()
+    team.setClock('05-03 10:00')
+    await team.send('/slo log checkout 08:50-09:40 80%', HOME)
+
+    expect(await team.ask('/slo review card', HOME)).toMatch(/50 minutes, 80%/)
+  })
+
+  test('logging a burn from before an override leaves that in force', async () => {
+    const team = await open('one', '99.9 3d')
+    team.setClock('05-03 20:00')
+    await team.send('/slo override checkout 2h shipping the index')
+    await team.press(await team.send('/slo burns'), 'Log it')
+
+    expect(await team.ledger()).toHaveLength(1)
+    expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
+  })
+
+  test('excluding it takes its burn out, and names those times', async () => {
+    const team = await open()
+    await team.tell()
+
+    expect(await team.ask('/slo exclude U1 the cache is left out')).toMatch(/30 minutes, today 09:00/)
+    expect((await team.send('/slo checkout')).answer).toMatchObject({ badEvents: 0 })
+  })
+
+  test('without a model, a thread that began during a burn is answered from it', async () => {
+    const team = await open()
+    const bot = await team.openWithoutModel()
+    team.write('05-03 09:10', "support says some people can't check out?", HOME)
+    team.write('05-03 09:12', 'yeah seeing 500s on checkout, looking', HOME)
+    team.setClock('05-03 11:00')
+    const { reply } = await bot.answer({ say: 'what did that cost us?' }, team.askerIn(HOME))
+
+    expect(plainReply(reply)).toMatch(/14% of the budget.*began during the burn of today 09:00/s)
+    await team.press(reply, 'Log it', HOME)
+    expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
+  })
+})
