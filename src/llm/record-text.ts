@@ -18,8 +18,10 @@ import {
 } from '../features/review/reading.ts'
 import { extentText } from '../features/slo/incident.ts'
 import { isShareOpen, splitIntoPhases } from '../features/slo/phases.ts'
-import { sizeOutage, vagueSizeOf } from '../features/slo/size.ts'
-import { estimatedSizeText, sizeText } from '../features/slo/size-text.ts'
+import { chatSizeOf } from '../features/slo/seen.ts'
+import { firstSeenAt, seenText } from '../features/slo/seen-text.ts'
+import { sizeOutage } from '../features/slo/size.ts'
+import { uncapitalized } from '../format/text.ts'
 import { DETAILS, type Ms, type ReviewLine } from '../store/schema.ts'
 import { EXCLUDED, type Incident, type Size } from '../store/slos.ts'
 import { LINE_KINDS } from '../values/review/kinds.ts'
@@ -47,12 +49,12 @@ function phaseText(phase: Incident, clock: Clock): string {
 }
 
 const vagueText = (size: Size, clock: Clock): string =>
-  `${timeText(size.least.startsAt, clock).slice(0, 10)}, ${estimatedSizeText(size)}. Its limits are a guess from chat, and no fact: ${sizeText(size, clock.zone)}`
+  `${timeText(firstSeenAt(size), clock).slice(0, 10)}, ${uncapitalized(seenText(size, clock.zone)).replace(/\.$/, '')}`
 
 export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident
   const details = DETAILS.map((name) => incident[name] && `${name} ${incident[name]}`)
-  const size = vagueSizeOf(incident, clock.now.epochMilliseconds)
+  const size = chatSizeOf(incident, clock.now.epochMilliseconds)
   if (size)
     return joinWithCommas([
       vagueText(size, clock),

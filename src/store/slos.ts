@@ -64,6 +64,8 @@ export interface ToldPhase {
   readonly shares?: readonly [low: number, high: number] | undefined
   /** Its share is a language model's estimate, which nobody has stated. */
   readonly isEstimate?: true | undefined
+  /** Members have given two lengths, which end at `lastSign` and at `to`. */
+  readonly isDisputed?: true | undefined
   /** The values that no message states or was written at. `seconds` is also here if its times are guessed and nobody has stated its length. */
   readonly guessed?: readonly ('from' | 'lastSign' | 'to' | 'shortest' | 'seconds' | 'percent')[] | undefined
   /** In place of a guessed start or end: the first message that told of trouble, and the first that was written after it. */
@@ -80,7 +82,7 @@ export interface Size {
   /** Like `least`, but an estimated share counts as nothing. */
   readonly certain: Incident
   readonly least: Incident
-  /** With the middle of each range. Undefined with only a day, or with no hint of a share. */
+  /** For a period's totals. Undefined with only one sign, only a day, or no hint of a share. */
   readonly estimate: Incident | undefined
   /** So far, if it has no bound yet. */
   readonly most: Incident

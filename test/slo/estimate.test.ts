@@ -2,14 +2,15 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { shownCase, shownLeftText } from '../../src/features/slo/estimate-text.ts'
+import { asTotal, shownCase, shownLeftText } from '../../src/features/slo/estimate-text.ts'
 import { computeSpending, periodAt, type SloStatus } from '../../src/features/slo/ledger.ts'
 import type { Assessment } from '../../src/features/slo/pending/assessment.ts'
 import { estimateBudget, twoDigits } from '../../src/features/slo/pending/estimate.ts'
 import { pendingNotes, pendingText } from '../../src/features/slo/pending/text.ts'
-import { lacksShare, tippingShare } from '../../src/features/slo/pending/tipping-share.ts'
+import { tippingShare } from '../../src/features/slo/pending/tipping-point.ts'
 import { assessBudget, decideVerdict } from '../../src/features/slo/pending/verdict.ts'
 import { atBound } from '../../src/features/slo/range.ts'
+import { lacksShare } from '../../src/features/slo/size.ts'
 import { compare, decimal } from '../../src/math/rational.ts'
 import type { SloRow } from '../../src/store/schema.ts'
 import type { ToldPhase } from '../../src/store/slos.ts'
@@ -69,7 +70,8 @@ test('any share up to the tipping share gets a yes', () => {
   const parts = fc.integer({ min: 1, max: 100 })
   const property = fc.property(outages, parts, fc.constantFrom(undefined, 25), (all, part, minimum) => {
     const verdict = decideVerdict(assess(all), minimum)
-    const tipping = verdict.state === 'size' ? tippingShare(verdict) : undefined
+    const tipping =
+      verdict.state === 'size' ? tippingShare(verdict, verdict.impact?.incident?.size?.phases ?? []) : undefined
     if (tipping === undefined) return
     tipped++
     const nth = Number(verdict.impact?.key)
@@ -84,7 +86,7 @@ test('any share up to the tipping share gets a yes', () => {
 
 test('an outage that only has a day has no estimate', () => {
   const { likely } = assess([[{ earliest: at(0), lastSign: at(600), percent: 100 }]])
-  const shown = shownCase(likely)
+  const shown = shownCase(asTotal(likely))
 
   expect(estimateBudget(likely).unsized).toHaveLength(1)
   expect(shown && shownLeftText(shown)).toBe('Possibly over budget')

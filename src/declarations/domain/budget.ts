@@ -11,6 +11,8 @@ export type BudgetStatus = SloStatus | UnmeasuredStatus
 export interface SloStatus extends SloPeriod, Spending {
   /** What Prometheus measured. Only an SLO that is connected has this. */
   readonly measured?: MeasuredEvents
+  /** It's shown as a period's total, so vague outages count at their estimate. Otherwise a reply only counts what people saw. */
+  readonly isTotal?: true | undefined
 }
 
 /** An SLO in a period, before anything is added up. */

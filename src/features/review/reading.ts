@@ -3,11 +3,19 @@
 export type { ClockMoment } from '../../declarations/domain/review.ts'
 
 export { budgetLeftCall, costAnswers, costsOfReview, knownCosts } from './cost/cost.ts'
-export { costText } from './cost/cost-text.ts'
+export { cardCostText, costText } from './cost/cost-text.ts'
 export { untimedCostText } from './cost/event-budget.ts'
 export { totalDowntime } from './cost/impact.ts'
 export { withUnconfirmed } from './cost/known-costs.ts'
-export { lengthLines, minutesText, sentencesOf, standingLines } from './cost/model-lines.ts'
+export {
+  lengthLines,
+  minutesText,
+  sentencesOf,
+  standingLines,
+  youngRecordFrom,
+  youngRecordText,
+} from './cost/model-lines.ts'
+export { settlingText } from './cost/unknown-cost.ts'
 export { doubtsOf } from './facts/doubts.ts'
 export { describeSlots, knownFactsText, slotQuestion } from './facts/facts-text.ts'
 export { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from './facts/slots.ts'

@@ -33,10 +33,10 @@ import {
 } from '../../math/rational.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { isUpperBound } from './assumptions.ts'
-import { shownCase, shownLeftText, shownSpentText } from './estimate-text.ts'
+import { shownBudgetText, shownCase, shownLeftText, shownSpentText } from './estimate-text.ts'
 import type { BudgetStatus, SloPeriod, SloStatus } from './ledger.ts'
 import { countsRequests } from './measured.ts'
-import { rangeOf, roughAmountText } from './range.ts'
+import { roundedLeft } from './range.ts'
 
 export type Precision = 'chat' | 'document'
 
@@ -48,13 +48,6 @@ const SMALL_BUDGET = ratio(180)
 
 const unitFor = (budget: Ratio): [name: string, seconds: number] =>
   compare(budget, SMALL_BUDGET) < 0 ? ['second', 1] : ['minute', 60]
-
-/** What's left by a document's rounded figures, so that they add up. */
-export function roundedLeft({ budget, spent, left }: SloStatus): Ratio {
-  const tenth = ratio(unitFor(budget)[1], 10)
-  const tenths = round(div(budget, tenth)) - round(div(spent, tenth))
-  return tenths === 0n ? left : mul(ratio(tenths), tenth)
-}
 
 function decimalAmount(seconds: Ratio, budget: Ratio): Amount {
   const [unit, length] = unitFor(budget)
@@ -69,11 +62,13 @@ export const isEstimated = ({ traffic, incidents }: SloPeriod): boolean =>
 
 /** Whether what was spent is worded as an upper bound. A figure in events stays an estimate, since the traffic is one too. */
 export const isBounded = (status: Spending | SloStatus): boolean =>
-  'slo' in status && !status.traffic && isUpperBound(status) && !rangeOf(status)
+  'slo' in status && !status.traffic && isUpperBound(status) && !shownCase(status)
 
 /** What a figure in events assumes while a share is open, with a space before it. A figure in time says "at least" instead. */
 export const openShareText = (status: BudgetStatus): string =>
-  !('problem' in status) && status.traffic && isUpperBound(status) ? " That's if all requests failed." : ''
+  !('problem' in status) && status.traffic && isUpperBound(status) && !shownCase(status)?.seen
+    ? " That's if all requests failed."
+    : ''
 
 const isShareOfBudget = (status: SloStatus): boolean =>
   !status.traffic && countsRequests(status) && sign(status.budget) > 0
@@ -144,8 +139,7 @@ const eventCounts = ({ budget }: SloStatus, part: Ratio, traffic: Ratio): readon
 /** What was spent and what is allowed, for a sentence that has begun with what's left: "47 spent" and "43". */
 export function balanceWords(status: SloStatus): { readonly spent: string; readonly allowed: string } {
   const shown = shownCase(status)
-  if (shown)
-    return { spent: `${shownSpentText(shown, 'about')} spent`, allowed: roughAmountText(status.budget, status) }
+  if (shown) return { spent: `${shownSpentText(shown, 'about')} spent`, allowed: shownBudgetText(shown) }
   if (status.traffic) {
     const [failed, allowed] = eventCounts(status, status.spent, status.traffic)
     return { spent: `${isEstimated(status) ? 'an estimated ' : ''}${failed} failed`, allowed }

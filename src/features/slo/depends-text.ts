@@ -1,22 +1,27 @@
 // Says what is known of the outage that a verdict depends on, and asks for the figure that would settle it.
 
+import type { Ms } from '../../store/schema.ts'
 import type { Size, ToldPhase } from '../../store/slos.ts'
-import { incidentLength } from './ledger.ts'
-import { lacksShare, tippingShare } from './pending/tipping-share.ts'
-import { type Verdict, vagueOutages } from './pending/verdict.ts'
-import { hasVagueTimes, lengthRangeText, SHARE_QUESTION, sizeQuestion, TIMES_QUESTION } from './size-text.ts'
+import { shortTimeText } from './incident-time.ts'
+import { tippingShare, tippingStart } from './pending/tipping-point.ts'
+import { hasEnough, type Verdict, vagueOutages } from './pending/verdict.ts'
+import { seenPhase } from './seen.ts'
+import { EARLIER, mayBeEarlier, seenLengthText } from './seen-text.ts'
+import { lacksShare } from './size.ts'
+import { hasVagueTimes, SHARE_QUESTION, START_QUESTION, sizeQuestion, TIMES_QUESTION } from './size-text.ts'
 
-/** Such as "It lasted 24 to 38 minutes". A wide range is a guess, and reads as one. */
-function lastedText({ least, most, ending }: Size): string {
-  const shortest = incidentLength(least, 0)
-  const longest = incidentLength(most, 0)
-  if (ending !== 'over') return `With no sign of an end, it may have lasted ${lengthRangeText(0, longest)}`
-  return `It ${longest > 2 * shortest ? 'may have lasted' : 'lasted'} ${lengthRangeText(shortest, longest)}`
+/** Such as "People saw it for 24 minutes, and it may have begun earlier." */
+function lastedText(size: Size): string {
+  const length = seenLengthText(size)
+  if (!length) return "I don't know how long it lasted."
+  const lead = size.phases.map(seenPhase).every(({ start }) => start) ? 'People saw it for' : 'It lasted'
+  if (size.ending !== 'over') return `${lead} ${length}, with no sign of an end.`
+  return `${lead} ${length}${mayBeEarlier(size) ? `, and ${EARLIER}` : ''}.`
 }
 
 /** The tipping share, unless it's below all that chat suggests and the times could settle the verdict instead. */
 function shareWorthAsking(verdict: Verdict, phases: readonly ToldPhase[]): number | undefined {
-  const share = tippingShare(verdict)
+  const share = tippingShare(verdict, phases)
   const lowest = Math.min(...phases.filter(lacksShare).map(({ shares, percent = 0 }) => shares?.[0] ?? percent))
   return share !== undefined && (share > lowest || !hasVagueTimes(phases)) ? share : undefined
 }
@@ -27,20 +32,42 @@ function questionWithoutShare(phases: readonly ToldPhase[]): string {
   return hasHint ? TIMES_QUESTION : sizeQuestion(phases)
 }
 
+/** Undefined unless people saw its end and stated its share, and only an earlier start could tip the verdict. */
+function startWorthAsking(verdict: Verdict, { phases }: Size): Ms | undefined {
+  const isSeen = phases.map(seenPhase).every(({ start, share, isPartial }) => start && share && !isPartial)
+  return isSeen ? tippingStart(verdict, phases) : undefined
+}
+
 /** @param name the service's */
 export function knownAndAsked(verdict: Verdict, size: Size, name: string): { known: string; question: string } {
   const { assessment, minimum } = verdict
   const { phases } = size
+  // A policy's minimum or a go-ahead moves the point at which deploys stop.
+  const isAtBudget = !minimum && assessment.forDeploy === assessment.worst
+  const start = startWorthAsking(verdict, size)
+  if (start !== undefined) {
+    const fits = isAtBudget ? 'fits the budget' : 'leaves enough budget'
+    const known = `What people saw ${fits}, unless it began before ${shortTimeText(start, assessment.likely.clock)}.`
+    return { known, question: START_QUESTION }
+  }
+  if (phases.some(lacksShare) && !hasEnough(assessment.best, minimum)) {
+    // Only the model's estimate of the share stands between this and a No.
+    const tipping = tippingShare(verdict, phases)
+    const unless = tipping === undefined ? '' : `, unless under ${tipping}% of requests failed`
+    return {
+      known: `${lastedText(size)} That looks like more than ${name} can afford${unless}.`,
+      question: SHARE_QUESTION,
+    }
+  }
   const share = shareWorthAsking(verdict, phases)
   if (share === undefined) {
     const beside = vagueOutages(assessment).length > 1 ? ' beside its other unconfirmed outages' : ''
-    const known = `${lastedText(size)}, which could be more than ${name} can afford${beside}.`
+    const known = `${lastedText(size)} That could be more than ${name} can afford${beside}.`
     return { known, question: questionWithoutShare(phases) }
   }
-  // A policy's minimum or a go-ahead moves the point at which deploys stop.
-  const isAtBudget = !minimum && assessment.forDeploy === assessment.worst
   const result = isAtBudget ? 'is within budget' : 'has enough budget to deploy'
   const part = phases.every(lacksShare) ? '' : " in the part whose share I don't know"
-  const known = `${lastedText(size)}, so ${name} ${result} if under ${share}% of requests failed${part}.`
+  const lead = hasVagueTimes(phases) || !seenLengthText(size) ? 'Even in the worst case, ' : 'So '
+  const known = `${lastedText(size)} ${lead}${name} ${result} if under ${share}% of requests failed${part}.`
   return { known, question: 'Do you know the share?' }
 }

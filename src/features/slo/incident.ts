@@ -24,8 +24,8 @@ import {
   windowAsTyped,
 } from './ledger.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from './phases.ts'
-import { vagueSizeOf } from './size.ts'
-import { shareRangeText, sizeLengthText } from './size-text.ts'
+import { chatSizeOf, seenPhase } from './seen.ts'
+import { firstSeenAt, seenSizeText } from './seen-text.ts'
 
 /** The JSON answer lists only this many of the latest incidents. Its totals still cover all of them. */
 export const MOST_LISTED = 200
@@ -142,7 +142,7 @@ export function incidentWords(
   lengthText = tookText,
 ): { length: string; start: string; details: string[] } {
   const { startsAt, endsAt, clocked, phases, planned, failed } = incident
-  const size = vagueSizeOf(incident, clock.now.epochMilliseconds)
+  const size = chatSizeOf(incident, clock.now.epochMilliseconds)
   if (size) {
     const details = compact([
       failed && failedEventsText(failed),
@@ -150,11 +150,8 @@ export function incidentWords(
       planned === EXCLUDED && 'excluded',
       size.ending !== 'over' && 'no sign of an end',
     ])
-    return {
-      length: `${sizeLengthText(size)} at ${shareRangeText(size.phases)}`,
-      start: dayText(startsAt, clock),
-      details,
-    }
+    const [first] = size.phases.map(seenPhase)
+    return { length: seenSizeText(size), start: (first?.start ? timeText : dayText)(firstSeenAt(size), clock), details }
   }
   const start = (clocked ? timeText : dayText)(startsAt, clock)
   const inPhases = phases ? ` in ${phases.length} phases` : ''

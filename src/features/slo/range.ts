@@ -74,6 +74,14 @@ export function unitOf({ traffic, budget }: SloStatus): { name: string; perSecon
     : { name: 'minute', perSecond: ratio(1, 60) }
 }
 
+/** What's left by a document's rounded figures, so that they add up. */
+export function roundedLeft(status: SloStatus): Ratio {
+  const { budget, spent, left } = status
+  const tenth = div(ratio(1, 10), unitOf({ ...status, traffic: undefined }).perSecond)
+  const tenths = round(div(budget, tenth)) - round(div(spent, tenth))
+  return tenths === 0n ? left : mul(ratio(tenths), tenth)
+}
+
 /** A whole number from 10 on, and never 0 for something. */
 export function roughCount(value: Ratio): string {
   if (compare(value, ratio(10)) >= 0) return countText(round(value))

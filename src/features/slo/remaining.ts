@@ -31,6 +31,7 @@ import { toldOn } from './assumptions.ts'
 import { loadBudgetStatusForPeriod, requireData } from './budget-status.ts'
 import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-context.ts'
 import { statusWithIncidents } from './cost.ts'
+import { asTotal, shownCase } from './estimate-text.ts'
 import { threadAboutSlo } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
 import { type BudgetStatus, hasBegun, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
@@ -40,7 +41,6 @@ import { period as periodKind, sloName } from './options.ts'
 import { assessWithPending } from './pending/load.ts'
 import { atRiskText, countingText, statusForJson, withFigures } from './pending/text.ts'
 import { currentTrouble } from './pending/verdict.ts'
-import { rangeOf } from './range.ts'
 import { hiddenSloText } from './set.ts'
 import {
   burnText,
@@ -122,7 +122,7 @@ function leadingFigure(status: SloStatus, figure: Figure | undefined): string {
   const isOver = status.period.to < status.clock.now.epochMilliseconds
   if (figure === 'burn' && !isOver) return `burn rate ${burnText(status)}`
   if ((figure === 'pace' || figure === 'track') && !isOver) return paceText(status)
-  const of = status.met && !countsRequests(status) && !rangeOf(status) ? ` of ${balanceWords(status).allowed}` : ''
+  const of = status.met && !countsRequests(status) && !shownCase(status) ? ` of ${balanceWords(status).allowed}` : ''
   return `${leftText(status).toLowerCase()}${of}`
 }
 
@@ -143,7 +143,7 @@ export function overviewRow(status: BudgetStatus, figure?: Figure): { text: Text
 
 /** The same on one line. */
 export function overviewLine(status: BudgetStatus): Text {
-  const row = overviewRow(status)
+  const row = overviewRow(asTotal(status))
   return [...row.text, ...spans(row.note[0] && '. '), ...row.note]
 }
 
@@ -240,7 +240,7 @@ async function loadCompared(slo: SloRow, over: string | undefined, versus: strin
   const isSame = named?.from === status.period.from && named.to === status.period.to
   const earlier = named && !isSame ? named : periodBefore(status.period, zone)
   const other = await loadBudgetStatusForPeriod(slo, context, clock, earlier)
-  return { status, other: await assessWithPending(other, context, { isOfLedger: true }) }
+  return { status, other: asTotal(await assessWithPending(other, context, { isOfLedger: true })) }
 }
 
 const comparisonText = (status: BudgetStatus, other: BudgetStatus | undefined): string =>
@@ -276,7 +276,7 @@ export const show = subcommand({
     )
     const compared = (status: BudgetStatus): string =>
       comparisonText(status, pairs.find((each) => each.status.slo === status.slo)?.other)
-    const loaded = pairs.map(({ status }) => status)
+    const loaded = pairs.map(({ status }) => asTotal(status))
     const all = worstFirst(loaded)
     const one = name === undefined ? undefined : all.map(requireData)[0]
     const reply = one

@@ -2,12 +2,14 @@
 
 import type { BudgetStatus, SloStatus } from '../../declarations/domain/budget.ts'
 import { abs, compare, equal, mul, type Ratio, ratio, sign } from '../../math/rational.ts'
+import type { Size } from '../../store/slos.ts'
 import { bareAmountText } from './amounts.ts'
 import { isUntracked } from './ledger.ts'
 import { countsRequests } from './measured.ts'
 import { estimateBudget, twoDigits, wholeEstimate } from './pending/estimate.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { amountRangeText, atBound, isNarrow, percentRangeText, type SecondsRange, unitOf } from './range.ts'
+import { WIDE_END_MS } from './size.ts'
 
 /** The worst comes first. It's `open` if the range spans the budget and no estimate decides it. */
 export const RESULT_LABELS = {
@@ -46,6 +48,12 @@ export function estimateOf(status: SloStatus): SloStatus | undefined {
   return mayBeLess(status) || mayBeMore(status) ? undefined : wholeEstimate(assessmentOf(status).likely)
 }
 
+/** An end that nobody has hinted at is too weak a ground for good news. So is a start that nobody saw, and that may be hours earlier. */
+function hasBlindEdge({ ending, phases: [first] }: Size): boolean {
+  const { from = 0, earliest = from, guessed } = first ?? {}
+  return ending !== 'over' || (guessed?.includes('from') === true && from - earliest > WIDE_END_MS)
+}
+
 function estimatedResult(status: SloStatus): SloResult {
   const { best, likely } = assessmentOf(status)
   if (!best.met) return 'probably-missed'
@@ -55,8 +63,7 @@ function estimatedResult(status: SloStatus): SloResult {
   const estimate = estimateOf(status)
   if (!estimate) return 'open'
   if (isClose(estimate)) return 'close'
-  // An end that nobody has hinted at is too weak a ground for good news.
-  return likely.incidents.some(({ size }) => size && size.ending !== 'over') ? 'open' : 'probably-met'
+  return likely.incidents.some(({ size }) => size && hasBlindEdge(size)) ? 'open' : 'probably-met'
 }
 
 export function resultOf(status: BudgetStatus): SloResult {

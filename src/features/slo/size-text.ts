@@ -1,18 +1,16 @@
-// Words what is known of a vague outage's length, times and share, and asks for the rest.
+// Words the ranges that a model has guessed for a vague outage, which belong in the working, and asks for what is missing.
 
 import { type Amount, aboutText, amountsText, countText, pairText } from '../../format/numbers.ts'
-import { mul, ratio } from '../../math/rational.ts'
+import { ratio } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Size, ToldPhase } from '../../store/slos.ts'
 import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { clockText } from './incident-time.ts'
-import { incidentLength, meanShare } from './ledger.ts'
+import { incidentLength } from './ledger.ts'
 import { twoDigits } from './pending/estimate.ts'
-import { timeSpread } from './size.ts'
-
-/** A time that is known this closely counts as known. */
-export const CLOSE_ENOUGH_MS = 10 * 60_000
+import { seenLength, seenPhase } from './seen.ts'
+import { CLOSE_ENOUGH_MS, timeSpread } from './size.ts'
 
 export const hasVagueTimes = (phases: readonly ToldPhase[]): boolean =>
   phases.some((phase) => timeSpread(phase) > CLOSE_ENOUGH_MS)
@@ -21,12 +19,20 @@ export const hasVagueShare = (phases: readonly ToldPhase[]): boolean =>
   phases.some(({ percent }) => percent === undefined)
 
 export const TIMES_QUESTION = 'From when to when was it?'
+export const START_QUESTION = 'When did it begin?'
 export const SHARE_QUESTION = 'Roughly what share of requests failed?'
+
+function lacksOnlyStart(phases: readonly ToldPhase[]): boolean {
+  const [only, other] = phases
+  return (
+    only !== undefined && !other && seenPhase(only).mayBeEarlier && !hasVagueTimes([{ ...only, earliest: undefined }])
+  )
+}
 
 /** One question for all that is missing. Without phases, that's everything. */
 export function sizeQuestion(phases: readonly ToldPhase[] | undefined): string {
-  if (phases && !hasVagueShare(phases)) return TIMES_QUESTION
-  if (phases && !hasVagueTimes(phases)) return SHARE_QUESTION
+  if (phases?.every((each) => seenPhase(each).share)) return lacksOnlyStart(phases) ? START_QUESTION : TIMES_QUESTION
+  if (phases && !hasVagueTimes(phases) && seenLength({ phases })) return SHARE_QUESTION
   return 'From when to when was it, and roughly what share failed?'
 }
 
@@ -63,7 +69,7 @@ export function shareRangeText(phases: readonly ToldPhase[]): string {
 }
 
 /** Such as "began between 11 May 16:52 and 12 May 08:14, ended at 10:31". A day is named whenever it changes. Empty for a bare length. */
-export function timeRangesText(phases: readonly ToldPhase[], zone: string): string {
+function timeRangesText(phases: readonly ToldPhase[], zone: string): string {
   let lastDay = ''
   function timeText(at: Ms): string {
     const day = dateText(at, zone)
@@ -84,7 +90,7 @@ export function timeRangesText(phases: readonly ToldPhase[], zone: string): stri
   return texts.join('; then ')
 }
 
-/** All that is known of its size, for a card or a document. */
+/** All its ranges, for the working. */
 export function sizeText(size: Size, zone: string): string {
   const times = timeRangesText(size.phases, zone)
   return `${sizeLengthText(size)} at ${shareRangeText(size.phases)}${times && ` (${times})`}`
@@ -95,23 +101,4 @@ export function estimatedLengthText(length: Ms): string {
   const isLong = length >= 100 * 60_000
   const count = twoDigits(ratio(length, isLong ? HOUR_MS : 60_000))
   return `an estimated ${count} ${isLong ? 'hour' : 'minute'}${count === '1' ? '' : 's'}`
-}
-
-/** Such as "an estimated 31 minutes at 13%". Without an estimate, it says what's missing. */
-export function estimatedSizeText({ estimate, ending, phases }: Size): string {
-  if (ending === 'running') return 'not over yet, going by chat'
-  if (estimate) {
-    const percent = twoDigits(mul(meanShare(estimate, 0), ratio(100)))
-    return `${estimatedLengthText(incidentLength(estimate, 0))} at ${percent}%`
-  }
-  if (!hasVagueShare(phases)) return 'length unknown'
-  return hasVagueTimes(phases) ? 'exact length and share unknown' : 'share unknown'
-}
-
-/** One figure for its length: the exact one, its estimate, or else the least. */
-export function likelyLengthText({ least, estimate, most, ending }: Size): string {
-  const shortest = incidentLength(least, 0)
-  if (ending === 'over' && shortest === incidentLength(most, 0)) return lengthRangeText(shortest, shortest)
-  if (ending === 'running' || !estimate) return lengthRangeText(shortest, undefined)
-  return estimatedLengthText(incidentLength(estimate, 0))
 }

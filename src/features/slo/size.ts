@@ -1,4 +1,4 @@
-// Works out the least and the most that an unconfirmed outage may have cost. Every range that Nines shows or decides by comes from here.
+// Works out the least and the most that an unconfirmed outage may have cost, which verdicts go by, and its estimate for a period's totals.
 
 import { compare, mul, ratio, toNumber } from '../../math/rational.ts'
 import type { Ms, Phase } from '../../store/schema.ts'
@@ -10,12 +10,19 @@ import { figuresKey, isShareOpen, overlaid, shareAsRatio, splitIntoPhases } from
 /** An outage without an end counts as running for this long after its last sign of trouble. */
 export const RUNNING_MS = 2 * HOUR_MS
 const MINUTE_MS = 60_000
-/** An estimate ends this long after the last sign of trouble, if there's no sign of an end. */
+/** A time that is known this closely counts as known. */
+export const CLOSE_ENOUGH_MS = 10 * MINUTE_MS
+/** A sign that it's over says little about the end if it comes more than this long after the last sign of trouble. */
+export const WIDE_END_MS = HOUR_MS
+/** An estimate then ends this long after the last sign. */
 const USUAL_TAIL_MS = 30 * MINUTE_MS
 
 const BLANK = { number: 0, slo: '', note: '', planned: 0, clocked: 1, share: '1/1' } as const
 
 export const lacksEnd = ({ to, seconds }: ToldPhase): boolean => !to && seconds === undefined
+
+/** Whether nobody has stated one figure for a phase's share. */
+export const lacksShare = ({ percent, isEstimate }: ToldPhase): boolean => percent === undefined || isEstimate === true
 
 /** How far apart the ends of its widest range of times are. */
 export function timeSpread(phase: ToldPhase): Ms {
@@ -39,12 +46,14 @@ export function rangesOf(incident: Incident | undefined): readonly ToldPhase[] |
 /** Whether its start is only known as a range, so that nothing can be measured from it. */
 export function hasVagueStart(incident: Incident): boolean {
   const [first] = incident.size?.phases ?? rangesOf(incident) ?? []
-  return (first?.earliest ?? first?.began) !== undefined
+  return (first?.earliest ?? first?.began) !== undefined || first?.guessed?.includes('from') === true
 }
 
 /** Whether an incident's own fields would make these phases look better known than they are. */
 export const needsRanges = (phases: readonly ToldPhase[], failed: Incident['failed']): boolean =>
-  phases.some((phase) => hasRange(phase) || phase.isEstimate || (phase.percent === undefined && !failed))
+  phases.some(
+    (phase) => hasRange(phase) || phase.isEstimate || phase.guessed || (phase.percent === undefined && !failed),
+  )
 
 export const withRanges = <T extends Incident>(incident: T, phases: readonly ToldPhase[]): T => ({
   ...incident,
@@ -108,24 +117,21 @@ function timesAt(bound: Bound, phase: ToldPhase, base: Incident, now: Ms): Omit<
   return { startsAt: firstSign, endsAt: isRunning ? null : lastKnown, clocked: 1 }
 }
 
-const middle = (low: number, high: number): number => (low + high) / 2
-
-/** A phase with the middle of its start, its end and its share. Undefined with only a day, or with no hint of a share. */
+/**
+ * A phase from the late edge of its start to that of its end, or else to its last sign, at the middle of its share's range. Undefined with
+ * only one sign, only a day, or no hint of a share.
+ */
 function estimatedPhase(phase: ToldPhase, base: Incident, now: Ms): Phase | undefined {
-  const percent = phase.shares ? middle(...phase.shares) : phase.percent
+  const percent = phase.shares ? (phase.shares[0] + phase.shares[1]) / 2 : phase.percent
   if (percent === undefined || (phase.from ?? phase.seconds) === undefined) return undefined
-  const least = timesAt('least', phase, base, now)
-  const most = timesAt('most', phase, base, now)
-  const firstEnd = least.endsAt ?? now
-  const lastEnd = most.endsAt ?? now
-  const isStillDown = phase.to === null && endingOf(phase, now) === 'running'
-  const tail = isStillDown ? Infinity : USUAL_TAIL_MS
-  return {
-    startsAt: Math.round(middle(most.startsAt, least.startsAt)),
-    endsAt: lacksEnd(phase) ? Math.min(firstEnd + tail, lastEnd) : Math.round(middle(firstEnd, lastEnd)),
-    clocked: least.clocked,
-    share: fractionOf(percent / 100),
-  }
+  const { startsAt, endsAt, clocked } = timesAt('least', phase, base, now)
+  const end = estimatedEnd(phase, endsAt ?? now, timesAt('most', phase, base, now).endsAt ?? now, now)
+  return end > startsAt ? { startsAt, endsAt: end, clocked, share: fractionOf(percent / 100) } : undefined
+}
+
+function estimatedEnd(phase: ToldPhase, lastSign: Ms, latest: Ms, now: Ms): Ms {
+  if (lacksEnd(phase)) return phase.to === null && endingOf(phase, now) === 'running' ? now : lastSign
+  return latest - lastSign > WIDE_END_MS ? lastSign + USUAL_TAIL_MS : latest
 }
 
 /** A phase whose remedy nobody has seen work is running until that has had its time, and may have lasted until then. */

@@ -6,7 +6,7 @@ import { capitalized, possessive } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
 import { choice } from '../../values/choice.ts'
 import { bareAmountText, isBounded, leftText, partText } from './amounts.ts'
-import { shownCase, shownPartText, shownShareText } from './estimate-text.ts'
+import { hedged, isUnknown, shownCase, shownPartText, shownShareText } from './estimate-text.ts'
 import { hasBegun, isUntracked, type SloStatus } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText, reasonText } from './pending/text.ts'
@@ -45,7 +45,7 @@ export const uptimeInPeriod = (status: SloStatus): string =>
 /** Such as "22 of 40 minutes used", or the share if Prometheus counts requests. */
 export function usedText(status: SloStatus): string {
   const shown = shownCase(status)
-  if (shown) return `${shown.hedge} ${shownPartText(shown)} used`
+  if (shown) return `${isUnknown(shown) ? shownPartText(shown) : hedged(shown.hedge, shownPartText(shown))} used`
   return `${atMost(status)}${partText(status, status.spent) || `${aboutShare(shareUsed(status))} of the budget`} used`
 }
 
@@ -65,7 +65,8 @@ const isOnTrack = (status: SloStatus): boolean => compare(spentAtThisPace(status
 export function paceText(status: SloStatus): string {
   const when = isRunning(status) ? status.period.text : 'in each window'
   const shown = shownCase(status)
-  if (shown) return `at this pace it uses ${shownShareText(shown, spentAtThisPace(shown.status))} of the budget ${when}`
+  if (shown)
+    return `at this pace it uses ${shownShareText(shown, spentAtThisPace({ ...status, spent: ONE }))} of the budget ${when}`
   const projected = { ...status, spent: spentAtThisPace(status) }
   const share = `${aboutShare(shareUsed(projected))} of the budget`
   const amount = isMeasured(status) ? share : `${bareAmountText(status, projected.spent)} (${share})`
@@ -91,7 +92,7 @@ export function burnText(status: SloStatus): string {
   const rateOf = (each: SloStatus): string =>
     numberText(sign(each.budget) === 0 ? ONE : div(spentAtThisPace(each), each.budget), 2)
   const shown = shownCase(status)
-  return shown ? `${shown.hedge} ${rateOf(shown.status)}` : `${atMost(status)}${rateOf(status)}`
+  return shown ? hedged(shown.hedge, rateOf(shown.status)) : `${atMost(status)}${rateOf(status)}`
 }
 
 function paceLine(status: SloStatus, figure: Figure): Span[] {

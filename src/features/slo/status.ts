@@ -28,6 +28,8 @@ import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftT
 import { isUpperBound } from './assumptions.ts'
 import { budgetChart } from './chart.ts'
 import {
+  conditionOf,
+  isUnknown,
   otherSideText,
   shownCase,
   shownCost,
@@ -191,7 +193,7 @@ export function statusLine(status: SloStatus): Span[] {
   // Excluded or planned incidents are logged too.
   const source = status.incidents.length > 0 ? 'counted' : 'logged'
   const used =
-    sign(spent) === 0
+    sign(spent) === 0 && !shownCase(status)
       ? `no ${status.traffic ? 'failures' : 'downtime'} ${status.measured ? 'measured' : source}`
       : shown.spent
   const numbers =
@@ -235,7 +237,7 @@ export function backText(budgetStatus: BudgetStatus, at: Ms): string {
  */
 export function runsOutText(budgetStatus: BudgetStatus | undefined): string {
   if (!budgetStatus || 'problem' in budgetStatus || isMeasured(budgetStatus) || sign(budgetStatus.left) <= 0) return ''
-  if (rangeOf(budgetStatus)) return ''
+  if (shownCase(budgetStatus)) return ''
   const { incidents, period, left, clock } = budgetStatus
   const now = clock.now.epochMilliseconds
   const running = incidents.flatMap(splitIntoPhases).filter(({ endsAt, planned }) => endsAt === null && !planned)
@@ -301,7 +303,7 @@ function loggedWorking(status: SloStatus): Block[] {
       `overlapping incidents ${traffic ? 'without a count ' : ''}count once, at the larger share`,
       isUpperBound(status) && 'all requests failed where nobody has given a share',
       rangeOf(status) && 'this sum takes a vague outage from its first sign until it was over, at its highest share',
-      rangeOf(status) && 'an estimate takes the middle of its start, its end and its share instead',
+      status.isTotal && rangeOf(status) && 'an estimate takes the middle of its share instead',
       'planned work spends nothing',
     ]),
     sources: ['workbook-slo'],
@@ -316,9 +318,7 @@ function details(status: SloStatus): Block[] {
     if (status.measured) return spans(`${incidentLine(each, clock)}. ${impactText(status, each)}`)
     const leaves = each.planned ? undefined : leavesAt(each, period)
     const cost = shownCost([each], status)
-    const line = cost
-      ? `Unconfirmed: ${dayText(each.startsAt, clock)}, cost ${shownSpentText(cost)}`
-      : incidentLine(each, clock)
+    const line = `${incidentLine(each, clock)}${cost && !isUnknown(cost) ? `, cost ${shownSpentText(cost)}${conditionOf(cost)}` : ''}`
     return spans(line, leaves === undefined ? '' : ` (counts until ${dayText(leaves, clock)})`)
   })
   const earlier = incidents.length - lines.length

@@ -5,26 +5,28 @@ import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import {
   byService,
+  cardCostText,
   costAnswers,
   costsOfReview,
-  costText,
+  isRunning,
   knownCosts,
   onlyService,
   type Review,
   sentencesOf,
+  settlingText,
   standingLines,
   unloggedIncidents,
   untimedCostText,
   withUnconfirmed,
+  youngRecordFrom,
+  youngRecordText,
 } from '../../features/review/reading.ts'
-import { leftText } from '../../features/slo/amounts.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
 import type { Cost } from '../../features/slo/cost.ts'
-import { shownCost, shownShareText, shownSpentText } from '../../features/slo/estimate-text.ts'
+import { shownCase } from '../../features/slo/estimate-text.ts'
 import { atRiskText, pendingNotes } from '../../features/slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../features/slo/phases.ts'
 import { ownPolicyText } from '../../features/slo/policy.ts'
-import { rangeOf } from '../../features/slo/range.ts'
 import { promiseText } from '../../features/slo/set.ts'
 import { uptimeInPeriod } from '../../features/slo/standing.ts'
 import { runsOutText } from '../../features/slo/status.ts'
@@ -36,17 +38,18 @@ import { fieldsText, leftOf, lookUp } from './results.ts'
 /** The model gets this many SLOs with their incidents. */
 const MOST_BUDGETS = 4
 
-/** A cost or a balance that is a range has no exact fields. */
+/** A cost or a balance that rests on a vague outage has no exact fields. */
 function vagueCostLine(cost: Cost): string {
-  const { slo, target, period, incidents, end } = cost
-  const shown = shownCost(incidents, end)
-  const took = shown ? `${shownSpentText(shown)} (${shownShareText(shown)} of the budget)` : costText(cost, [cost])
-  return `${slo.name} ${period.text}, target ${target}%: it took ${took}. ${leftText(end)} after it.`
+  const { slo, target, period } = cost
+  const figures = compact([cardCostText(cost, [cost], 'document'), settlingText(cost)]).join(' ')
+  return `${slo.name} ${period.text}, target ${target}%: ${figures}`
 }
 
 export async function costLines(review: Review, context: Context): Promise<string[]> {
   const costs = await withUnconfirmed(knownCosts(await costsOfReview(review, context)), review, context)
-  const { vague = [], exact = [] } = Object.groupBy(costs, ({ end }) => (rangeOf(end) ? 'vague' : 'exact'))
+  const { vague = [], exact = [] } = Object.groupBy(costs, ({ end }) => (shownCase(end) ? 'vague' : 'exact'))
+  // Nobody can tell yet whether an SLO is met while an outage runs, or if its record only covers a part of the window.
+  const hidesMet = isRunning(review) || exact.some(({ window }) => youngRecordFrom(window) !== undefined)
   const exactLines = costAnswers(exact).map((cost) => {
     const left = (seconds: number): number => leftOf(cost.budgetSeconds, cost.budgetSeconds - seconds)
     const [remainingAtStartSeconds, remainingAtEndSeconds] = [
@@ -57,7 +60,13 @@ export async function costLines(review: Review, context: Context): Promise<strin
     const isOfToday = review.slo && Date.parse(cost.to) > review.clock.now.epochMilliseconds
     const budgetSeconds = isOfToday ? undefined : cost.budgetSeconds
     const fields = fieldsText(
-      { ...cost, budgetSeconds, remainingAtStartSeconds, remainingAtEndSeconds },
+      {
+        ...cost,
+        budgetSeconds,
+        remainingAtStartSeconds,
+        remainingAtEndSeconds,
+        met: hidesMet && cost.met ? undefined : cost.met,
+      },
       review.clock.zone,
     )
     return `target ${Number((100 * cost.target).toPrecision(12))}%, ${fields}`
@@ -81,12 +90,14 @@ async function budgetOf(name: string, review: Review, context: Context): Promise
   const inThread = own && { ...context, heardReview: own, thread: { subject: own.subject } }
   const call = inThread ? sloCall('measure', { what: 'left' }) : sloCall('show', { name })
   const { text, reply } = await lookUp(call, inThread ?? context, review.clock.zone)
-  const status = reply?.restsOn?.status
-  if (!status) return [text]
+  if (!reply?.restsOn?.status) return [text]
+  // A model only gets an estimate for a question on a period.
+  const status = { ...reply.restsOn.status, isTotal: undefined }
   const [lead = '', ...caveats] = sentencesOf(reply)
   // Its first lines would repeat the balance, rounded in another way. Only a measured one's say more.
-  const standing = `${name}'s SLO is ${promiseText(status.slo)}. Its uptime is ${uptimeInPeriod(status)}.`
-  const risk = status.met && !rangeOf(status) && atRiskText(status)
+  const uptime = shownCase(status)?.hedge ? '' : ` Its uptime is ${uptimeInPeriod(status)}.`
+  const standing = `${name}'s SLO is ${promiseText(status.slo)}.${youngRecordText(status) || uptime}`
+  const risk = status.met && !shownCase(status) && atRiskText(status)
   return compact([
     status.measured ? lead : `${standing}${runsOutText(status)}`,
     risk && `${risk}.`,

@@ -30,6 +30,15 @@ export const chatValuesIn = cacheRecent((text): readonly ChatValue[] => {
     .sort((a, b) => a.from - b.from)
 })
 
+/** A range such as "20 to 40%" is read as its upper end. This adds the lower one, in the unit of `upper`. */
+export function endsOf(
+  { text, isUpperEnd }: { text: string; isUpperEnd?: boolean | undefined },
+  upper: number,
+): number[] {
+  const [low, high] = (isUpperEnd && text.match(/\d+(?:\.\d+)?/g)) || []
+  return high ? [Number(((upper * Number(low)) / Number(high)).toPrecision(12)), upper] : [upper]
+}
+
 /** A review weighs each value of a message against all others, which would take seconds for a few hundred. */
 export const MOST_VALUES = 50
 

@@ -1,7 +1,7 @@
 // Lists the shares that a text may stand for, in any spelling, to see whether somebody's figure comes from it.
 
 import { toNumber } from '../../math/rational.ts'
-import { chatValuesIn } from './chat.ts'
+import { chatValuesIn, endsOf } from './chat.ts'
 import { scan } from './scan.ts'
 
 /** A text with more counts than this is a table or a log, in which some quotient fits any share. */
@@ -14,7 +14,7 @@ export function sharesIn(text: string): number[] {
   const quotients = counts.length > MOST_COUNTS ? [] : counts.flatMap((part) => counts.map((whole) => part / whole))
   const stated = [
     ...values.flatMap(({ kind, value }) => (kind === 'percent' || kind === 'part' ? value : [])),
-    ...chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? toNumber(value.share) : [])),
+    ...chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? endsOf(value, toNumber(value.share)) : [])),
   ]
   return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
 }

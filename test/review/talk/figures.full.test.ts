@@ -397,10 +397,10 @@ describe('each kind of outage', () => {
     expect(await minutes(team)).toEqual([0, 1, Infinity])
   })
 
-  test('a time that no message has says "about"', async () => {
+  test('a time that no message has says "about" on its button, and gives no length', async () => {
     const { team, answer } = await openRead(HOUR, '13:17-15:00 100%')
     expect(answer.row[0]).toBe('Log about 13:17–15:00, 100%')
-    expect((await team.aside('/slo incidents')).text).toContain('about')
+    expect((await team.aside('/slo incidents')).text).toMatch(/length unknown/)
   })
 
   test('one without a message still counts', async () => {

@@ -86,10 +86,10 @@ test('a minute after a report in another channel, the gate is closed and the car
 
 describe('a report that nobody follows up', () => {
   test.each([
-    ['no end', { phases: '14:00-? ?' }, 'up to 24 hours'],
-    ['"still down"', { phases: '14:00-running 100%' }, 'up to 24.5 hours'],
+    ['no end', { phases: '14:00-? ?' }, 'under 2.9% of requests'],
+    ['"still down"', { phases: '14:00-running 100%' }, 'at least 10 minutes, with no sign of an end'],
     ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, "I don't know its SLO"],
-    ['only a day', { phases: '-? ?' }, 'up to 38.5 hours'],
+    ['only a day', { phases: '-? ?' }, 'under 1.8% of requests'],
   ])(
     'with %s holds the gate for a day, and then counts at most a day more, on its own SLO',
     async (_, outage, mention) => {

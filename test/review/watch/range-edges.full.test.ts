@@ -208,7 +208,7 @@ describe('a later outage', () => {
     await team.say('05-03 10:40', `something else: checkout down ${later}`, ASKING)
     team.model.reads(finds({ outages: [later] }), '{}')
 
-    expect(await verdictOf(team)).toMatch(/^No.*cost an estimated (1|5.3) minute/s)
+    expect(await verdictOf(team)).toMatch(/^No.*Unconfirmed: length and share unknown/s)
   })
 })
 
@@ -314,16 +314,19 @@ describe('an outage on two services', () => {
 })
 
 describe('a document', () => {
-  test.each([OVERNIGHT, '08:00-running 2%..15%'])('has the range of %s', async (phases) => {
-    const team = await openTeam()
-    await tell(team, [phases])
-    team.setClock('05-05 12:00')
-    const postmortem = await documentOf(team, '/slo postmortem', HOME)
+  test.each([OVERNIGHT, '08:00-running 2%..15%'])(
+    'has no length or cost for %s, which only the model has guessed',
+    async (phases) => {
+      const team = await openTeam()
+      await tell(team, [phases])
+      team.setClock('05-05 12:00')
+      const postmortem = await documentOf(team, '/slo postmortem', HOME)
 
-    expect(await documentOf(team, '/slo report')).not.toMatch(/\| 100%|no incidents/i)
-    expect(postmortem).toMatch(/\d to \d+ .*minutes/)
-    expect(postmortem).not.toMatch(/(?<!least )\b(18|120) minutes|ongoing|still down|so far/i)
-  })
+      expect(await documentOf(team, '/slo report')).not.toMatch(/\| 100%|no incidents/i)
+      expect(postmortem).toContain('Its cost is unknown')
+      expect(postmortem).not.toMatch(/(?<!least )\b(18|120) minutes|ongoing|still down|so far/i)
+    },
+  )
 
   test('shows no 100% beside an outage of an unknown SLO', async () => {
     const team = await openTeam(TWO_SLOS)
@@ -360,11 +363,11 @@ test('a report gives no time to repair if half of the lengths are vague', async 
   expect(await documentOf(team, '/slo report')).toMatch(/^(?!.*to repair).*2 incidents/is)
 })
 
-test('a report ranks a vague night above a short stated outage', async () => {
+test("a report doesn't call a target probably met if an outage may have begun hours before anybody saw it", async () => {
   const team = await openTeam()
   await tell(team, ['01:00-01:10 100%', '02:00..09:00-09:05 100%'], 'down 01:00-01:10, and again at night until 09:05')
 
-  expect(await documentOf(team, '/slo report')).toMatch(/about 220 minutes.*\| 10 minutes/s)
+  expect(await documentOf(team, '/slo report')).toContain("| checkout | Can't tell |")
 })
 
 test("a report lists the other open actions beside an overdue one, which names its outage's day", async () => {

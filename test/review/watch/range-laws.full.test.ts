@@ -97,12 +97,6 @@ function expectShown(text: string, before: string, least: number, most: number):
   for (const [shown, exact] of pairs) expect(Math.abs(Number(shown) - Number(exact)), text).toBeLessThan(0.51)
 }
 
-/** Checks that a printed figure has the estimate's first two digits. */
-function expectEstimate(text: string, before: string, estimate: number): void {
-  const [, shown] = new RegExp(`${before}(?:an estimated |just \\w+ )?([\\d.]+)`).exec(text) ?? []
-  expect(Math.abs(Number(shown) - estimate), text).toBeLessThan(estimate < 100 ? 0.51 : 5.01)
-}
-
 test('chat, the card, the list, the report, MCP and the gate agree', async () => {
   const WORDS = {
     yes: [/^Yes/, 'Met'],
@@ -129,8 +123,10 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
     expect(report).toMatchObject({ slos: [{ unconfirmed: gate.unconfirmed }] })
     expect(row).toMatch(new RegExp(`\\| ${result}`))
     expectShown(row.split('|')[5]?.split('(').at(-1) ?? '', '', least, most)
-    expectEstimate(textOf(card), 'Took ', (100 * estimate) / BUDGET)
-    expectEstimate(await team.ask('/slo incidents'), 'cost ', estimate)
+    // No message has these times, so only the totals may have a figure.
+    expect(textOf(card)).toContain('Its cost is unknown')
+    expect(estimate).toBeGreaterThan(least - 0.01)
+    expect(estimate).toBeLessThan(most + 0.01)
   })
   const spent = { start: [0, 0, 9, 9, 9], end: Array(5).fill(150), share: Array(5).fill(60) }
   await fc.assert(property, { numRuns: 25, examples: [[[spent, spent]]] })

@@ -5,7 +5,7 @@ import { sloCall } from '../../../src/declarations/call.ts'
 import { formOf } from '../../../src/declarations/reply.ts'
 import { printResult } from '../../../src/llm/write/results.ts'
 import { buttonsOf } from '../../../src/replies/layout.ts'
-import { plainBlock, plainReply } from '../../../src/replies/plain-text.ts'
+import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
 import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
@@ -16,6 +16,7 @@ const HOME = { thread: 't1' }
 const THERE = { place: 'incidents', thread: 't1' }
 /** 100 to 600 minutes at 2 to 15%, which costs 2 to 90 minutes. */
 const OVERNIGHT = { phases: '00:00..08:00-09:40..10:00 2%..15%', title: 'Stuck uploads' }
+const SEEN_OVERNIGHT = 'some uploads were stuck overnight, the first at 08:00 and the last at 09:40'
 const QUESTION = 'From when to when was it, and roughly what share failed?'
 
 async function withVague(
@@ -45,8 +46,8 @@ async function reread(team: Team, time: string, words: string, phases: string, w
 }
 
 describe('a vague outage', () => {
-  test('has a tipping share in the verdict, one estimate elsewhere, and its range once on the card', async () => {
-    const team = await withVague()
+  test('has a tipping share in the verdict, an estimate in the totals, and no cost of its own', async () => {
+    const team = await withVague(OVERNIGHT, THERE, SEEN_OVERNIGHT)
     const verdict = await team.send('/slo deploy', { thread: 't9' })
 
     expect(await spent(team)).toEqual([2, 18, 90])
@@ -64,17 +65,15 @@ describe('a vague outage', () => {
       reason: 'unconfirmed',
       message: expect.not.stringContaining('Stuck'),
     })
-    expect(await team.ask('/slo deploy', { place: 'random' })).toMatch(/^That depends on U1 \(3 May\)\. It/)
+    expect(await team.ask('/slo deploy', { place: 'random' })).toMatch(/^That depends on U1 \(3 May\)\. People saw/)
     expect(textOf(team.card)).toMatch(
-      /U1 · checkout.*An estimated 5.8 hours at 8.5%.*Took an estimated 69%.*2 to 15%.*Reply here.*its estimate/s,
+      /U1 · checkout.*Seen from 08:00 to 10:00.*Nobody has said what share failed.*Reply here/s,
     )
-    expect(team.card?.reply.blocks.filter((block) => / to \d/.test(plainBlock(block)))).toMatchObject([{ small: true }])
+    expect(textOf(team.card)).not.toMatch(/00:00|15%|estimate/)
     expect(textOf(team.card)).not.toContain('Still missing')
-    expect(await team.ask('/slo incidents')).toContain(
-      'U1 on checkout: today · Stuck uploads · cost an estimated 30 minutes',
-    )
+    expect(await team.ask('/slo incidents')).toContain('U1 on checkout: today · Stuck uploads')
     const { markdown } = (await team.send('/slo report')).answer as { markdown?: string }
-    expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining('about 30 (2 to 90)')])
+    expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining('about 10 (2 to 90)')])
     expect(await team.ask('/slo report')).toContain(QUESTION)
     expect(markdown).not.toMatch(/April|to repair/)
   })
@@ -84,7 +83,7 @@ describe('a vague outage', () => {
     const narrow = await withVague({ phases: '09:00..09:20-09:40..10:00 1%..3%' })
 
     expect(await wide.ask('/slo deploy')).toMatch(
-      /^Yes\. checkout has an estimated 36 minutes left over 30 days, after one outage that I read in chat/,
+      /^Yes\. checkout has at most 43.2 minutes left over 30 days, after one outage that I read in chat/,
     )
     expect(await narrow.ask('/slo checkout')).toMatch(/^An estimated 42 minutes left/)
     expect(textOf(narrow.card)).not.toContain('?')
@@ -103,8 +102,10 @@ describe('a vague outage', () => {
 
   test.each([
     ['09:00..09:20-09:40..10:00 10%..30%', 8],
-    ['06:00-06:10..? 50%', 20],
-    ['00:00..08:00-20m..30m 100%', 25],
+    ['06:00-06:10..? 50%', 5],
+    ['06:00-06:10..09:00 50%', 20],
+    ['06:00-06:00..? 50%', null],
+    ['00:00..08:00-20m..30m 100%', 30],
     ['09:00..09:20-09:40..10:00 ?', null],
     ['09:00-09:30 ?', null],
   ])('of %s is estimated at %s minutes', async (phases, minutes) => {
@@ -114,11 +115,11 @@ describe('a vague outage', () => {
   })
 
   test.each([
-    ['09:00..09:10-10:00..10:00 ?', /It lasted 50 to 60 minutes, so .* under 71% /],
+    ['09:00..09:10-10:00..10:00 ?', /People saw it for 50 minutes\. So .* under 71% /],
     ['00:00..09:00-09:40..10:00 20%..50%', /could be more than checkout can afford\. From when to when was it\?/],
     ['08:00-08:10 100%; 09:00-10:00 ?', /under 55% of requests failed in the part whose share I don't know/],
   ])('of %s gets the question that would settle it', async (phases, words) => {
-    expect(await (await withVague({ phases })).ask('/slo deploy')).toMatch(words)
+    expect(await (await withVague({ phases }, THERE, 'errors since 09:10')).ask('/slo deploy')).toMatch(words)
   })
 
   test("tips at the policy's minimum", async () => {
@@ -153,9 +154,7 @@ describe('a vague outage', () => {
     await team.say('05-04 10:00', 'checkout was down 09:00-09:10', { thread: 't2' })
     team.model.reads(finds({ outages: ['09:00-09:10 100%'] }))
 
-    expect(textOf((await team.tickAt('05-04 10:16', '05-04 10:31'))[0])).toContain(
-      'An estimated 26 minutes left after it',
-    )
+    expect(textOf((await team.tickAt('05-04 10:16', '05-04 10:31'))[0])).toContain('At most 33.2 minutes left after it')
   })
 
   test('keeps its vague start if a person only gives its share', async () => {
@@ -165,15 +164,14 @@ describe('a vague outage', () => {
     expect(await spent(team)).toEqual([10, 12, 60])
   })
 
-  test.each([HOME, THERE])('reaches the writer as an estimate, with its budget once: %o', async (where) => {
-    const team = await withVague(OVERNIGHT, where)
-    team.model.says(calls('slo measure what=cost'), wrote('It cost an estimated 30 minutes.'))
+  test.each([HOME, THERE])('reaches the writer without a cost: %o', async (where) => {
+    const team = await withVague(OVERNIGHT, where, SEEN_OVERNIGHT)
+    team.model.says(calls('slo measure what=cost'), wrote('Each 10% costs 12 minutes.'))
     const reply = await team.send('what did that cost us?', where)
     const material = team.model.requests.at(-1)?.[1] ?? ''
 
-    expect(material).toContain('it took an estimated 30 minutes')
-    expect(material.match(/\b43\b/g)).toHaveLength(1)
-    expect(material).not.toMatch(/18 minutes|120 minutes|Exactly|no incident/)
+    expect(material).toContain('Nobody has said what share failed. Each 10% costs 12 minutes')
+    expect(material).not.toMatch(/18 minutes|estimate|Exactly|no incident/)
     expect(material).toContain('title "Stuck uploads"')
     const form = await team.press(reply, 'Log…', where)
     await team.fill(form, { start: '02:00', end: '10:00', share: '5' }, where)
@@ -226,7 +224,7 @@ test('Go ahead frees deploys until the outage grows, and leaves its range', asyn
   expect(plainReply(pressed)).toContain('@Ada')
   expect(await team.gate()).toMatchObject({ verdict: 'yes', message: expect.stringContaining('go-ahead') })
   expect(await spent(team)).toEqual([2, 18, 90])
-  expect(await team.ask('/slo report')).toContain('is probably within budget')
+  expect(await team.ask('/slo report')).toContain('may have missed its target')
   await team.press(pressed, 'Undo')
   expect(await team.gate()).toMatchObject({ verdict: 'depends' })
   await team.press(verdict, 'Go ahead')
@@ -337,7 +335,7 @@ describe('a reading', () => {
     ['The IPv6 route was gone', /^(?!.*route)/s],
   ])('is asked once more for a cause that cannot stand: %s', async (second, shown) => {
     const team = await openTeam()
-    await team.say('05-03 10:00', 'ugh. ip6 default route', HOME)
+    await team.say('05-03 10:00', 'ugh. down 09:00-09:10, ip6 default route', HOME)
     const reply = (text: string) => finds({ outages: ['09:00-09:10 100%'], lines: [{ kind: 'cause', text }] })
     team.model.reads(reply('The IPv6 default route was gone'), reply(second))
     const [card] = await team.tickAt('05-03 10:16', '05-03 10:31')
@@ -361,13 +359,17 @@ describe('a reading', () => {
 test.each([
   [
     '/slo review part=timeline',
-    /08:00: the first sign of trouble.*failing for an estimated 2 to 15%.*first sign that checkout was back/s,
+    /08:00: the first sign of trouble.*failing for an unknown share.*first sign that checkout was back/s,
   ],
-  ['/slo measure what=length', /an estimated 5.8 hours/],
-  ['/slo measure what=metrics', /an estimated 5.8 hours/],
+  ['/slo measure what=length', /from 08:00 or earlier to 10:00/],
+  ['/slo measure what=metrics', /from 08:00 or earlier to 10:00/],
   ['/slo measure what=between', /from the first sign of trouble on checkout at 08:00 to the first sign/],
 ])('%s gives no end of a range as a fact', async (command, words) => {
-  const team = await withVague({ phases: '00:00..08:00-08:30..08:40 33%; 08:30..08:40-09:40..10:00 2%..15%' }, HOME)
+  const team = await withVague(
+    { phases: '00:00..08:00-08:30..08:40 33%; 08:30..08:40-09:40..10:00 2%..15%' },
+    HOME,
+    'a third failed from 08:00, and fewer from 08:40',
+  )
   const reply = await team.send(command, HOME)
 
   expect(plainReply(reply)).toMatch(words)

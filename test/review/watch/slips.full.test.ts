@@ -210,10 +210,13 @@ test.each([RIGHT, phase('08:00..09:10', '11:10')])(
 describe('what the model said is kept', () => {
   test.each(['02:00', '09:02'])('a start between %s and 09:10, with a length', async (earliest) => {
     const start = `${DAY} ${earliest}..${DAY} 09:10`
-    const team = await openTold({ ...withPhase({ start, end: '20m' }), detected: `${DAY} 09:10` })
+    const team = await openTold(
+      { ...withPhase({ start, end: '20m' }), detected: `${DAY} 09:10` },
+      `${SPENT}, for 20 minutes`,
+    )
     expect(await spent(team)).toEqual([10, 10])
-    expect(textOf(team.card)).toContain(`20 minutes at 50% (began between 3 May ${earliest} and 09:10)`)
-    expect(await postmortem(team)).toMatch(/^(?!.*after it started).*began between/)
+    expect(textOf(team.card)).toContain('It lasted 20 minutes, at 50%.')
+    expect(await postmortem(team)).toMatch(/^(?!.*(after it started| 0[29]:0[02])).*It lasted 20 minutes/s)
     await tell(team, 13, 'thanks', reading([]))
     expect(team.sent()).toContain(`"start":"${start}","end":"20m"`)
   })

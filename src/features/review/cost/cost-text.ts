@@ -1,5 +1,6 @@
 // Describes what an incident cost, in the same words on the card, in answers and in documents.
 
+import { compact } from '../../../declarations/reply.ts'
 import { aboutShare, countText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { abs, compare, div, mul, ratio, round, sign, sub } from '../../../math/rational.ts'
@@ -12,11 +13,14 @@ import { amountText, isEstimated, leftText, openShareText, type Precision, partT
 import { atShare, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
 import type { Cost } from '../../slo/cost.ts'
 import {
+  conditionOf,
+  isUnknown,
   type ShownCase,
+  shownCase,
   shownCost,
+  shownLeftText,
   shownPartText,
   shownShareText,
-  suggestedRangeText,
 } from '../../slo/estimate-text.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
@@ -26,6 +30,7 @@ import { isShareOpen, sortedPhases } from '../../slo/phases.ts'
 import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
+import { settlingText, unknownCostText } from './unknown-cost.ts'
 
 export const objectiveText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
@@ -54,7 +59,7 @@ export const vagueCostOf = ({ incidents, end }: Cost): ShownCase | undefined => 
 
 function shareOf(cost: Cost, name: string): string {
   const shown = vagueCostOf(cost)
-  if (shown) return `${shownShareText(shown)} of ${name}`
+  if (shown) return `${shownShareText(shown)} of ${name}${conditionOf(shown)}`
   return eitherShareText(cost, name) ?? costShare(cost, name)
 }
 
@@ -98,7 +103,8 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
   const part = partText(end, spent, precision)
   const name = budgetName(cost, all)
   const shown = vagueCostOf(cost)
-  if (shown) return `${shareOf(cost, name)} (${shownPartText(shown)})`
+  if (shown && isUnknown(shown)) return shareOf(cost, name)
+  if (shown) return `${shownShareText(shown)} of ${name} (${shownPartText(shown)})${conditionOf(shown)}`
   const soFar = isCostBounded(cost) && isRunning(cost) ? ' so far' : ''
   return eitherShareText(cost, name) ?? `${costShare(cost, name)}${soFar}${part && ` (${part})`}`
 }
@@ -116,9 +122,29 @@ function formerObjectiveText(cost: Cost): string {
   return isSame ? '' : ` The SLO was ${objectiveText(cost)} then.`
 }
 
+/** The balance after a cost. The cost has said already if it only holds for a full outage. */
+function leftAfterText(cost: Cost, precision: Precision): string {
+  const own = vagueCostOf(cost)
+  const shown = own && conditionOf(own) ? shownCase(cost.end) : undefined
+  return shown ? shownLeftText(shown, '') : leftText(cost.end, precision)
+}
+
+/** Whether nothing at all is known of a cost, because its outages lack a seen length or a stated share. */
+export function isCostUnknown(cost: Cost): boolean {
+  const shown = vagueCostOf(cost)
+  return shown !== undefined && isUnknown(shown)
+}
+
 /** Describes a cost for the card, such as "Took 23% of the budget. 34 minutes left after it." */
-export const cardCostText = (cost: Cost, all: Costs, precision: Precision = 'chat'): string =>
-  `Took ${shareOf(cost, budgetName(cost, all))}. ${leftText(cost.end, precision)} after it.${openShareText(cost.end)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+export function cardCostText(cost: Cost, all: Costs, precision: Precision = 'chat'): string {
+  const name = budgetName(cost, all)
+  const part = vagueCostOf(cost) ? costText(cost, all) : shareOf(cost, name)
+  const figures = isCostUnknown(cost)
+    ? all.length > 1 && `I don't know what it took of ${name}.`
+    : `Took ${part}. ${leftAfterText(cost, precision)} after it.${openShareText(cost.end)}`
+  const known = compact([figures, unknownCostText(cost)]).join(' ')
+  return `${known}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+}
 
 /**
  * Explains that an incident cost less than its length because earlier incidents had already counted part of that time.
@@ -145,7 +171,7 @@ function meanwhileText({ spent, traffic, start, end }: Cost): string {
   const others = sub(sub(end.spent, start.spent), spent)
   // A smaller difference disappears when a document rounds its figures.
   const noticeable = traffic ? div(ratio(1, 2), traffic) : ratio(3)
-  if (isMeasured(end) || compare(abs(others), noticeable) < 0) return ''
+  if (isMeasured(end) || shownCase(end) || compare(abs(others), noticeable) < 0) return ''
   const amount = amountText(end, others, 'document')
   return sign(others) > 0
     ? ` Other incidents spent ${amount} meanwhile.`
@@ -158,7 +184,9 @@ function methodText(cost: Cost): string {
     const daily = `${countText(round(mul(traffic, ratio(86_400))))} events a day`
     return isEstimated(cost) ? `, from its length, its share and ${daily}` : `, at ${daily}`
   }
-  return countsRequests(end) || incidents.every(isFullOutage) ? '' : ', with each minute weighted by its share'
+  return countsRequests(end) || vagueCostOf(cost) || incidents.every(isFullOutage)
+    ? ''
+    : ', with each minute weighted by its share'
 }
 
 /** Builds a document's bullet points about the error budget. `label` introduces the target. */
@@ -166,13 +194,17 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
   return costs.flatMap((cost) => {
     if ('problem' in cost)
       return `${budgetName(cost, costs, 'error budget', 'The error budget')} is unknown. ${cost.problem}`
-    const { incidents, start, end, window } = cost
-    const [before, after] = [start, end].map((balance) => leftText(balance, 'document').toLowerCase())
+    const { incidents, start, window } = cost
+    const before = leftText(start, 'document').toLowerCase()
     const name = budgetName(cost, costs, 'error budget', 'Error budget')
+    const isKnown = !isCostUnknown(cost)
+    const took = isKnown && `This took ${costText(cost, [cost], 'document')}${methodText(cost)}.`
+    const sentences = compact([took, unknownCostText(cost), settlingText(cost)]).join(' ')
+    const after = isKnown ? `, ${leftAfterText(cost, 'document').toLowerCase()} after.${meanwhileText(cost)}` : '.'
     return [
       ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),
-      `${label}: ${namedObjectiveText(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${suggestedRangeText(vagueCostOf(cost))}${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
-      ...(hasBalance(cost) ? [`${name}: ${before} before, ${after} after.${meanwhileText(cost)}`] : []),
+      `${label}: ${namedObjectiveText(cost, costs)}. ${sentences}${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
+      ...(hasBalance(cost) ? [`${name}: ${before} before${after}`] : []),
     ]
   })
 }

@@ -8,9 +8,12 @@ import { partOfBudget } from '../../../replies/balance-lead.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
-import { amountText, isBounded, roundedLeft } from '../../slo/amounts.ts'
+import { amountText, isBounded } from '../../slo/amounts.ts'
 import {
-  otherSideText,
+  conditionOf,
+  isUnknown,
+  type ShownCase,
+  shownBudgetText,
   shownCase,
   shownCost,
   shownLeftText,
@@ -18,9 +21,19 @@ import {
   shownSpentText,
 } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { incidentLength, isLogged, leavesAt, type SloStatus, secondsSpent } from '../../slo/ledger.ts'
+import {
+  incidentLength,
+  isLogged,
+  isSavedSlo,
+  leavesAt,
+  type SloStatus,
+  secondsSpent,
+  trackedSince,
+} from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { hasVagueStart, vagueSizeOf } from '../../slo/size.ts'
+import { roundedLeft } from '../../slo/range.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
+import { hasVagueStart } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
 
@@ -38,7 +51,7 @@ export function lengthLines(review: Review): string[] {
   const now = review.clock.now.epochMilliseconds
   const print = (ms: Ms): string => minutesText(ms / 1000)
   return review.incidents.flatMap((incident, nth, all) => {
-    if (vagueSizeOf(incident, now)) return []
+    if (chatSizeOf(incident, now)) return []
     const phases = splitIntoPhases(incident).map((phase, at) => {
       const length = incidentLength(phase, now)
       const share = toNumber(shareAsRatio(phase))
@@ -57,6 +70,26 @@ export function lengthLines(review: Review): string[] {
   })
 }
 
+/** When a saved SLO's record begins, if that's inside the window. Logged incidents and past talk that was read reach further back. */
+export function youngRecordFrom(status: SloStatus): Ms | undefined {
+  if (status.slo.indicator || !isSavedSlo(status.slo)) return undefined
+  const from = Math.min(trackedSince(status), status.incidents.find(isLogged)?.startsAt ?? Infinity)
+  return from > status.period.from ? from : undefined
+}
+
+/** It has a space before it, and is empty if the record covers the window. */
+export function youngRecordText(status: SloStatus): string {
+  const from = youngRecordFrom(status)
+  if (from === undefined) return ''
+  return ` Its record only begins on ${dateText(from, status.clock.zone)}, so what's left assumes no earlier outage, and nobody can tell its uptime or whether it's met.`
+}
+
+function seenBalanceLine(shown: ShownCase): string {
+  const spent = isUnknown(shown) ? '' : `, ${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget)`
+  const why = shown.hedge ? " Nobody knows the exact balance, because an outage's cost is unknown." : ''
+  return `By what people saw: ${shownBudgetText(shown)} allowed${spent}. ${shownLeftText(shown)}.${why}`
+}
+
 /** What a reply's first line rounds or leaves out: the exact balance, its shares, and the incidents in the window. */
 export function standingLines(status: SloStatus): string[] {
   const { incidents, period, traffic, budget, spent, left, clock, measured } = status
@@ -66,7 +99,9 @@ export function standingLines(status: SloStatus): string[] {
   const listed = counted.slice(-MOST_LISTED).map((incident) => {
     const exact = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
     const cost = shownCost([incident], status)
-    const took = cost ? shownSpentText(cost) : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
+    const took = cost
+      ? `${shownSpentText(cost)}${conditionOf(cost)}`
+      : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
     const what = cost ? `an outage of ${dateText(incident.startsAt, clock.zone)}` : incidentText(incident, clock)
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
     return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
@@ -76,7 +111,7 @@ export function standingLines(status: SloStatus): string[] {
   const shown = shownCase(status)
   return compact([
     shown
-      ? `${amount(budget)} allowed, ${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget). ${shownLeftText(shown)}.${otherSideText(shown)}`
+      ? seenBalanceLine(shown)
       : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(budget)} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
     listed[0] && `${plural(counted.length, 'incident')} in the window:`,
     ...listed,

@@ -12,7 +12,8 @@ import { DAY_MS, dateTimeText } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { checkTime, timeText } from '../../slo/incident-time.ts'
 import type { SizedIncident } from '../../slo/size.ts'
-import { CLOSE_ENOUGH_MS, shareRangeText } from '../../slo/size-text.ts'
+import { CLOSE_ENOUGH_MS } from '../../slo/size.ts'
+import { shareRangeText } from '../../slo/size-text.ts'
 import { readInstant } from '../record/instants.ts'
 
 type Values = Partial<Record<'start' | 'end' | 'share' | 'phases', string | undefined>>

@@ -14,8 +14,8 @@ import { percentText, roughText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
 import { isShareOpen, splitIntoPhases } from '../../slo/phases.ts'
-import { vagueSizeOf } from '../../slo/size.ts'
-import { sizeText } from '../../slo/size-text.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
+import { firstSeenAt, seenSizeText } from '../../slo/seen-text.ts'
 import type { Facts, PlacedSpell, Slot } from '../record/facts.ts'
 import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
@@ -169,8 +169,8 @@ const MOST_PHASES = 4
 /** Such as "Mon 28 Dec, 14:05 to 14:41 at 50%". */
 export function basisText(incident: Incident, clock: Clock, isAssumed = false): string {
   const { zone } = clock
-  const size = vagueSizeOf(incident, clock.now.epochMilliseconds)
-  if (size) return sizeText(size, zone)
+  const size = chatSizeOf(incident, clock.now.epochMilliseconds)
+  if (size) return `${weekdayOf(dateOf(firstSeenAt(size), zone), clock)}, ${seenSizeText(size)}`
   const phases = splitIntoPhases(incident).map((phase) => {
     const { startsAt, endsAt, clocked } = phase
     const time =

@@ -124,15 +124,12 @@ function weightedLength(incident: Incident, now: Ms): Ms {
   return isFull || length === 0 ? length : length * toNumber(meanShare(incident, now))
 }
 
-/** The incidents by the share of their SLO's budget that they spent, the worst first. A range counts by its estimate, or else by its middle. */
+/** The incidents by the share of their SLO's budget that they spent, the worst first. A range counts by its estimate, or else by its least. */
 export function worstIncidents(incidents: readonly PastIncident[], now: Ms): PastIncident[] {
   const cost = (each: PastIncident): Ms => {
     const { failed, owner, size } = each
     if (failed && owner.traffic) return (1000 * Number(failed)) / toNumber(eventsPerSecond(owner.traffic))
-    if (size?.isVague && size.estimate) return weightedLength(size.estimate, now)
-    return size?.isVague
-      ? (weightedLength(size.least, now) + weightedLength(size.most, now)) / 2
-      : weightedLength(each, now)
+    return weightedLength(size?.isVague ? (size.estimate ?? size.least) : each, now)
   }
   // A target of 100% has no budget to divide by.
   const budget = ({ target, window }: SloRow): number => Math.max(1e-9, 100 - Number(target)) * windowDays(window)

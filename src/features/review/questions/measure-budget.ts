@@ -23,8 +23,8 @@ import { type BudgetStatus, leavesAt, periodDowntime, type SloStatus, targetAsRa
 import { countsRequests } from '../../slo/measured.ts'
 import { dependsText } from '../../slo/pending/text.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { rangeOf } from '../../slo/range.ts'
 import { worstFirst } from '../../slo/remaining.ts'
+import { hasStatedShare } from '../../slo/seen.ts'
 import { balanceInSeconds, leftText, remainingAnswer, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { budgetToday, isOfToday, type RequestedObjective, sloOfIncident } from '../cost/cost.ts'
 import {
@@ -38,6 +38,7 @@ import {
 } from '../cost/cost-text.ts'
 import { asMeasured, totalDowntime, withCountedShare } from '../cost/impact.ts'
 import { loadKnownCosts } from '../cost/known-costs.ts'
+import { unknownCostText } from '../cost/unknown-cost.ts'
 import { affectedService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 
 export const measureAnswer = z.strictObject({
@@ -108,7 +109,7 @@ function repeats(costs: readonly Cost[], status: SloStatus): Measurement {
   const cost = sum(costs.filter(({ slo }) => slo.key === status.slo.key).map(({ spent }) => spent))
   const left = `${leftText(status)} (${objectiveText(status)})`
   if (sign(cost) <= 0) return { status, sentence: [`This incident spends nothing of the budget. ${left}.`] }
-  if (rangeOf(status))
+  if (shownCase(status))
     return {
       status,
       sentence: [
@@ -125,6 +126,8 @@ function repeats(costs: readonly Cost[], status: SloStatus): Measurement {
 
 function measureBurnRate(review: Review, cost: Cost): Measurement {
   const { target } = cost
+  if (!review.incidents.every(hasStatedShare))
+    return { sentence: ["I can't tell the burn rate without one figure for the share that failed."] }
   const incidents = review.incidents.map((incident) => withCountedShare(incident, cost))
   const allowed = sub(ONE, targetAsRatio(target))
   if (sign(allowed) === 0) return { sentence: ['A target of 100% has no budget to burn.'] }
@@ -179,6 +182,7 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
   const last = costs.at(-1) as Cost
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
+    ...costs.map((cost) => unknownCostText(cost) && ` ${unknownCostText(cost)}`),
     ...costs.map(overlapText),
     uncountedText(last.slo, last.incidents),
     outsideText(review, costs),

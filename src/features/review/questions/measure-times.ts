@@ -1,6 +1,6 @@
 import { calcCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { type Block, bold, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -12,7 +12,8 @@ import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
-import { timeSpread, vagueSizeOf } from '../../slo/size.ts'
+import { chatSizeOf, seenLength } from '../../slo/seen.ts'
+import { timeSpread } from '../../slo/size.ts'
 import { totalDowntime } from '../cost/impact.ts'
 import type { Review } from '../record/review.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
@@ -23,12 +24,18 @@ import { eventFor } from './named-events.ts'
 
 const isVague = ({ incidents, clock }: Review): boolean =>
   incidents.some((each) =>
-    vagueSizeOf(each, clock.now.epochMilliseconds)?.phases.some((phase) => timeSpread(phase) > 0),
+    chatSizeOf(each, clock.now.epochMilliseconds)?.phases.some(
+      (phase) => timeSpread(phase) > 0 || phase.guessed?.includes('seconds'),
+    ),
   )
+
+const hasSeenLength = ({ incidents, clock }: Review): boolean =>
+  compact(incidents.map((each) => chatSizeOf(each, clock.now.epochMilliseconds))).every(seenLength)
 
 export function length(review: Review): Measurement {
   const { clock } = review
-  if (isVague(review)) return { sentence: [storyText(review)] }
+  if (isVague(review))
+    return { sentence: [storyText(review), hasSeenLength(review) ? '' : " I don't know how long it lasted."] }
   const incidents = review.incidents.flatMap(splitIntoPhases)
   const total = totalDowntime(review)
   const parts = incidents.map((incident) => {

@@ -7,12 +7,13 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
+import { chatValuesIn, endsOf, pastDayOf } from '../../../values/scan/chat.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
 import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
+import { seenPhase } from '../../slo/seen.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { dateOf } from '../record/facts.ts'
 import { areAtOnce, type Figures, lengthOf, type Said, type TalkOutage, type TalkPhase } from './findings.ts'
@@ -149,9 +150,46 @@ export function findUnbackedObjective(given: Objective, known: readonly Objectiv
   ])
 }
 
+const typedLengthsIn = (sources: readonly Source[]): number[] =>
+  sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
+
+/** A time is backed if it's recorded, typed, a message's own, or a typed length away from one of those. */
+function timeTest(sources: readonly Source[], recorded: readonly Ms[], zones: readonly string[]): (at: Ms) => boolean {
+  const instants = [...recorded, ...compact(sources.flatMap(({ message }) => [message.at, message.editedAt]))]
+  const lengths = [...new Set(typedLengthsIn(sources))].filter((seconds) => seconds >= 60)
+  const isGiven = (at: Ms): boolean =>
+    instants.some((each) => isSameMinute(each, at)) || sources.some((source) => isTyped(at, source, zones))
+  return (at) =>
+    isGiven(at) ||
+    sources.some(({ message }) => zones.some((each) => wordsOf(message).includes(`${clockText(at, each)}:`))) ||
+    lengths.some((seconds) => isGiven(at - 1000 * seconds) || isGiven(at + 1000 * seconds))
+}
+
+/** What a reading's messages, and the record before it, show of an outage's times and length. */
+export interface Backing {
+  hasTime(at: Ms): boolean
+  hasLength(seconds: number): boolean
+}
+
+/** @param known the record's phases. Their own guesses back nothing. */
+export function backingOf(talk: readonly ThreadMessage[], known: readonly TalkPhase[], { zone }: Clock): Backing {
+  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
+  const seen = (phase: TalkPhase, values: readonly ('from' | 'lastSign' | 'to')[]): Ms[] =>
+    compact(values.map((value) => !phase.guessed?.includes(value) && phase[value]))
+  const recorded = known.flatMap((phase) => seen(phase, ['from', 'lastSign', 'to']))
+  const typed = sources.flatMap(({ values }) =>
+    values.flatMap((it) => (it.kind === 'length' ? endsOf(it, it.seconds) : [])),
+  )
+  const lengths = [...typed, ...known.flatMap((phase) => seenPhase(phase).length ?? []).map((ms) => ms / 1000)]
+  return {
+    hasTime: timeTest(sources, recorded, [...new Set([zone, 'UTC'])]),
+    hasLength: (seconds) => lengths.includes(seconds),
+  }
+}
+
 /**
- * Names the values that nothing backs. A time is known, typed, a message's own, or a typed length away from one. A share is known,
- * typed in some spelling, the rest of one, the quotient of typed counts, or 100%.
+ * Names the values that nothing backs. A share is backed if it's known, typed in some spelling, the rest of one, the quotient of typed
+ * counts, or 100%.
  * @param written the shares as the model wrote them, between semicolons, since one may be a quotient
  * @param known the figures that the record has
  */
@@ -166,17 +204,9 @@ export function findUnbacked(
   const old = known.flatMap((each) => each.phases)
   const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
   const recorded = compact(old.flatMap(({ from, to }) => [from, to]))
-  const instants = [...recorded, ...compact(sources.flatMap(({ message }) => [message.at, message.editedAt]))]
-  const typedLengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
-  const lengths = [...new Set(typedLengths)].filter((seconds) => seconds >= 60)
+  const typedLengths = typedLengthsIn(sources)
   const zones = [...new Set([zone, 'UTC'])]
-
-  const isGiven = (at: Ms): boolean =>
-    instants.some((each) => isSameMinute(each, at)) || sources.some((source) => isTyped(at, source, zones))
-  const isTime = (at: Ms): boolean =>
-    isGiven(at) ||
-    talk.some((message) => zones.some((each) => wordsOf(message).includes(`${clockText(at, each)}:`))) ||
-    lengths.some((seconds) => isGiven(at - 1000 * seconds) || isGiven(at + 1000 * seconds))
+  const isTime = timeTest(sources, recorded, zones)
 
   const everything = talk.map(wordsOf).join('\n').replaceAll(',', '')
   const numbers = new Set(everything.match(/\d+(?:\.\d+)?/g))
@@ -216,7 +246,7 @@ export const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean
 export function areTypedByMembers(next: Figures, old: Figures, said: readonly Said[], { zone }: Clock): boolean {
   const talk = said.flatMap(({ ownWords: text, at }) => (text ? { author: '', text, at } : []))
   const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
-  const lengths = sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
+  const lengths = typedLengthsIn(sources)
   const shares = talk.flatMap(({ text }) => sharesIn(text.slice(0, LONGEST_SCANNED)))
   const edgesOf = ({ phases }: Figures): Ms[] => compact(phases.flatMap(({ from, to }) => [from, to]))
   const isTime = (at: Ms): boolean => sources.some((source) => isTyped(at, source, [zone, 'UTC']))

@@ -7,9 +7,12 @@ import { confirmation, Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
+import { dateText } from '../../../values/day.ts'
 import { checkMember } from '../../slo/command-context.ts'
-import { lacksEnd, settledBy } from '../../slo/size.ts'
-import { timeRangesText } from '../../slo/size-text.ts'
+import { clockText } from '../../slo/incident-time.ts'
+import { withoutGuesses } from '../../slo/seen.ts'
+import { seenText } from '../../slo/seen-text.ts'
+import { lacksEnd, settledBy, sizeOutage } from '../../slo/size.ts'
 import { freeText } from '../record/options.ts'
 import { backCall } from '../views/back-call.ts'
 import type { TalkOutage } from './findings.ts'
@@ -25,10 +28,10 @@ interface Press {
 
 /** Throws a Refusal that asks first if the button is older than the last phase. One from 1.11 doesn't say how old it is. */
 function askIfRelapsed({ phases }: Pick<TalkOutage, 'phases'>, { review, name, until }: Press, zone: string): void {
-  const { earliest = 0, from = earliest } = phases.at(-1) ?? {}
+  const { earliest = 0, from = earliest, reportedAt = from } = phases.at(-1) ?? {}
   const isOlder = until === undefined ? phases.length > 1 : from > Number(until)
   if (!isOlder) return
-  const question = `There's been more trouble (${timeRangesText(phases.slice(-1), zone)}). Is that over too?`
+  const question = `There's been more trouble since then (${dateText(reportedAt, zone)} ${clockText(reportedAt, zone)}). Is that over too?`
   throw confirmation(question, backCall(review, name, phases))
 }
 
@@ -42,9 +45,10 @@ function endedNow(record: TalkRecord, press: Press, { asker }: Context): TalkOut
     throw new Refusal('changed-since', 'That outage has ended or changed since.', '/slo deploy')
   askIfRelapsed(outage, press, record.clock.zone)
 
+  const ended = { ...last, lastSign: last.lastSign ?? last.from, to: at, settlesAt: undefined }
   return {
     ...outage,
-    phases: outage.phases.with(-1, { ...last, lastSign: last.lastSign ?? last.from, to: at, settlesAt: undefined }),
+    phases: outage.phases.with(-1, withoutGuesses(ended, ['to'])),
     sources: (outage.mark?.links[0] ? outage.mark.links : [undefined]).map((link) => ({
       author: '',
       text: '',
@@ -70,11 +74,12 @@ export const isBack = subcommand({
       const ended = endedNow(record, { review, name, until }, context)
       return { plan: planOutages(record, { outages: [ended], lines: [] }, { thread: '' }), result: ended }
     })
-    const times = timeRangesText(outage.phases.slice(-1), plan.record.clock.zone)
+    const { zone, now } = plan.record.clock
+    const seen = seenText(sizeOutage(outage.phases, undefined, now.epochMilliseconds).size, zone)
     return {
       public: true,
       blocks: [
-        text(`${mention(context.asker.person)} says that ${name || 'it'} is back. The outage ${times}.`),
+        text(`${mention(context.asker.person)} says that ${name || 'it'} is back. ${seen}`),
         ...buttons([
           context.answerButton('Can we deploy?', sloCall('deploy', { name })),
           context.button('Log…', sloCall('log-form', { review, name })),

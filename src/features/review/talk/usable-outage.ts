@@ -9,6 +9,7 @@ import { readSeverity } from '../../../values/review/severity.ts'
 import { formerKeysOf, nameKey } from '../../../values/slo-names.ts'
 import { findUnbacked, findUnbackedObjective, hasCount, isShareStated } from './backing.ts'
 import type { Figures, Said, TalkOutage, TalkPhase } from './findings.ts'
+import { withGuessesMarked } from './guesses.ts'
 import { acceptWording, hasWhole, isTimeTold, type Material, pastTime, readPerson, sourcesOf } from './material.ts'
 import { isUntold, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
@@ -112,7 +113,7 @@ function readFigures(
   const keepsPhases = known && written.phases.length === 0
   const { phases, hasLostStart } = keepsPhases ? known : readPhases(written.phases, evidence)
   const figures = {
-    phases: keepsPhases ? phases : phases.map(marked),
+    phases: keepsPhases ? phases : withGuessesMarked(phases.map(marked), evidence),
     isPlanned: written.state === 'planned',
     failed: readCount(written.failed, evidence),
   }

@@ -12,8 +12,9 @@ import { type Stamp, stampsIn } from '../../../values/timeline/stamps.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { isShareOpen, splitIntoPhases } from '../../slo/phases.ts'
-import { rangesOf, vagueSizeOf } from '../../slo/size.ts'
-import { shareRangeText } from '../../slo/size-text.ts'
+import { chatSizeOf, seenPhase } from '../../slo/seen.ts'
+import { seenShareText } from '../../slo/seen-text.ts'
+import { hasVagueStart } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import {
   affectedService,
@@ -44,36 +45,35 @@ function startText(review: Review, incident: ReviewedIncident): string {
 
 export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) === Math.floor(b / 60_000)
 
-function vagueStartText(phase: ToldPhase | undefined, name: string): string | undefined {
-  if (phase?.began) return `the earliest that trouble on ${name} may have begun`
-  return phase?.earliest ? `the first sign of trouble on ${name}` : undefined
+const sign = (role: 'start' | 'end', at: Ms | undefined, text: string): TimelineEvent | undefined =>
+  at === undefined ? undefined : { role, at, text, isSign: true }
+
+/** Undefined if only the model has guessed it, and no message stands in for it. */
+function startOf(review: Review, incident: ReviewedIncident, phase: ToldPhase | undefined): TimelineEvent | undefined {
+  const name = serviceName(review, incident)
+  const { start, reportedAt } = phase ? seenPhase(phase) : { start: incident.startsAt, reportedAt: undefined }
+  if (start === undefined) return sign('start', reportedAt, `trouble on ${name} was reported`)
+  if (phase?.earliest) return sign('start', start, `the first sign of trouble on ${name}`)
+  return { role: 'start', at: start, text: startText(review, incident) }
 }
 
-function vagueEndText(phase: ToldPhase | undefined, name: string): string | undefined {
-  if (phase?.began) return `a time by which ${name} may have been back`
-  return phase?.lastSign ? `the first sign that ${name} was back` : undefined
+function endOf(review: Review, incident: ReviewedIncident, phase: ToldPhase | undefined): TimelineEvent | undefined {
+  const name = serviceName(review, incident)
+  const over = phase ? seenPhase(phase).overBy : incident.endsAt
+  if (!over) return undefined
+  const isSign = phase?.lastSign !== undefined || over !== incident.endsAt
+  return isSign
+    ? sign('end', over, `the first sign that ${name} was back`)
+    : { role: 'end', at: over, text: `${name} was back` }
 }
 
 function milestonesOf(review: Review, incident: ReviewedIncident): TimelineEvent[] {
-  const { phases = [] } = vagueSizeOf(incident, review.clock.now.epochMilliseconds) ?? {}
-  const name = serviceName(review, incident)
+  const { phases = [] } = chatSizeOf(incident, review.clock.now.epochMilliseconds) ?? {}
   const detected = detectedAt(review, incident)
-  const start = vagueStartText(phases[0], name)
-  const end = vagueEndText(phases.at(-1), name)
   return compact<TimelineEvent>([
-    {
-      role: 'start',
-      at: incident.startsAt,
-      text: start ?? startText(review, incident),
-      ...(start && { isSign: true }),
-    },
+    startOf(review, incident, phases[0]),
     detected !== undefined && { role: 'detected', at: detected, text: 'it was detected' },
-    incident.endsAt !== null && {
-      role: 'end',
-      at: incident.endsAt,
-      text: end ?? `${name} was back`,
-      ...(end && { isSign: true }),
-    },
+    incident.endsAt !== null && endOf(review, incident, phases.at(-1)),
   ])
 }
 
@@ -120,7 +120,7 @@ export const findEvent = (review: Review, incident: Incident, role: LineRole): T
  */
 export function timeToDetect(review: Review, incident: Incident): Ms | undefined {
   const at = detectedAt(review, incident) ?? 0
-  const isStartKnown = !rangesOf(incident)?.[0]?.earliest
+  const isStartKnown = !hasVagueStart(incident)
   return isStartKnown && at > incident.startsAt ? at - incident.startsAt : undefined
 }
 
@@ -140,12 +140,10 @@ function phaseEvents(review: Review): TimelineEvent[] {
       const ended = all[at - 1]?.endsAt
       if (!ended) return []
       const name = serviceName(review, incident)
-      const told = vagueSizeOf(incident, review.clock.now.epochMilliseconds)?.phases
-      const next = told?.find(({ from }) => from === phase.startsAt)
-      if (told)
-        return next
-          ? { at: phase.startsAt, role: undefined, text: `by then, ${name} was failing for ${shareRangeText([next])}` }
-          : []
+      const told = chatSizeOf(incident, review.clock.now.epochMilliseconds)?.phases
+      const next = told?.map(seenPhase).find(({ start }) => start === phase.startsAt)
+      const share = next?.share ? ` for ${seenShareText(next)}` : ' for an unknown share'
+      if (told) return next ? { at: phase.startsAt, role: undefined, text: `by then, ${name} was failing${share}` } : []
       if (ended === phase.startsAt)
         return {
           at: ended,

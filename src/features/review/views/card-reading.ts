@@ -13,6 +13,7 @@ import { sizeOutage, withSize } from '../../slo/size.ts'
 import { hasVagueShare, hasVagueTimes, sizeQuestion } from '../../slo/size-text.ts'
 import { hearsReplies, howToAnswer } from '../../slo/verdict-text.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
+import { isCostUnknown } from '../cost/cost-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { missingSlots } from '../record/facts.ts'
 import { pointerTo } from '../record/find.ts'
@@ -42,7 +43,7 @@ function openQuestion(review: Review, costs: Costs): string {
   const sizes = sizesOf(review)
   if (sizes.some(({ ending }) => ending === 'running')) return ''
   const isWide = (cost: Cost): boolean =>
-    !isSizeMeasured(cost) && !isNarrow(costRange(cost.incidents, cost.end), cost.end)
+    !isSizeMeasured(cost) && (isCostUnknown(cost) || !isNarrow(costRange(cost.incidents, cost.end), cost.end))
   const matters = costs.length > 0 ? knownCosts(costs).some(isWide) : !review.slo?.indicator
   const size = matters && sizes.length > 0 && sizeQuestion(sizes.flatMap(({ phases }) => phases))
   return compact([!review.slo && !review.service && !review.target && 'Which service was it?', size]).join(' ')
@@ -100,16 +101,9 @@ export function readingBlocks(
     at > 0 ? ', ' : ' (',
     link(`${at + 1}`, url),
   ])
-  const isEstimate =
-    !review.slo?.indicator && sizesOf(review).some(({ phases }) => phases.some((each) => each.isEstimate))
   return compact([
     isDismissed ? text("I don't count this.") : questionBlock(review, costs, nobodyKnows, context),
-    ...smallText(
-      'A language model read this in your messages',
-      ...links,
-      links.length > 0 ? ').' : '.',
-      isEstimate ? ' The share is its estimate.' : '',
-    ),
+    ...smallText('A language model read this in your messages', ...links, links.length > 0 ? ').' : '.'),
   ])
 }
 

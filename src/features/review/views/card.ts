@@ -21,7 +21,7 @@ import {
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, listText, shortened } from '../../../format/text.ts'
+import { listText, shortened, withStop } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { ACTIONS_ON_CARD } from '../../../store/actions.ts'
@@ -40,8 +40,9 @@ import { hasReview } from '../../slo/pending/impact.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { countsPending } from '../../slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../slo/phases.ts'
-import { isEndless, vagueSizeOf } from '../../slo/size.ts'
-import { estimatedSizeText, sizeText } from '../../slo/size-text.ts'
+import { chatSizeOf, seenPhase } from '../../slo/seen.ts'
+import { seenText } from '../../slo/seen-text.ts'
+import { isEndless } from '../../slo/size.ts'
 import { doneButton } from '../actions/actions.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { type Costs, costsOfReview, knownCosts } from '../cost/cost.ts'
@@ -98,8 +99,8 @@ function phasesText(incident: Incident, first: Ms, zone: string): string {
 function timesLine(incident: Incident, review: Review, isOfSeveral = false): string {
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
-  const size = vagueSizeOf(incident, now.epochMilliseconds)
-  if (size) return [capitalized(estimatedSizeText(size)), ...detailTexts(incident)].join(' · ')
+  const size = chatSizeOf(incident, now.epochMilliseconds)
+  if (size) return compact([seenText(size, zone), detailTexts(incident).join(' · ')]).join(' ')
   const first = review.incidents[0]?.startsAt ?? startsAt
   const milestones = [
     [startsAt, 'started'],
@@ -117,17 +118,12 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   )
 }
 
-/** Whether a vague outage's figure would still grow. An estimate stops soon after the last sign of trouble. */
-function waitsForEnd({ size }: Incident): boolean {
-  if (!size?.isVague || size.ending === 'over') return false
-  return size.ending === 'running' || !size.estimate
-}
-
 function budgetLines(costs: Costs, precision: Precision): string {
   if (costs.length === 0) return "I'll know what it took of the budget once I know its SLO."
   const lines = costs.map((cost) => {
     if ('problem' in cost) return 'The budget is unknown right now.'
-    if (cost.incidents.some(waitsForEnd)) return "I'll know its cost once it has an end."
+    if (cost.incidents.some(({ size }) => size?.isVague && size.ending === 'running'))
+      return "I'll know its cost once it has an end."
     // The card is only edited after a change, so it has no figure that grows by itself.
     if (cost.incidents.some(({ endsAt }) => endsAt === null))
       return "It's spending the budget until you tell me that it's back."
@@ -176,7 +172,7 @@ function serviceRows(review: Review, costs: Costs, precision: Precision): string
   const rows = byService(review).map((service) => {
     const [only, other] = service.incidents as [ReviewedIncident, ...ReviewedIncident[]]
     const times = `${timesLine(only, review, true)}${other ? `, and ${plural(service.incidents.length - 1, 'more outage')}` : ''}`
-    return `${service.name}: ${times}. ${serviceCostText(service, costs, precision)}`.trim()
+    return `${service.name}: ${withStop(times)} ${serviceCostText(service, costs, precision)}`.trim()
   })
   return [shared.join(' · '), ...rows]
 }
@@ -253,7 +249,9 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
   const { zone } = review.clock
   // Add the start, because two reviews of one service often have the same title.
   const day = first && !isUndated(review) && dateText(first.startsAt, zone)
-  const start = day && first.clocked ? `${day} ${clockText(first.startsAt, zone)} ${zoneLabel(zone)}` : day
+  const size = first && chatSizeOf(first, review.clock.now.epochMilliseconds)
+  const hasStart = size ? size.phases.map(seenPhase)[0]?.start : first?.clocked
+  const start = day && hasStart ? `${day} ${clockText(first.startsAt, zone)} ${zoneLabel(zone)}` : day
   const facts = compact([...loggedIncidents(review).map(({ number }) => `#${number}`), start])
   return {
     review: review.key.review,
@@ -277,17 +275,7 @@ async function withOtherOutages(costs: Costs, review: Review, context: Context):
 
 function untimedLine(review: Review): string {
   const [size] = sizesOf(review)
-  return size ? `${capitalized(estimatedSizeText(size))}.` : knownFactsText(toldOutageOf(review).facts, review.clock)
-}
-
-/** The ranges behind the card's estimates. */
-function rangeSentences(review: Review): string[] {
-  const services = hasSeveralServices(review) ? byService(review) : [{ name: '', incidents: review.incidents }]
-  return services.flatMap(({ name, incidents }) =>
-    sizesOf({ ...review, incidents: incidents.slice(0, name ? 1 : MOST_INCIDENTS) })
-      .filter(({ isVague }) => isVague || incidents.length === 0)
-      .map((size) => `${name ? `For ${name}, chat` : 'Chat'} suggests ${sizeText(size, review.clock.zone)}.`),
-  )
+  return size ? seenText(size, review.clock.zone) : knownFactsText(toldOutageOf(review).facts, review.clock)
 }
 
 export const card = subcommand({
@@ -331,7 +319,6 @@ export const card = subcommand({
           ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, balances, precisionFor(context)),
         ),
         ...smallPrint(
-          ...rangeSentences(review),
           knownCosts(balances).some(({ end, incidents }) => countsPending(end) && !incidents.some(isEndless)) &&
             "That counts the channel's earlier unconfirmed outages.",
           ...doubts,

@@ -17,6 +17,7 @@ import { conditionText } from '../../slo/condition.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { isShareOpen } from '../../slo/phases.ts'
+import { hasStatedShare } from '../../slo/seen.ts'
 import { knownCosts } from '../cost/cost.ts'
 import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { firstPage } from '../cost/impact.ts'
@@ -122,7 +123,7 @@ function pagingItems({ review, costs }: Postmortem): string[] {
   const isSeveral = hasSeveralServices(review)
   return byService(review).flatMap(({ name, incidents: [first] }) => {
     const cost = costs.find(({ slo }) => !isSeveral || slo.name === name)
-    if (!cost || !first || 'problem' in cost) return []
+    if (!cost || !first || 'problem' in cost || !hasStatedShare(first)) return []
     const after = firstPage(first, cost)
     const verdict = after === undefined ? "wouldn't have paged" : `would have paged after ${tookText(after)}`
     return `The SRE Workbook's burn rate alerts${isSeveral ? ` for ${name}` : ''} ${verdict}${isShareOpen(first) ? ' if all requests failed' : ''}.`

@@ -26,12 +26,16 @@ import { dateText } from '../../../values/day.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { localOf } from '../../../values/time.ts'
 import { bareAmountText } from '../../slo/amounts.ts'
+import type { Cost } from '../../slo/cost.ts'
+import { suggestedRangeText } from '../../slo/estimate-text.ts'
 import { extentText, failedEventsText, isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isSavedSlo } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
+import { seenText } from '../../slo/seen-text.ts'
 import { hasVagueStart, rangesOf, vagueSizeOf } from '../../slo/size.ts'
-import { hasVagueTimes } from '../../slo/size-text.ts'
+import { hasVagueTimes, sizeText } from '../../slo/size-text.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
 import { costItems, vagueCostOf } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
@@ -99,7 +103,7 @@ export function headline(review: Review): string {
   const cause = line?.author ? '' : (line?.text ?? incidentNotes(review))
   const why = cause && cause.length <= 60 && !/`|:\/\/|\?/.test(cause) ? ` (${cause.replace(/\.$/, '')})` : ''
   if (review.title || review.hasGuessedTimes) return reviewTitle(review)
-  const isVague = review.incidents.some((each) => vagueSizeOf(each, review.clock.now.epochMilliseconds))
+  const isVague = review.incidents.some((each) => chatSizeOf(each, review.clock.now.epochMilliseconds))
   return `${reviewTitle(review)}${isVague ? '' : ` for ${minutesText(totalDowntime(review))}`}${why}`
 }
 
@@ -171,11 +175,22 @@ function phaseTable(review: Review, weighted?: (phase: Incident) => string): Blo
 /** If any outage is vague, these take the place of the duration and the table, which only hold single values. */
 function vagueItems(review: Review): string[] {
   const { incidents, clock } = review
-  if (!incidents.some((each) => vagueSizeOf(each, clock.now.epochMilliseconds))) return []
-  return incidents.map(
-    (each) =>
-      `${hasSeveralServices(review) ? affectedService(review, each).name : 'Duration'}: ${basisText(each, clock)}.`,
-  )
+  const sizes = incidents.map((each) => chatSizeOf(each, clock.now.epochMilliseconds))
+  if (!sizes.some(Boolean)) return []
+  return incidents.map((each, at) => {
+    const size = sizes[at]
+    const label = hasSeveralServices(review) ? affectedService(review, each).name : 'Duration'
+    return `${label}: ${size ? seenText(size, clock.zone) : `${basisText(each, clock)}.`}`
+  })
+}
+
+/** The model's ranges, which verdicts go by. They're only shown with the working. */
+function guessedItems({ incidents, clock }: Review, costs: readonly Cost[]): string[] {
+  const sizes = compact(incidents.map((each) => vagueSizeOf(each, clock.now.epochMilliseconds)))
+  if (sizes.length === 0) return []
+  const ranges = sizes.map((size) => sizeText(size, clock.zone)).join('; ')
+  const spent = costs.map((cost) => suggestedRangeText(vagueCostOf(cost))).join('')
+  return [`Verdicts go by the least and the most that fit the talk. A language model put those at ${ranges}.${spent}`]
 }
 
 /** The section of a draft from which a reader can check the cost. It's empty without a target. */
@@ -191,7 +206,8 @@ export function costSection({ review, costs }: Postmortem): Block[] {
   // Other incidents may have spent the budget of a target that isn't saved, so its balance is unknown.
   const items = costItems(costs, 'SLO', ({ slo }) => isSavedSlo(slo))
   const phases = sortedPhases(review.incidents)
-  if (known.some(vagueCostOf)) return section('Cost', bullets([...vagueItems(review), ...items]))
+  if (known.some(vagueCostOf))
+    return section('Cost', bullets([...vagueItems(review), ...items, ...guessedItems(review, known)]))
   // One full outage costs its length, so a table would only say that twice.
   if (goesByTime && phases.length === 1 && phases.every(isFullOutage)) return section('Cost', bullets(items))
   return section('How the cost adds up', [...phaseTable(review, goesByTime ? weighted : undefined), ...bullets(items)])

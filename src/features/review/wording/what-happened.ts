@@ -1,5 +1,6 @@
 // The sentences that summaries and postmortems share: what failed, when, and for whom.
 
+import { compact } from '../../../declarations/reply.ts'
 import { shareText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
@@ -7,8 +8,8 @@ import type { Incident } from '../../../store/slos.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged, isUnlogged } from '../../slo/ledger.ts'
 import { isShareOpen, shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
-import { vagueSizeOf } from '../../slo/size.ts'
-import { likelyLengthText } from '../../slo/size-text.ts'
+import { chatSizeOf, hasStatedShare } from '../../slo/seen.ts'
+import { firstSeenAt, seenSpanText } from '../../slo/seen-text.ts'
 import {
   affectedService,
   byService,
@@ -59,6 +60,7 @@ export function effectText(
   const subject = opensSentence ? openingName(name) : name
   const verbs = VERBS[tense]
   const share = shareText(shareAsRatio(incident))
+  if (!hasStatedShare(incident)) return `${subject} ${verbs.had} an incident`
   if (incident.failed && incident.share === '1/1' && tense === 'began') return `events of ${name} ${verbs.failed}`
   if (incident.share === '1/1')
     return down === UNTOLD ? `${subject} ${verbs.had} an incident` : `${subject} ${verbs.down} ${down}`
@@ -109,14 +111,15 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   const down = hasOwnImpact(review) ? UNTOLD : usual
   const { zone, now } = review.clock
   const phases = review.incidents
-    .flatMap((each) => (vagueSizeOf(each, now.epochMilliseconds) ? each : splitIntoPhases(each)))
+    .flatMap((each) => (chatSizeOf(each, now.epochMilliseconds) ? each : splitIntoPhases(each)))
     .sort((a, b) => a.startsAt - b.startsAt)
   const describeEffect = (incident: Incident, opensSentence = false): string =>
     effectText(incident, serviceNamesText(review), incident.endsAt === null ? 'running' : 'over', down, opensSentence)
   const dayToName = (incident: Incident): string | undefined => {
     const hasDay = incident.endsAt !== null && (isLogged(incident) || incident.clocked || !isUndated(review))
-    const day = longDate(incident.startsAt, zone)
-    return hasDay && day !== knownDay ? day : undefined
+    const size = chatSizeOf(incident, now.epochMilliseconds)
+    const day = longDate(size ? firstSeenAt(size) : incident.startsAt, zone)
+    return (hasDay || size) && day !== knownDay ? day : undefined
   }
   const opening = (incident: Incident): string => {
     const day = dayToName(incident)
@@ -124,8 +127,8 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   }
   const time = (incident: Incident, label: string): string => {
     const { startsAt, endsAt, clocked, planned } = incident
-    const size = vagueSizeOf(incident, now.epochMilliseconds)
-    if (size) return `for ${likelyLengthText(size)}`
+    const size = chatSizeOf(incident, now.epochMilliseconds)
+    if (size) return seenSpanText(size, zone, label)
     const took = `${minutesText(incidentLength(incident, now.epochMilliseconds), endsAt === null)}${['', ', as planned', ', excluded from the budget'][planned]}`
     if (endsAt === null)
       return `since ${clockText(startsAt, zone)}${label} on ${longDate(startsAt, zone)} (${took} so far)`
@@ -145,7 +148,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
     const joint = before?.endsAt === first.startsAt ? 'Then' : isSameDay && 'Later,'
     const times = run.map((each, nth) => time(each, at + nth === 0 ? ` ${zoneLabel(zone)}` : ''))
     const effect = joint ? `${joint} ${describeEffect(first)}` : opening(first)
-    return `${effect} ${listText(times, 'and again')}.`
+    return `${compact([effect, listText(compact(times), 'and again')]).join(' ')}.`
   }
   return runs.map(sentence).join(' ')
 }

@@ -5,13 +5,13 @@ import type { Doubt } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
-import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { leftText } from '../amounts.ts'
 import { shownCase } from '../estimate-text.ts'
-import { type BudgetStatus, incidentLength, type SloStatus, type UnmeasuredStatus } from '../ledger.ts'
+import type { BudgetStatus, SloStatus, UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
-import { lengthRangeText } from '../size-text.ts'
+import { seenPhase } from '../seen.ts'
+import { seenLengthText } from '../seen-text.ts'
 import type { Assessment } from './assessment.ts'
 import { wholeEstimate } from './estimate.ts'
 import {
@@ -81,11 +81,12 @@ const MOST_NAMED = 2
 
 function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
   if (outages.length <= MOST_NAMED) return outages.map((each) => numberedOutageText(each, clock)).join('; ')
-  const now = clock.now.epochMilliseconds
-  const sizes = compact(outages.map((each) => sizedIncident(each, now)?.size))
-  const total = (bound: 'least' | 'most'): Ms => sizes.reduce((sum, size) => sum + incidentLength(size[bound], now), 0)
-  const shortest = total('least')
-  return `${lengthRangeText(shortest, shortest === total('most') ? shortest : undefined)} in all`
+  const sizes = compact(outages.map((each) => sizedIncident(each, clock.now.epochMilliseconds)?.size))
+  const phases = sizes.flatMap((size) => size.phases)
+  const seen = phases.filter((phase) => seenPhase(phase).length)
+  const length = seen[0] ? seenLengthText({ phases: seen }) : 'an unknown length'
+  const isBound = seen[0] && seen.length < phases.length && !length.startsWith('at least')
+  return `${isBound ? 'over ' : ''}${length} in all`
 }
 
 /** Such as "api has 33 minutes left". */

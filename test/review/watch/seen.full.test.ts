@@ -1,0 +1,182 @@
+// An outage is priced by what people saw, and never by a model's guess. checkout's budget is 43.2 minutes, and it was saved on 1 May.
+
+import { describe, expect, test } from 'vitest'
+import { sloCall } from '../../../src/declarations/call.ts'
+import { plainReply } from '../../../src/replies/plain-text.ts'
+import { calls, wrote } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
+import { openTeam, textOf } from './team.ts'
+
+const HOME = { thread: 't1' }
+
+/** @param talk the messages of 3 May, by their times */
+async function told(phases: string, talk: Record<string, string>) {
+  const team = await openTeam()
+  for (const [time, words] of Object.entries(talk)) await team.say(`05-03 ${time}`, words, HOME)
+  team.model.reads(finds({ day: '2027-05-03', outages: [{ phases, title: 'Lost carts' }] }), '{}')
+  const [card] = await team.tickAt('05-03 22:00', '05-03 22:31')
+  async function material(call = 'slo measure what=cost') {
+    team.model.says(calls(call), wrote('It had trouble.'))
+    await team.send('and how badly did that hurt us', HOME)
+    return team.model.requests.at(-1)?.[1] ?? ''
+  }
+  /** All that people and the model get to read of it, but for the working. */
+  async function everywhere() {
+    const typed = ['/slo postmortem U1', '/slo deploy', '/slo review U1']
+    const replies = []
+    for (const line of typed) replies.push(await team.ask(line, { thread: 'other' }))
+    const [postmortem, verdict, review] = replies
+    return {
+      card: textOf(card),
+      postmortem,
+      verdict: verdict?.split('\n')[0],
+      review,
+      material: await material(),
+    }
+  }
+  return { ...team, card: textOf(card), material, everywhere }
+}
+
+const SEEN = { '14:04': 'carts are getting lost', '14:30': 'still losing them, restarting', '14:54': 'all clean again' }
+const at = (share: string) => ({ ...SEEN, '14:04': `${share} of checkout's requests fail` })
+
+describe('the card', () => {
+  test.each([
+    [
+      'a stated share',
+      '13:10..14:04-14:30..14:54 40%',
+      at('40%'),
+      'Seen from 14:04 to 14:54 (50 minutes at 40%), and it may have begun earlier.\nTook 46% of the budget (20 of 43.2 minutes). 23.2 minutes left after it.',
+    ],
+    [
+      'a start that is known to ten minutes',
+      '13:56..14:04-14:30..14:54 33%',
+      at('33%'),
+      'Seen from 14:04 to 14:54 (50 minutes at 33%).\nTook 38% of the budget (16.5 of 43.2 minutes). 26.7 minutes left after it.',
+    ],
+    [
+      'a stated range',
+      '14:04-14:54 20%..40%',
+      at('20 to 40%'),
+      'Took 23 to 46% of the budget (10 to 20 of 43.2 minutes). 23.2 to 33.2 minutes left after it.',
+    ],
+    [
+      'a share that the model has estimated',
+      '13:10..14:04-14:30..14:54 5%..45%',
+      SEEN,
+      'Nobody has said what share failed. Each 10% costs 5 minutes, so the 43.2 minutes that were left are gone above 86%, or less if it began earlier.',
+    ],
+    [
+      'one share that the model has made up',
+      '14:04-14:30 15%',
+      SEEN,
+      'Seen from 14:04 to 14:30 (26 minutes).\nNobody has said what share failed. Each 10% costs 2.6 minutes, so even 100% fits into the 43.2 minutes that were left.',
+    ],
+    [
+      'an outage that somebody called a full one',
+      '13:10..14:04-14:30 100%',
+      { ...SEEN, '14:04': 'checkout is down' },
+      'Took 60% of the budget (26 of 43.2 minutes). 17.2 minutes left after it.',
+    ],
+    [
+      'an outage that only the model calls a full one',
+      '14:04-14:30 100%',
+      SEEN,
+      'Took 60% of the budget (26 of 43.2 minutes) if everything failed. 17.2 minutes left after it.',
+    ],
+    [
+      'an all-clear that comes hours later',
+      '08:00-08:20..21:00 40%',
+      { '08:00': '40% of requests fail', '08:20': 'still failing', '21:00': 'that is fine now btw' },
+      'Last seen at 08:20, and over by 21:00.\nTook at least 19% of the budget (8 of 43.2 minutes). At most 35.2 minutes left after it.',
+    ],
+    [
+      'times that the model has guessed',
+      '12:30..14:10-15:30..16:05 40%',
+      { '14:35': '40% stall since after lunch', '16:20': 'it has been fine for a bit' },
+      'Reported at 14:35, and over by 16:20. People put the share that failed at 40%.\nIts cost is unknown without its length.',
+    ],
+    [
+      'a stated length whose times the model has guessed',
+      '03:10-03:30 50%',
+      { '09:00': 'half of the requests failed for 20 minutes in the night' },
+      'It lasted 20 minutes, at 50%.\nTook 23% of the budget (10 of 43.2 minutes).',
+    ],
+    [
+      'a length that the model has guessed',
+      '-1m..15m 100%',
+      { '09:00': 'checkout was down for a blip in the night' },
+      'Its cost is unknown without its length.',
+    ],
+    [
+      'a stated range of lengths',
+      '-20m..30m 100%',
+      { '09:00': 'checkout was down for 20-30 minutes' },
+      'It lasted 20 to 30 minutes, at 100%.\nTook 46 to 69% of the budget (20 to 30 of 43.2 minutes).',
+    ],
+    [
+      'a share that is only stated for one phase',
+      '14:04-14:30 100%; 14:30-14:54 5%..30%',
+      { ...SEEN, '14:04': 'checkout is down' },
+      'Took at least 60% of the budget (26 of 43.2 minutes). At most 17.2 minutes left after it. Nobody has said what share failed in the rest of it. Each 10% costs 2.4 minutes',
+    ],
+  ])('with %s', async (_, phases, talk, words) => {
+    expect((await told(phases, talk)).card).toContain(words)
+  })
+})
+
+test("a model's guesses only show in the working", async () => {
+  const team = await told('12:30..14:10-15:30..16:05 20%..80%', {
+    '14:35': 'checkout has been stalling since after lunch',
+    '16:20': 'it has been fine for a bit',
+  })
+
+  for (const [where, text] of Object.entries(await team.everywhere()))
+    expect(text, where).not.toMatch(/12:30|14:10|15:30|16:05|115 min|[28]0%|estimated/)
+  expect(plainReply(await team.read(sloCall('show', { name: 'checkout' })))).toContain('Chat suggests that')
+})
+
+test("without a stated share, only a period's totals have a cost", async () => {
+  const team = await told('06:00..09:30-11:00..11:30 5%..45%', {
+    '09:30': 'some people cannot pay',
+    '11:00': 'more complaints',
+    '11:30': 'payments look normal now',
+  })
+  const texts = await team.everywhere()
+
+  for (const [where, text] of Object.entries(texts)) expect(text, where).not.toMatch(/\b30 min|13\.2|25%|45%|estimated/)
+  expect(texts.postmortem).toContain('To settle its cost, look up when it began and what share of requests failed')
+  expect(await team.ask('/slo')).toContain('an estimated 13 minutes left')
+  expect((await team.gate()).unconfirmed?.estimatedRemainingSeconds).toBe(792)
+})
+
+test('a verdict names the start at which it tips, if only that is in the way', async () => {
+  const team = await told('15:20..16:10-16:22..16:37 100%', {
+    '16:10': 'checkout is down',
+    '16:22': 'still dead',
+    '16:37': 'orders are coming in again',
+  })
+
+  expect(await team.ask('/slo deploy', HOME)).toContain(
+    'What people saw fits the budget, unless it began before 15:54 UTC. When did it begin?',
+  )
+})
+
+describe('a record that begins inside the window', () => {
+  test.each(['slo measure what=cost', 'slo show name=checkout'])(
+    'gives the model its first day, and no uptime or result: %s',
+    async (call) => {
+      const material = await (await told('14:04-14:54 40%', at('40%'))).material(call)
+
+      expect(material).toContain("Its record only begins on 1 May, so what's left assumes no earlier outage")
+      expect(material).not.toMatch(/99\.9\d+%|met true|you're within/i)
+    },
+  )
+
+  test('reaches back to its first logged incident', async () => {
+    const team = await told('14:04-14:54 40%', at('40%'))
+    await team.send('/slo log checkout 2027-04-20 10:00-10:05', { thread: 'other' })
+
+    expect(await team.material()).toContain('Its record only begins on 20 Apr')
+  })
+})
