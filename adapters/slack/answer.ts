@@ -11,11 +11,11 @@ import type { ThreadLinks } from '../../src/bot/thread/links.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
 import type { Outcome } from '../../src/bot/turn/outcome.ts'
 import { isShare } from '../../src/declarations/buttons.ts'
-import { type BlockOf, formOf, hasFile } from '../../src/declarations/reply.ts'
+import { type BlockOf, formOf } from '../../src/declarations/reply.ts'
 import { BUTTON_ID } from './blocks.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
-import { uploadFiles } from './files.ts'
+import { hasUploads, uploadFiles } from './files.ts'
 import { FORM_VIEW, renderForm } from './forms.ts'
 import { type ButtonPress, openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
 import { isPerson, linkTo } from './profiles.ts'
@@ -67,12 +67,11 @@ export interface ListenerServices {
 
 const now = (): Temporal.Instant => Temporal.Now.instant()
 
-/** Uploads an outcome's files, and sends its reply by the response URL unless the upload has posted that too. */
+/** Uploads an outcome's files, and sends its reply by the response URL. */
 async function respondWithFiles(origin: Origin, outcome: Outcome): Promise<void> {
-  const { reply, isPosted } = await uploadFiles(origin.client, origin.asker, outcome.to, outcome.reply)
-  if (!isPosted) await respondAs(origin, { ...outcome, reply })
-  // The upload has shared the answer, so its private copy can go.
-  else if (outcome.act === 'share') await respondAs(origin, { ...outcome, act: 'retract' })
+  const { reply, sendPictures } = await uploadFiles(origin.client, origin.asker, outcome.to, outcome.reply)
+  await respondAs(origin, { ...outcome, reply })
+  await sendPictures()
 }
 
 /** Slack refuses a field for uploads if the app lacks the files:read scope. */
@@ -104,7 +103,7 @@ export const createCommandListener =
     const [first, ...rest] = messages
     const form = to === 'asker' && formOf(reply)
     const asMessages = () => respondWith(respond, url, messages, seenBy)
-    if (isLate || hasFile(reply)) {
+    if (isLate || hasUploads(reply)) {
       if (!isLate) await ack()
       await respondWithFiles({ client, respond, asker, url, thread: undefined }, { act: 'post', to, reply })
     } else if (form) {
@@ -153,14 +152,16 @@ async function answerInModal(
 ): Promise<void> {
   const { on, view, trail, trigger, source } = press
   const form = formOf(outcome.reply)
-  const { reply, isPosted } = await uploadFiles(client, asker, outcome.to, outcome.reply)
+  const { reply, sendPictures } = await uploadFiles(client, asker, outcome.to, outcome.reply)
   const shown = openedIn(asker, form ? renderForm(form) : renderModal(reply, 'Nines', trail), source)
   if (on === 'modal' && !form) await retried(() => client.views.update({ view_id: view ?? '', view: shown }))
   else
     await client.views[on === 'modal' ? 'push' : 'open']({ trigger_id: trigger, view: shown }).catch(() =>
       postReply(client, asker.person, reply),
     )
-  if (on === 'modal' && sent?.to === 'place' && !isPosted) await postToPlace(client, asker, sent.reply)
+  if (on === 'modal' && sent?.to === 'place')
+    await postToPlace(client, asker, hasUploads(sent.reply) ? reply : sent.reply)
+  await sendPictures()
 }
 
 /** Registers the handlers for messages, buttons, shortcuts and forms. Commands go to `createCommandListener`. */
@@ -211,13 +212,18 @@ export function addListeners(
           return answer(client, input, { ...located, ...about }, message.files)
         },
         async toPlace(whole) {
-          const { reply, isPosted } = await uploadFiles(client, asker, 'place', whole)
-          const [first, ...more] = isPosted ? [] : await postReply(client, asker.place, reply, replyThread)
-          const ts = more.length === 0 && first?.ts
+          const { reply, sendPictures } = await uploadFiles(client, asker, 'place', whole)
+          const [first, ...more] = await postReply(client, asker.place, reply, replyThread)
+          await sendPictures()
+          // An edit can't take back an upload.
+          const ts = more.length === 0 && !hasUploads(whole) && first?.ts
           return ts ? (edited) => post(edited, updateIn(client, asker.place, ts)) : undefined
         },
-        toAsker: async (reply) =>
-          sendPrivately(client, asker, currentThread, (await uploadFiles(client, asker, 'asker', reply)).reply),
+        async toAsker(whole) {
+          const { reply, sendPictures } = await uploadFiles(client, asker, 'asker', whole)
+          await sendPrivately(client, asker, currentThread, reply)
+          await sendPictures()
+        },
         failureOf,
       },
     )
@@ -265,13 +271,13 @@ export function addListeners(
 
   app.view(FORM_VIEW, async ({ body, ack, client, context }) => {
     const { input, asker, title, files, source } = readSubmission(body, now())
-    let isPosted = false
+    let sendPictures = async (): Promise<void> => {}
     const locating = locate({ client, body, context }, asker)
     const outcome = await acknowledgingIfSlow(
       locating.then(async (located) => {
         const answered = await answer(client, input, located, files)
         const uploaded = await uploadFiles(client, asker, answered.to, answered.reply)
-        isPosted = uploaded.isPosted
+        sendPictures = uploaded.sendPictures
         return { ...answered, reply: uploaded.reply }
       }),
       () => ack({ response_action: 'update', view: renderModal(notice('Working on it…'), title) }),
@@ -293,11 +299,12 @@ export function addListeners(
     // The modal may have been closed in the meantime.
     else await client.views.update({ view_id: body.view.id, view }).catch(() => postReply(client, asker.person, reply))
     if (opener && messageEdit) await editPressedMessage(opener.origin, opener.pressed, messageEdit)
-    if (sent?.to === 'place' && !isPosted) {
+    if (sent?.to === 'place') {
       const edited = isReplaced ? await post(sent.reply, updateIn(client, asker.place, source.ts)) : undefined
       // If the bot isn't in the channel, the modal is the only confirmation.
       if (edited?.outcome !== 'posted') await postToPlace(client, asker, sent.reply)
     }
+    await sendPictures()
     await outcome.updateCards?.()
     await refreshHome(client, await locating, outcome)
   })

@@ -9,8 +9,7 @@ import { chartPng } from '../../src/replies/chart-png.ts'
 import { ResponseError, retryAfterIn } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { type Sender, type SlackFile, threadOf } from './receive.ts'
-import { render } from './render.ts'
-import { post, postTo, retried, toArguments } from './send.ts'
+import { post, postTo, retried } from './send.ts'
 
 /** On Enterprise Grid, the first is reported to redirect to files-origin, which needs the token too. */
 const ORIGINS = ['slack.com', 'slack-gov.com'].flatMap((host) => [
@@ -75,10 +74,20 @@ async function upload(
   return { id: file_id, title: block.name }
 }
 
-/** Leaves out those that fail, since a picture only repeats the figures beside it. */
-async function uploadPictures(client: webApi.WebClient, { blocks }: Reply, patience?: number): Promise<Upload[]> {
+type Destination = { readonly channels: string } | { readonly channel_id: string; readonly thread_ts?: string }
+
+const sharedIn = (channel: string, thread: string | undefined): Destination =>
+  thread === undefined ? { channel_id: channel } : { channel_id: channel, thread_ts: thread }
+
+/** Never rejects, since a picture only repeats the figures beside it. */
+async function sharePictures(client: webApi.WebClient, { blocks }: Reply, where: Destination, patience: number) {
   const pictures = blocks.filter((block) => block.kind === 'picture')
-  return compact(await Promise.all(pictures.map((each) => upload(client, each, patience).catch(() => undefined))))
+  const uploads = await Promise.all(pictures.map((each) => upload(client, each, patience).catch(() => undefined)))
+  const [first, ...more] = compact(uploads)
+  if (!first) return
+  await retried(() => client.files.completeUploadExternal({ files: [first, ...more], ...where }), patience).catch(
+    () => {},
+  )
 }
 
 const withoutPictures = (reply: Reply): Reply => ({
@@ -86,10 +95,7 @@ const withoutPictures = (reply: Reply): Reply => ({
   blocks: reply.blocks.filter(({ kind }) => kind !== 'picture'),
 })
 
-/**
- * Posts a scheduled reply, and then its pictures. An upload doesn't tell its message's id, so the text goes by itself and alone
- * decides the outcome.
- */
+/** Posts a scheduled reply, and then its pictures. The text alone decides the outcome. */
 export async function postWithPictures(
   client: webApi.WebClient,
   reply: Reply,
@@ -98,55 +104,62 @@ export async function postWithPictures(
 ): Promise<PostOutcome> {
   const posted = await post(withoutPictures(reply), postTo(client, place, thread))
   if (posted.outcome !== 'posted') return posted
-  // Other posts are waiting, so nothing is tried twice.
-  const [first, ...more] = await uploadPictures(client, reply, 0)
-  if (!first) return posted
   const [channel = place] = posted.reference.split('/')
-  await client.files.completeUploadExternal({ files: [first, ...more], ...sharedIn(channel, thread) }).catch(() => {})
+  // Other posts are waiting, so nothing is tried twice.
+  await sharePictures(client, reply, sharedIn(channel, thread), 0)
   return posted
 }
 
-const sharedIn = (channel: string, thread: string | undefined) =>
-  thread === undefined ? { channel_id: channel } : { channel_id: channel, thread_ts: thread }
+/** Resolves to whether Slack took all of them. */
+async function shareFiles(client: webApi.WebClient, { blocks }: Reply, where: Destination): Promise<boolean> {
+  try {
+    const uploads = blocks.filter((block) => block.kind === 'file').map((file) => upload(client, file))
+    const [first, ...more] = await Promise.all(uploads)
+    if (first)
+      await retried(() => client.files.completeUploadExternal({ files: [first, ...more], ...where }), PATIENCE_SECONDS)
+    return true
+  } catch {
+    return false
+  }
+}
 
-export interface UploadResult {
+export const hasUploads = ({ blocks }: Reply): boolean =>
+  blocks.some(({ kind }) => kind === 'file' || kind === 'picture')
+
+export interface Uploaded {
   /** What is left to say. */
   readonly reply: Reply
-  /** The files' own message has said it. */
-  readonly isPosted: boolean
+  /** To be called once that is said. Never rejects. */
+  sendPictures(): Promise<void>
 }
 
 /**
- * Uploads a reply's files as one message, with the rest of the reply if both are for the same place. Files that Slack doesn't take stay
- * in the reply and are shown as code: the app may lack the scope, an admin may forbid uploads, or the bot may not be in the channel.
+ * Uploads a reply's files. Its text never travels with an upload, because some are confirmed and then never show
+ * (slackapi/python-slack-sdk#1818). Files that Slack doesn't take stay in the reply and are shown as code: the app may lack the scope,
+ * an admin may forbid uploads, or the bot may not be in the channel.
  */
 export async function uploadFiles(
   client: webApi.WebClient,
   asker: Sender,
   to: 'asker' | 'place',
   reply: Reply,
-): Promise<UploadResult> {
-  if (!hasFile(reply)) return { reply, isPosted: false }
+): Promise<Uploaded> {
   // A file can't be ephemeral. Only `channels` takes a user id, which is why this doesn't use the SDK's filesUploadV2.
   const where = to === 'asker' ? { channels: asker.person } : sharedIn(asker.place, threadOf(asker))
-  const [first, ...more] = render({ blocks: reply.blocks.filter(({ kind }) => kind !== 'file' && kind !== 'picture') })
-  const isPosted = to === 'place' && more.length === 0 && !first?.undrawn
-
-  try {
-    const uploads = await Promise.all(
-      reply.blocks.filter((block) => block.kind === 'file').map((file) => upload(client, file)),
-    )
-    const files = [...uploads, ...(await uploadPictures(client, reply))] as [Upload]
-    const comment = isPosted && first && { blocks: toArguments(first).blocks }
-    await retried(() => client.files.completeUploadExternal({ files, ...where, ...comment }), PATIENCE_SECONDS)
-  } catch {
-    return { reply, isPosted: false }
+  if (!hasUploads(reply) || !(await shareFiles(client, reply, where))) return { reply, sendPictures: async () => {} }
+  function inPlaceOf(block: Block): Block[] {
+    if (block.kind !== 'file' && block.kind !== 'picture') return [block]
+    // In a channel or a thread, the file stands right above the reply, and the picture below it.
+    if (to === 'place') return []
+    if (block.kind === 'file') return [text("I've sent you ", code(block.name), ' in a direct message.')]
+    // The asker's picture is in their direct messages, so its words stay here.
+    return compact([
+      block,
+      !hasFile(reply) && !asker.direct && text("I'm sending you the picture in a direct message."),
+    ])
   }
-  // In a channel or a thread, the file stands right above the reply.
-  const whereabouts = ({ name }: BlockOf<'file'>): Block[] =>
-    to === 'asker' ? [text("I've sent you ", code(name), ' in a direct message.')] : []
-  // The asker's picture is in their direct messages, so its words stay here.
-  const rest = to === 'asker' ? reply : withoutPictures(reply)
-  const blocks = rest.blocks.flatMap((block) => (block.kind === 'file' ? whereabouts(block) : block))
-  return { reply: { ...reply, blocks }, isPosted }
+  return {
+    reply: { ...reply, blocks: reply.blocks.flatMap(inPlaceOf) },
+    sendPictures: () => sharePictures(client, reply, where, PATIENCE_SECONDS),
+  }
 }

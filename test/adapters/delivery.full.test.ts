@@ -61,7 +61,7 @@ describe('on Slack', () => {
       async (slack) => {
         const { api, calls } = slack.slack
         expect(await mention(slack, 'export')).toMatchObject([{ text: 'Here.' }])
-        expect(calls('chat.postMessage')).toEqual([])
+        expect(calls('chat.postMessage')).toHaveLength(1)
         expect(await slack.command('/slo export')).toMatchObject([
           { to: 'asker', text: expect.stringContaining('direct message') },
         ])

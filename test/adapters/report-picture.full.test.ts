@@ -1,7 +1,7 @@
 // A report's picture and file, and the weekly post's picture, arrive through the real SDKs.
 
 import { describe, expect, test } from 'vitest'
-import { PLATFORMS, type Team } from './team.ts'
+import { onSlack, PLATFORMS, type Team } from './team.ts'
 
 const ALT = /"(?:alt_txt|description)":"Error budget used[^"]*checkout: missed, 50 of/
 
@@ -20,6 +20,19 @@ async function weeklyPost(team: Team, beforePost?: () => void): Promise<string[]
 
 const pictures = async (team: Team): Promise<Buffer[]> =>
   (await team.uploads()).filter((data) => data.toString('latin1', 1, 4) === 'PNG')
+
+test("on Slack, a report's text arrives even if its uploads are confirmed and never show", async () => {
+  await using team = await onSlack()
+  await withOutage(team)
+  const before = team.payloads().length
+  await team.say('/slo report')
+  const sent = team.payloads().slice(before) as object[]
+  const textAt = sent.findIndex((each) => JSON.stringify(each).includes('missed its target'))
+
+  expect(sent[textAt]).not.toHaveProperty('files')
+  expect(textAt).toBeGreaterThanOrEqual(0)
+  expect(textAt).toBeLessThan(sent.findIndex((each) => ALT.test(JSON.stringify(each))))
+})
 
 describe.each(PLATFORMS)('on %s', (_, open) => {
   test.each(['say', 'command'] as const)('a report has one picture with alt text, and its file (%s)', async (how) => {

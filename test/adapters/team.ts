@@ -174,7 +174,9 @@ export async function onSlack(
     },
     refuseUpload: () => slack.api.next('files.getUploadURLExternal', { body: { ok: false, error: 'missing_scope' } }),
     async file() {
-      const files = slack.calls('files.completeUploadExternal').at(-1)?.answer.files as [{ url_private: string }]
+      const shared = slack.calls('files.completeUploadExternal')
+      const last = shared.findLast(({ body }) => !JSON.stringify(body.files).includes('.png'))
+      const files = last?.answer.files as [{ url_private: string }]
       return (await fetch(files[0].url_private, { headers: { authorization: `Bearer ${BOT_TOKEN}` } })).text()
     },
     async [Symbol.asyncDispose]() {
