@@ -6,6 +6,7 @@ import type { Asker } from '../../src/declarations/context.ts'
 import {
   type ChannelReader,
   MOST_MESSAGES,
+  type OwnMessage,
   type Recent,
   readInTime,
   type ThreadMessage,
@@ -25,10 +26,16 @@ const LIMITS = {
   all: 10_000_000,
   perMessage: 100,
   channels: 5000,
+  /** The bot's own messages in all threads, and how many of them a thread keeps. */
+  allOwn: 2_000_000,
+  ownInThread: 50,
 }
 
 export interface Overheard {
   add(asker: Asker, message: ThreadMessage): void
+  /** Notes what the bot has posted in a thread. */
+  addOwn(where: InPlace, thread: string, ref: string, message: OwnMessage): void
+  editOwn(workspace: string, ref: string, text: string): void
   name(asker: Asker, name: string): void
   /** The asker's channel, if it's new or has been renamed since the last call. */
   announce(asker: Asker): FoundChannel | undefined
@@ -56,7 +63,7 @@ interface Talk extends Recent {
   readonly size: number
 }
 
-const sizeOf = ({ text }: ThreadMessage): number => text.length + LIMITS.perMessage
+const sizeOf = ({ text }: Pick<ThreadMessage, 'text'>): number => text.length + LIMITS.perMessage
 
 function noteDropped(channel: Channel, messages: readonly ThreadMessage[]): void {
   for (const { at } of messages) channel.hiddenUntil = Math.max(channel.hiddenUntil ?? 0, at + 1)
@@ -84,6 +91,10 @@ export function createOverheard(): Overheard {
   const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
 
   const joined = new LRUCache<string, string>({ max: LIMITS.channels })
+
+  const own = new LRUCache<string, OwnMessage>({ maxSize: LIMITS.allOwn, sizeCalculation: sizeOf })
+  /** The keys of each thread's messages in `own`. */
+  const ownKeys = new LRUCache<string, readonly string[]>({ max: LIMITS.channels })
 
   function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
     const { threads: ids } = channels.memo(keyOf(asker))
@@ -183,6 +194,18 @@ export function createOverheard(): Overheard {
       if (asker.thread !== undefined) channels.memo(channel).threads.add(asker.thread)
     },
 
+    addOwn(where, thread, ref, message) {
+      const [key, ownKey] = [keyOf(where, thread), JSON.stringify([where.workspace, ref])]
+      own.set(ownKey, message)
+      ownKeys.set(key, [...(ownKeys.get(key) ?? []), ownKey].slice(-LIMITS.ownInThread))
+    },
+
+    editOwn(workspace, ref, text) {
+      const key = JSON.stringify([workspace, ref])
+      const before = own.get(key)
+      if (before) own.set(key, { ...before, text })
+    },
+
     name(asker, name) {
       channels.memo(keyOf(asker)).name = name
     },
@@ -193,7 +216,8 @@ export function createOverheard(): Overheard {
       const isMention = readsChannels && !asker.direct && !threads.has(key)
       if (!threads.has(key))
         threads.set(key, { channel: keyOf(asker), messages: [], size: 0, askedAt: asker.now.epochMilliseconds })
-      const thread = recentOf(threads.get(key))
+      const posts = (ownKeys.get(key) ?? []).flatMap((each) => own.get(each) ?? [])
+      const thread = { ...recentOf(threads.get(key)), ...(posts[0] && { own: posts }) }
       const id = joined.get(key) ?? asker.thread
       const join = async (review: string): Promise<void> => void joined.set(key, review)
       const readers = {

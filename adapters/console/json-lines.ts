@@ -1,12 +1,13 @@
 // Answers JSON lines, for scripts, other bots and the tests: one JSON object in, one out.
 
+import { randomUUID } from 'node:crypto'
 import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import type { Watching } from '../../src/declarations/watching.ts'
 import { replaceMentions } from '../../src/format/mentions.ts'
-import { plainReply } from '../../src/replies/plain-text.ts'
+import { plainReply, unnamedReply } from '../../src/replies/plain-text.ts'
 import type { Overheard } from './history.ts'
 import { type JsonLine, NAMELESS, readJsonLine } from './receive.ts'
 import type { Outbox } from './send.ts'
@@ -35,6 +36,7 @@ async function answerLine(
   { outbox, tick }: Quiz,
 ): Promise<object> {
   const ms = (): number => Math.round((performance.now() - started) * 1000) / 1000
+  outbox.setTime('tick' in line ? line.tick : line.asker.now)
   if ('tick' in line) {
     try {
       await tick(line.tick)
@@ -52,12 +54,17 @@ async function answerLine(
   if (bot.watching) await tellWatching(bot.watching, line, overheard)
   if ('overheard' in line) return { ...echo, ms: ms() }
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
-  const { reply, updateCards } = await bot.answer(line.input, {
+  const { reply, to, updateCards } = await bot.answer(line.input, {
     ...asker,
     ...overheard.readers(asker, bot.readsChannels),
     names,
   })
   const took = ms()
+  if (to === 'place' && asker.thread !== undefined && !asker.direct) {
+    const answers = 'say' in line.input ? 'message' : 'control'
+    const own = { text: unnamedReply(reply), at: asker.now.epochMilliseconds, answers } as const
+    overheard.addOwn(asker, asker.thread, randomUUID(), own)
+  }
   await updateCards?.()
   const { posts, edits } = outbox.take()
   return {

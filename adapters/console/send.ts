@@ -3,6 +3,7 @@
 import type { Poster } from '../../src/declarations/adapter.ts'
 import { withNames } from '../../src/declarations/names.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
+import { unnamedReply } from '../../src/replies/plain-text.ts'
 import { createOverheard, type Overheard } from './history.ts'
 
 interface Edit {
@@ -22,6 +23,8 @@ export interface Outbox {
   readonly overheard: Overheard
   /** Remembers what somebody has called themselves. */
   met(person: string, name: string): void
+  /** Sets the time of the posts that follow, since a script has its own clock. */
+  setTime(now: Temporal.Instant): void
   /** What was posted and edited since the last call. */
   take(): { readonly posts: readonly Post[]; readonly edits: readonly Edit[] }
   /** Calls the listener after each post. There is one listener. */
@@ -32,6 +35,7 @@ export function createOutbox(): Outbox {
   const posts: Post[] = []
   const edits: Edit[] = []
   let onPost = (): void => {}
+  let at = 0
   const known = new Map<string, string>()
   const names = async (people: readonly string[]) =>
     new Map(known.entries().filter(([person]) => people.includes(person)))
@@ -39,6 +43,9 @@ export function createOutbox(): Outbox {
   return {
     overheard,
     met: (person, name) => known.set(person, name),
+    setTime(now) {
+      at = now.epochMilliseconds
+    },
     poster: {
       names: (_, people) => names(people),
       isIn: async () => true,
@@ -47,10 +54,14 @@ export function createOutbox(): Outbox {
         const ref = `${place}/${key}`
         const thread = within?.thread && { thread: within.thread }
         posts.push({ workspace, place, ...thread, key, ref, reply: await withNames(reply, names) })
+        // A post at the top level begins a thread, whose id is its reference.
+        const own = { text: unnamedReply(reply), at, isAbove: !thread }
+        overheard.addOwn({ workspace, place }, within?.thread ?? ref, ref, own)
         onPost()
         return { outcome: 'posted', reference: ref }
       },
       async edit(workspace, ref, reply) {
+        overheard.editOwn(workspace, ref, unnamedReply(reply))
         edits.push({ workspace, ref, reply: await withNames(reply, names) })
         return { outcome: 'posted', reference: ref }
       },

@@ -34,7 +34,7 @@ import type { Conversations } from './conversations.ts'
 import { failureOf, isRefused } from './errors.ts'
 import { downloadFile } from './files.ts'
 import { askerOfForm, reopenForm, withWayBack } from './forms.ts'
-import { authorOf, hasPicture, readParent, readThreadMessage } from './history.ts'
+import { authorOf, hasPicture, readOwnMessage, readParent, readThreadMessage } from './history.ts'
 import { lookupsFor } from './profiles.ts'
 import {
   type CommandOption,
@@ -223,6 +223,7 @@ export async function answerMessage(
     ...(forwarded && { forwarded }),
     ...(hasPicture(message) && { hasPicture: true }),
     ...(pointedAt && !isBlank(pointedAt) && { repliedTo: pointedAt }),
+    ...(isReplyToBot && { repliedToOwn: readOwnMessage(repliedTo, true) }),
     ...(hasParent && { parent: () => readParent(message) }),
     ...lookupsFor(sender, client, guild, permissions),
     canWhisper: false,

@@ -23,11 +23,13 @@ import {
   type ChannelPart,
   type ChannelReader,
   cannotRead,
+  followsMention,
   type History,
   isBlank,
   MOST_MESSAGES,
   MOST_RECENT,
   notInThread,
+  type OwnMessage,
   PARENT_MS,
   type Recent,
   readInTime,
@@ -81,6 +83,24 @@ const isToBot = ({ mentions, client, guild }: Message): boolean =>
 export function isTalk(message: Message): boolean {
   const { system, type, author, client } = message
   return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot(message)
+}
+
+const isOwn = ({ system, type, author, client }: Message): boolean =>
+  author.id === client.user.id && !system && type !== MessageType.ThreadStarterMessage
+
+/**
+ * @param isAbove it began the thread, or the asker replies to it
+ * @param mentionedAt when the bot was mentioned there, since only the first part of a long answer is sent as a reply
+ */
+export function readOwnMessage(message: Message, isAbove: boolean, mentionedAt: readonly number[] = []): OwnMessage {
+  const { text, at } = readThreadMessage(message)
+  const isReply = message.type === MessageType.Reply || followsMention(at, mentionedAt)
+  return { text, at, answers: message.webhookId ? 'control' : isReply ? 'message' : undefined, isAbove }
+}
+
+function ownMessages(all: readonly Message[], thread: string): OwnMessage[] {
+  const mentionedAt = all.filter((each) => !isOwn(each) && isToBot(each)).map((each) => each.createdTimestamp)
+  return all.filter(isOwn).map((each) => readOwnMessage(each, each.id === thread, mentionedAt))
 }
 
 /** Without the Message Content switch, Discord sends messages like this. It doesn't hide stickers. */
@@ -178,8 +198,10 @@ async function* readEnd(client: Client, place: string, isOfChannel = false): Asy
     // The first message may be slow.
     if (all.length === page.length) yield { messages, missing: 'part' }
     const first = await starter
+    const own = ownMessages([first ?? [], all].flat(), thread.id)
     yield {
       messages: [...readAll(first && isTalk(first) ? [first] : []), ...messages],
+      ...(own[0] && { own }),
       ...((page.length === PAGE || first === undefined) && { missing: 'part' }),
       ...(first && isAsked(first) && { askedAt: first.createdTimestamp }),
     }

@@ -5,11 +5,13 @@ import { type ChannelPage, readChannel } from '../../src/bot/platform/channel-hi
 import {
   type ChannelPart,
   cannotRead,
+  followsMention,
   type History,
   isBlank,
   MOST_MESSAGES,
   MOST_RECENT,
   notInThread,
+  type OwnMessage,
   PARENT_MS,
   type Recent,
   readInTime,
@@ -74,11 +76,27 @@ export function fetchReplies({ client, limit }: Reader, request: webApi.Conversa
 const isToBot = ({ text = '' }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
   text.includes(`<@${context.botUserId}`)
 
+const isOfBot = ({ user, bot_id }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
+  (user !== undefined && user === context.botUserId) || (bot_id !== undefined && bot_id === context.botId)
+
 export const isTalk = (message: SlackMessage, { context }: Pick<Reader, 'context'>, subtypes = WRITTEN): boolean =>
-  subtypes.includes(message.subtype) &&
-  message.user !== context.botUserId &&
-  (message.bot_id === undefined || message.bot_id !== context.botId) &&
-  !isToBot(message, { context })
+  subtypes.includes(message.subtype) && !isOfBot(message, { context }) && !isToBot(message, { context })
+
+/** The bot's own messages in a thread. What went through the response URL of a command or a button has no user. */
+function ownMessages(all: readonly SlackMessage[], thread: string, reader: Reader): OwnMessage[] {
+  const { own = [], others = [] } = Object.groupBy(all, (each) => (isOfBot(each, reader) ? 'own' : 'others'))
+  const mentionedAt = others.filter((each) => isToBot(each, reader)).map(({ ts }) => msOf(ts))
+  return own.map((message) => {
+    const { ts, user } = message
+    const isReply = ts !== thread && followsMention(msOf(ts), mentionedAt)
+    return {
+      text: decodeByAuthor({ text: '', ...message }, true).text,
+      at: msOf(ts),
+      answers: user === undefined ? 'control' : isReply ? 'message' : undefined,
+      isAbove: ts === thread,
+    }
+  })
+}
 
 /** Makes a function that decodes a message. It looks each author up once. */
 export function createMessageDecoder({ client, isOutside }: Reader, link: (ts: string) => string) {
@@ -219,9 +237,11 @@ async function* readEnd(reader: Reader, sender: Sender, thread: string, most = M
     const replies = [...found.values()].filter(isReply).sort((a, b) => Number(a.ts) - Number(b.ts))
     const afterGap = replies.filter(({ ts }) => msOf(ts) >= skippedTo)
     const talk = await decode(afterGap.length > 0 ? afterGap : replies)
+    const own = ownMessages([...(first ? [first] : []), ...replies.slice(-most)], thread, reader)
     const hasAll = !page.hasMore && skippedTo === 0 && talk.length <= most
     yield {
       messages: [...(await decode(first ? [first] : [])), ...talk.slice(-most)],
+      ...(own[0] && { own }),
       ...(!hasAll && { missing: 'part' }),
       ...(first && isToBot(first, reader) && { askedAt: msOf(thread) }),
     }

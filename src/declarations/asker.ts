@@ -1,6 +1,6 @@
 // Who asks, where and when, and what an adapter can look up on its platform.
 
-import type { History, InChannel, Recent, ThreadMessage } from './history.ts'
+import type { History, InChannel, OwnMessage, Recent, ThreadMessage } from './history.ts'
 import type { Thread } from './thread.ts'
 
 /** A thread, a chain of replies, or a direct chat. Its ids are the platform's, and are unique within a channel. */
@@ -84,6 +84,8 @@ export interface Asker extends InChannel {
   readonly history?: (after?: number) => Promise<History>
   /** Reads the latest messages of the thread, if there is one. Never rejects, and gives up after two seconds with what it has. */
   readonly recent?: () => Promise<Recent>
+  /** The thread alone, where `recent` reads its whole channel. */
+  readonly recentInThread?: (() => Promise<Recent>) | undefined
   /** The same asker, whose `recent` also reads the thread that this one looks back on. Missing unless the operator allows that. */
   readonly lookingBackOn?: (thread: Pick<Thread, 'looksBackOn' | 'subject'>) => Asker
   /** The platform's id of the message that is being answered. An edit keeps it. */
@@ -94,6 +96,8 @@ export interface Asker extends InChannel {
   readonly forwarded?: string
   /** The message that it replies to, if the platform sent that along and it isn't the bot's. */
   readonly repliedTo?: ThreadMessage
+  /** The same if it's the bot's. */
+  readonly repliedToOwn?: OwnMessage
   /** Fetches the message that it replies to, or that began its thread. Undefined if that's the bot's or for the bot. Rejects if it can't be read. */
   readonly parent?: () => Promise<ThreadMessage | undefined>
   /** That message, if the question is about it. Its text is empty if it couldn't be read. */

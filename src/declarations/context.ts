@@ -72,8 +72,8 @@ export interface TextFile {
 interface Exchange {
   readonly message: string | undefined
   readonly results: readonly Result[]
-  /** Nines' own verdict on a deploy, which opens the model's answer. */
-  readonly verdict?: Block | undefined
+  /** Nines' own verdict on a deploy, which opens the model's answer. What it asks closes that answer. */
+  readonly verdict?: { readonly lead?: Block; readonly closing?: Block | undefined } | undefined
 }
 
 /** What a command may use besides its arguments. */
@@ -94,6 +94,8 @@ export interface Context extends Services {
   readonly omitsYesOrNo?: boolean | undefined
   /** The question may be about a service without an SLO here, so a go-ahead says which services it's for. */
   readonly mayMeanOtherService?: boolean | undefined
+  /** The message says more than its question, and no language model has read it. It may tell of trouble, so it gets no plain yes. */
+  readonly mayTellMore?: boolean | undefined
   /** The saved SLOs that the message names, as they were typed. */
   readonly namedSlos?: readonly string[] | undefined
   /** The input may be the first to give the thread's outage its times. It's matched with the channel's incidents afterwards, as a whole. */

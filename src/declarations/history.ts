@@ -49,10 +49,30 @@ export interface History {
   readonly taken?: readonly string[]
 }
 
+/** What the bot itself has posted for all to see. */
+export interface OwnMessage {
+  readonly text: string
+  /** In epoch milliseconds. */
+  readonly at: number
+  /** What it's the reply to: somebody's message, or a command, a button or a form. Missing if nobody has asked for it. */
+  readonly answers?: 'message' | 'control' | undefined
+  /** It began the thread, or the asker replies to it. */
+  readonly isAbove?: boolean | undefined
+}
+
+/** No reply takes longer, not even a postmortem. */
+export const LONGEST_WAIT_MS = 5 * 60_000
+
+/** A platform doesn't always say what a message answers, so one that comes soon after a mention of the bot is taken for its reply. */
+export const followsMention = (at: number, mentionedAt: readonly number[]): boolean =>
+  mentionedAt.some((each) => each <= at && at - each < LONGEST_WAIT_MS)
+
 /** The end of a thread, for a question that is asked there. */
 export interface Recent {
   /** The oldest first, without the bot's own and those that were addressed to it. After the thread's first message come the latest. */
   readonly messages: readonly ThreadMessage[]
+  /** The bot's own messages among them. Only a model that writes gets any of these. */
+  readonly own?: readonly OwnMessage[] | undefined
   /** Why that isn't all: the thread is longer, or the platform was too slow, failed or refused. */
   readonly missing?: 'part' | 'slow' | 'refused'
   /** When the thread's first message was written, if that's a question to the bot or the answer to one. */

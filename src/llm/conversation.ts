@@ -1,16 +1,20 @@
-// Loads what was said in a thread for the language model: the messages to Nines, its replies, and what people said to each other.
+// Loads what was said in a thread for the language model: the messages to Nines, its replies and posts, and what people said to each other.
 
 import type { Context } from '../declarations/context.ts'
-import type { ThreadMessage } from '../declarations/history.ts'
+import type { OwnMessage, ThreadMessage } from '../declarations/history.ts'
 import { keptMessages, MOST_KEPT } from '../declarations/kept-messages.ts'
+import { compact } from '../declarations/reply.ts'
 import { ifTalkUnchanged } from '../declarations/team-thread.ts'
 import { mention } from '../format/mentions.ts'
 import { maskSecrets } from '../format/secrets.ts'
+import { isDraft, postsToShow } from './own-posts.ts'
 
 export interface ConversationMessage extends ThreadMessage {
   readonly isToNines?: true
   /** What Nines answered. */
   readonly reply?: string
+  /** Nines has posted `reply` by itself, so there's no `text`. */
+  readonly post?: 'draft' | 'other'
   /** The message that is being answered replies to this one. */
   readonly isRepliedTo?: true
 }
@@ -31,13 +35,27 @@ const withoutSecrets = ({ text, forwarded, ...message }: ThreadMessage): ThreadM
   forwarded: forwarded && maskSecrets(forwarded),
 })
 
+const asPost = (own: OwnMessage, { asker }: Context): ConversationMessage => ({
+  author: 'Nines',
+  text: '',
+  reply: maskSecrets(own.text),
+  at: own.at,
+  post: isDraft(own) ? 'draft' : 'other',
+  ...(own === asker.repliedToOwn && { isRepliedTo: true }),
+})
+
 /**
  * Loads a thread's messages from the store and the platform. Throws if the store fails, but a platform that fails only
  * leaves a gap.
  */
 export async function loadConversation(context: Context): Promise<Conversation> {
   const { asker, overhears } = context
-  const [kept, recent] = await Promise.all([keptMessages(context), overhears ? asker.recent?.() : undefined])
+  const [kept, recent, thread = recent] = await Promise.all([
+    keptMessages(context),
+    overhears ? asker.recent?.() : undefined,
+    overhears ? asker.recentInThread?.() : undefined,
+  ])
+  const own = compact([...(thread?.own ?? []), asker.repliedToOwn])
   // A replied-to message may come blank, and outside a thread nothing else has its text.
   const repliedTo =
     asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
@@ -46,6 +64,7 @@ export async function loadConversation(context: Context): Promise<Conversation> 
   const messages: ConversationMessage[] = [
     ...talk.filter((each) => !isRepliedTo(each)).map(withoutSecrets),
     ...(repliedTo ? [{ ...withoutSecrets(repliedTo), isRepliedTo: true as const }] : []),
+    ...postsToShow(own, kept).map((each) => asPost(each, context)),
     ...kept.map(
       ({ person, text, reply, at }): ConversationMessage => ({
         author: mention(person),

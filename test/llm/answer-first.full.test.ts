@@ -144,7 +144,10 @@ describe('a question on a concept', () => {
     const { text, tokenOf } = await chat.say(QUESTION)
 
     expect(text).toMatch(/^Yes, spread them\.\s+A language model wrote this answer\.$/)
-    expect(sent()).toMatch(/\[jitter\] Jitter\n {2}definition: .*\n {2}trap: /s)
+    expect(sent()).toMatch(/\[jitter\] Jitter: definition\. .*\[jitter\] Jitter\n.* {2}applies: /s)
+    const [, definition = ''] = /\[jitter\] Jitter: definition\. (.*)/.exec(sent()) ?? []
+    expect(sent().split(definition)).toHaveLength(2)
+    expect(sent()).not.toContain('Calls that may fit')
     expect((await chat.press(tokenOf('Jitter'))).answer.id).toBe('jitter')
   })
 

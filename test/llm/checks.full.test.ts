@@ -14,6 +14,15 @@ import { BERLIN, checked } from './checked.ts'
 
 describe('a sum', () => {
   test.each([
+    ['+ 1d as date', []],
+    ['+ 14d as date', []],
+    ['+ 45d as date', ['Friday 1 January']],
+    ['+ 47m as time', ['00:47']],
+  ])('of a day %s only needs a source if nobody would say it in words', (rest, unchecked) => {
+    expect(checked(`It's due {= 2026-11-17 ${rest}}.`, { facts: 'I will look tomorrow' }).unchecked).toEqual(unchecked)
+  })
+
+  test.each([
     ['{= (22 + 18) / 43.2 as percent}', '92.6%'],
     ['{= 0.1 + 0.2}', '0.3'],
     ['{= 2 + 3 * 4 - -1}', '15'],

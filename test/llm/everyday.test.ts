@@ -170,6 +170,9 @@ describe('a text for somebody', () => {
     'HR',
     'a ticket',
     'an internal support ticket',
+    'ops director (non-technical)',
+    "the ops director, she's not technical",
+    'our managing director',
   ])('%s is inside', (reader) => {
     expect(isForCustomers(reader)).toBe(false)
   })
@@ -178,6 +181,10 @@ describe('a text for somebody', () => {
     'the PM at Acme',
     "the customer's legal department",
     'Kunden',
+    "the client's director",
+    'their managing director',
+    'the Acme director',
+    'a client director',
     'a support ticket',
     'customer service tickets',
   ])('%s is outside', (reader) => {

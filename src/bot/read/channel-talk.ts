@@ -52,7 +52,7 @@ async function withDayBefore(readThread: () => Promise<Recent>, channel: Channel
   const day = await channel.read(dayBefore(thread.askedAt), Math.max(0, RECENT_MS - (performance.now() - began)))
   const messages = mergeMessages(day.messages, thread.messages)
   const missing = thread.missing ?? day.missing
-  return { messages, ...(missing && { missing: messages[0] ? 'part' : missing }) }
+  return { ...thread, messages, ...(missing && { missing: messages[0] ? 'part' : missing }) }
 }
 
 /** A retro also reads the thread of its outage. If that fails, it still has its own. */
@@ -76,7 +76,9 @@ export async function withChannelTalk(asker: Asker, loadThread: () => Promise<Th
   // A thread whose review began before the channel was read as a whole stays with that review.
   if (about && isIncidentChannel(about.name) && !isReview(await loadThread())) {
     const readers = readersOf((ms) => channel.read('whole', ms))
-    return { ...asker, ...readers, conversation: { id: `channel/${placeOf(asker)}` }, incidentChannel: about }
+    const conversation = { id: `channel/${placeOf(asker)}` }
+    const recentInThread = channel.isTopLevel ? undefined : recent
+    return { ...asker, ...readers, recentInThread, conversation, incidentChannel: about }
   }
   if (channel.isTopLevel) return { ...asker, ...readersOf((ms) => channel.read(dayBefore(now.epochMilliseconds), ms)) }
   return recent ? { ...asker, recent: () => withDayBefore(recent, channel) } : asker

@@ -57,13 +57,18 @@ export function shortlist(queries: readonly string[], lastIds: readonly string[]
     }))
 }
 
-/** All that an entry says, with each sentence once. Undefined if there's no such entry. */
-export function wholeEntry(id: string, library: Library): string | undefined {
+/**
+ * All that an entry says, with each sentence once. Undefined if there's no such entry.
+ * @param given what the reader has already, which is left out
+ */
+export function wholeEntry(id: string, library: Library, given = ''): string | undefined {
   const entry = library.entry(id) ?? library.topic(id)
   if (!entry) return undefined
   const said = new Set<string>()
   const lines = passagesOf(entry).flatMap(({ question, lead, section, text }) => {
-    const sentences = sentencesOf(text).map(unmarkedText)
+    const sentences = sentencesOf(text)
+      .map(unmarkedText)
+      .filter((each) => !given.includes(each))
     const added = question ? sentences : sentences.filter((each) => !said.has(each) && said.add(each))
     return added.length > 0 && section !== 'sources' ? `  ${question ?? `${lead || section}:`} ${added.join(' ')}` : []
   })

@@ -4,7 +4,7 @@ import type { Context } from '../../declarations/context.ts'
 import type { BudgetStatus, Override, SloStatus } from '../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../declarations/domain/pending.ts'
 import { quoted } from '../../declarations/refusal.ts'
-import { bold, compact, link, spans, type Text } from '../../declarations/reply.ts'
+import { bold, compact, link, type Span, spans, type Text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { mention } from '../../format/mentions.ts'
 import { aboutShare, shareBeside } from '../../format/numbers.ts'
@@ -41,6 +41,8 @@ export interface WordedVerdict {
   readonly words: Text
   /** The words have all of the balance that matters. */
   readonly hasBalance: boolean
+  /** If the words ask something: the same as one short sentence and the rest, so that a model's answer can stand between them. */
+  readonly parted?: { readonly hold: Text; readonly question: string } | undefined
 }
 
 /** A shared SLO has to satisfy its own channel's policy and the asker's. */
@@ -127,7 +129,12 @@ export const howToAnswer = (isHeard: boolean): string => (isHeard ? ' Reply here
 export const hearsReplies = ({ asker, watcher }: Context): boolean =>
   asker.direct || (!asker.isPrivateThread && watcher?.isWatched(asker.workspace, placeOf(asker)) === true)
 
-function sizeWords(outage: UnloggedOutage, verdict: Verdict, { isForGate }: VerdictStyle, context: Context): Text {
+function sizeWords(
+  outage: UnloggedOutage,
+  verdict: Verdict,
+  { isForGate }: VerdictStyle,
+  context: Context,
+): WordedVerdict {
   const { likely } = verdict.assessment
   const { incident, slo, link: address } = outage
   const which = outageName(isForGate ? { startsAt: outage.startsAt } : outage, likely.clock)
@@ -137,22 +144,39 @@ function sizeWords(outage: UnloggedOutage, verdict: Verdict, { isForGate }: Verd
   )
   // A command outside a thread has nothing to reply below.
   const how = context.asker.conversation ? howToAnswer(hearsReplies(context)) : ''
-  const asked = (question: string): string =>
-    isForGate || context.asker.readOnly || outage.answered === 'unknown' ? '' : ` ${question}${how}`
+  const isAsked = !(isForGate || context.asker.readOnly || outage.answered === 'unknown')
+  /** @param known what the question needs to make sense */
+  function asking(reason: string, question: string, known?: string): WordedVerdict {
+    const hold = spans(...lead, `${reason}.`)
+    const rest = compact([known, isAsked && `${question}${how}`]).join(' ')
+    const words = spans(...hold, rest && ` ${rest}`)
+    return { words, hasBalance: true, ...(isAsked && { parted: { hold, question: rest } }) }
+  }
+  const name = nameOf(likely)
   if (!slo)
-    return spans(
-      ...lead,
-      `, because I don't know if ${(!isForGate && outage.name) || 'it'} hit ${nameOf(likely)}.`,
-      asked('Which service was it?'),
+    return asking(
+      `, because I don't know if ${(!isForGate && outage.name) || 'it'} hit ${name}`,
+      'Which service was it?',
     )
-  if (!incident?.size)
-    return spans(...lead, `, because I don't know how long ${nameOf(likely)} was hit.`, asked(sizeQuestion(undefined)))
-  const { known, question } = knownAndAsked(verdict, incident.size, nameOf(likely))
-  return spans(...lead, `. ${known}`, asked(question))
+  if (!incident?.size) return asking(`, because I don't know how long ${name} was hit`, sizeQuestion(undefined))
+  const { known, question } = knownAndAsked(verdict, incident.size, name)
+  return asking('', question, known)
 }
 
+const inFull = (...words: readonly (string | Span)[]): WordedVerdict => ({ words: spans(...words), hasBalance: true })
+
+const partedAt = (name: string, state: 'back' | 'up', known: string): WordedVerdict['parted'] => ({
+  hold: spans(bold(`That depends on whether ${name} is ${state}.`)),
+  question: `${known} Is ${name} ${state}?`,
+})
+
+const askingIfBack = (name: string, known: string): WordedVerdict => ({
+  ...inFull(bold(`That depends: is ${name} back?`), ` ${known}`),
+  parted: partedAt(name, 'back', known),
+})
+
 /** The words for a verdict that rests on one unconfirmed outage, or on unread talk. */
-function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context: Context): Text | undefined {
+function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context: Context): WordedVerdict | undefined {
   const { state, impact, assessment } = verdict
   if (!impact) return undefined
   const { likely } = assessment
@@ -160,14 +184,11 @@ function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context:
   const name = nameOf(likely)
   switch (state) {
     case 'failing':
-      return spans(bold(`${no}, unless it's the fix.`), ` Chat says that ${name} ${sinceText(impact, clock)}.`)
+      return inFull(bold(`${no}, unless it's the fix.`), ` Chat says that ${name} ${sinceText(impact, clock)}.`)
     case 'disputed':
-      return spans(
-        bold(`That depends: is ${name} back?`),
-        ` Chat says that it ${sinceText(impact, clock)}, but Prometheus shows no trouble now.`,
-      )
+      return askingIfBack(name, `Chat says that it ${sinceText(impact, clock)}, but Prometheus shows no trouble now.`)
     case 'unread':
-      return spans(
+      return inFull(
         bold(
           `That depends: I haven't been able to read ${impact.unread?.where} since ${shortTimeText(impact.startsAt, clock)}`,
         ),
@@ -175,9 +196,9 @@ function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context:
       )
     case 'no-end': {
       const lastSign = impact.incident?.size?.phases.at(-1)?.lastSign ?? impact.startsAt
-      return spans(
-        bold(`That depends: is ${name} back?`),
-        ` The last sign of trouble was ${onDayText(lastSign, clock)} at ${clockText(lastSign, clock.zone)}.`,
+      return askingIfBack(
+        name,
+        `The last sign of trouble was ${onDayText(lastSign, clock)} at ${clockText(lastSign, clock.zone)}.`,
       )
     }
     default:
@@ -192,6 +213,11 @@ export const endedOverrideText = ({ assessment, state }: Verdict): string =>
     : ''
 
 const short = (words: string): WordedVerdict => ({ words: spans(words), hasBalance: false })
+
+const askingIfUp = (name: string, silence: string): WordedVerdict => ({
+  ...short(`That depends: is ${name} up? It ${silence}`),
+  parted: partedAt(name, 'up', `${name} ${silence}`),
+})
 
 /** Whether the question may be about a service that the verdict doesn't cover. */
 function mayLeaveOut(all: readonly BudgetStatus[], { mayMeanOtherService, namedSlos = [] }: Context): boolean {
@@ -271,14 +297,13 @@ export function wordVerdict(
   if (!verdict || (answerOf(verdict) === 'yes' && all.some((each) => 'problem' in each))) return short("I can't tell.")
   const { state, assessment, trouble } = verdict
   const no = noWord(style)
-  const words = impactWords(verdict, no, style, context)
-  if (words) return { words, hasBalance: true }
+  const ofImpact = impactWords(verdict, no, style, context)
+  if (ofImpact) return ofImpact
   if (state === 'override') return { words: overrideWords(assessment, style, context), hasBalance: all.length === 1 }
   if (state === 'fits') return fitsWords(verdict, all, policy, style, context)
   if (state === 'running')
     return short(`${no}, unless it's the fix: ${nameOf(assessment.logged)} ${trouble?.verb} ${trouble?.what}.`)
-  if (state === 'silent')
-    return short(`That depends: is ${nameOf(assessment.logged)} up? It ${trouble?.verb} ${trouble?.what}.`)
+  if (state === 'silent') return askingIfUp(nameOf(assessment.logged), `${trouble?.verb} ${trouble?.what}.`)
   if (state !== 'spent') return short(`That depends on ${reasonText(assessment)}.`)
 
   const shortfall = minimumText(verdict, all.length > 1, policy, context)

@@ -16,7 +16,7 @@ import { parseProposals } from '../translate/proposals.ts'
 import { callText } from '../translate/state.ts'
 import { checkRound, LONGEST_NOTE } from './check.ts'
 import { type FittedMaterial, loadMaterial, type Material } from './material.ts'
-import { mayBeProposed, ROUND, type Round, systemPrompt } from './prompt.ts'
+import { mayBeProposed, ROUND, type Round, systemPrompt, WITHOUT_CALLS } from './prompt.ts'
 import { checkProposals, MOST_PROPOSED } from './propose.ts'
 import { lookUp, type PrintedResult, printedText, workingCall } from './results.ts'
 import { textWithin } from './thread-text.ts'
@@ -78,17 +78,21 @@ interface Dialogue {
 }
 
 /** Tells the model beforehand what would be cut or refused. In a small context, the reply's tokens run out first. */
-function limitsText(kind: Task['kind'], outputTokens: number): string {
+function limitsText({ kind, isPublic }: Pick<Task, 'kind' | 'isPublic'>, outputTokens: number): string {
   const characters = Math.min(LIMITS[kind].characters, outputTokens * CHARACTERS_A_TOKEN)
   const more = kind === 'answer' ? `${MOST_PROPOSED} changes` : `${LONGEST_NOTE} in the note`
-  return `At most: ${characters} characters, ${more}, ${MOST.calls} lookups at once.`
+  return `At most: ${characters} characters, ${more}${isPublic ? '' : `, ${MOST.calls} lookups at once`}.`
 }
 
 /** A task's fixed words, the tokens for its reply, and the room that those leave for its material. */
-export function sizesFor(task: Pick<Task, 'kind' | 'instructions'>, contextTokens: number, commands: Commands) {
+export function sizesFor(
+  task: Pick<Task, 'kind' | 'instructions' | 'isPublic'>,
+  contextTokens: number,
+  commands: Commands,
+) {
   const outputTokens = Math.min(LIMITS[task.kind].tokens, Math.floor(contextTokens * SHARE.reply))
-  const instructions = `${task.instructions}\n${limitsText(task.kind, outputTokens)}`
-  const system = systemPrompt(commands)
+  const instructions = `${task.instructions}\n${limitsText(task, outputTokens)}`
+  const system = task.isPublic ? WITHOUT_CALLS : systemPrompt(commands)
   return {
     outputTokens,
     instructions,

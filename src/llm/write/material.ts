@@ -25,6 +25,8 @@ import {
   threadReview,
 } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
+import { sortedPhases } from '../../features/slo/phases.ts'
+import { hasStatedShare } from '../../features/slo/seen.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
@@ -36,7 +38,6 @@ import { localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
-import { cachedCatalogue } from '../translate/prompt.ts'
 import { clockLines, withTitle } from '../translate/state.ts'
 import { BUDGET } from './common-figures.ts'
 import { budgetLines, costLines, printedBudgets } from './costs.ts'
@@ -54,6 +55,8 @@ const LONGEST_QUERY = 2000
 const LAYOUT = "\nTHE TEAM'S LAYOUT. Use its headings in its order, and leave out those for which you have nothing."
 const VERDICT =
   "\nNINES' VERDICT. Your answer is shown right after it, so go on from there. Never contradict it, and only repeat it to translate it."
+const PARTIAL = "It only hit some requests or users, so the service wasn't down or unavailable."
+const CLOSING = "This is shown right after your answer, so don't repeat it or ask its question:"
 
 export interface Material {
   readonly review: Review
@@ -87,6 +90,9 @@ export interface FittedMaterial {
   readonly isThreadCut: boolean
 }
 
+const withoutPosts = (messages: readonly ConversationMessage[]): ConversationMessage[] =>
+  messages.filter(({ post }) => !post)
+
 function withReadableReplies(conversation: Conversation, corpus: Corpus): Conversation {
   const messages = conversation.messages.map((each) =>
     each.reply ? { ...each, reply: ifStillReadable(each.reply, corpus).words } : each,
@@ -95,7 +101,7 @@ function withReadableReplies(conversation: Conversation, corpus: Corpus): Conver
 }
 
 /**
- * Takes out the earlier answers that may tell of a budget or another incident. If the place has any, every answer may. Those that
+ * Takes out Nines' own posts, and the earlier answers that may tell of a budget or another incident. If the place has any, every answer may. Those that
  * rest on documents go later, since such a text may read none.
  */
 async function forOutsiders(conversation: Conversation, review: Review, context: Context): Promise<Conversation> {
@@ -103,7 +109,7 @@ async function forOutsiders(conversation: Conversation, review: Review, context:
   const [slos, unlogged] = await Promise.all([loadSlos(all), loadUnloggedHistory(all)])
   const others = [...slos, ...unlogged.filter((each) => each.review !== review.key.review)]
   const hasRecord = others[0] ?? review.target ?? context.thread.earlier?.[0]
-  const messages = conversation.messages.map((each) =>
+  const messages = withoutPosts(conversation.messages).map((each) =>
     each.reply && (hasRecord || BUDGET.test(each.reply) || TARGET.test(each.reply)) ? { ...each, reply: '' } : each,
   )
   return { ...conversation, messages }
@@ -180,7 +186,7 @@ export async function loadMaterial(
   // A draft mustn't take its own published postmortem for an earlier incident.
   const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
   const search = (words: string) => searchHistory(words, scope, context)
-  const alerts = alertTexts(task, seen, context)
+  const alerts = alertTexts(task, withoutPosts(seen), context)
   const titlesOnly = asksForFigure(task, context)
   const found = await Promise.all([...alerts, ...searchTexts(task, review, talk)].map(search))
   const archive =
@@ -225,6 +231,7 @@ export async function loadMaterial(
     ...costs,
     ...lengthLines(review),
     ...offsetLines(task, review),
+    ...extentLines(task, review),
   ]
   const message = [
     exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
@@ -242,11 +249,10 @@ export async function loadMaterial(
     ...history.reviews.map(({ text }) => text),
   ]
   const start = [...clockLines(clocks, zoneLabel), ...(await peopleLines(everything.join('\n'), context))]
-  const fittingCalls = withTitle('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
 
   function within(most: number): FittedMaterial {
     const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2), ...verdict]
-    let room = most - estimateLinesTokens([...start, ...asked, ...fittingCalls, ...unmatched])
+    let room = most - estimateLinesTokens([...start, ...asked, ...unmatched])
     /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */
     function take(title: string, lines: (limit: number) => readonly string[], share: number): string[] {
       const taken = withTitle(title, lines(room * share - estimateLinesTokens([title])))
@@ -274,12 +280,15 @@ export async function loadMaterial(
       exchange?.message ?? task.request,
     ]
     return {
-      text: [...facts, ...unmatched, ...thread.lines, ...fittingCalls, ...asked, ...made].join('\n'),
-      facts: [...facts, ...thread.lines, ...rest].join('\n'),
+      text: [...facts, ...unmatched, ...thread.lines, ...asked, ...made].join('\n'),
+      facts: [...facts, ...thread.facts, ...rest].join('\n'),
       firstHand: [...facts, ...typed, ...rest].join('\n'),
       typed: [...typed, ...review.lines.map(({ text }) => text)].join('\n'),
-      messages: thread.seen,
-      talk: [...thread.seen, { author: '', text: exchange?.message ?? task.request, at: asker.now.epochMilliseconds }],
+      messages: withoutPosts(thread.seen),
+      talk: [
+        ...withoutPosts(thread.seen),
+        { author: '', text: exchange?.message ?? task.request, at: asker.now.epochMilliseconds },
+      ],
       isThreadCut: thread.isThreadCut,
     }
   }
@@ -287,8 +296,17 @@ export async function loadMaterial(
   return { review, clocks, conversation, results, archive, versions, corpus, others, within }
 }
 
-const verdictLines = ({ kind }: Task, { exchange }: Context, hasOutsiders: boolean): string[] =>
-  kind === 'answer' && !hasOutsiders && exchange?.verdict ? [VERDICT, plainBlock(exchange.verdict)] : []
+function verdictLines({ kind }: Task, { exchange }: Context, hasOutsiders: boolean): string[] {
+  const { lead, closing } = exchange?.verdict ?? {}
+  if (kind !== 'answer' || hasOutsiders || !lead) return []
+  return [VERDICT, plainBlock(lead), ...(closing ? [CLOSING, plainBlock(closing)] : [])]
+}
+
+/** A model would tell customers that the service was unavailable, whatever its share. */
+function extentLines({ isPublic }: Task, { incidents }: Review): string[] {
+  const isPartial = incidents.every(hasStatedShare) && sortedPhases(incidents).every(({ share }) => share !== '1/1')
+  return isPublic && incidents[0] && isPartial ? [PARTIAL] : []
+}
 
 /** A timeline names its zone, and a model would have to guess whether summer time applied. */
 function offsetLines({ kind }: Task, { incidents: [first], clock }: Review): string[] {

@@ -222,10 +222,9 @@ function search(call: Call, { library, thread }: Context): PrintedResult {
   const best = shortlist([query], earlier, library).slice(0, MOST.passages)
   const entryId = (key: string): string => key.split('/')[0] ?? ''
   const entries = [...new Set(best.map(({ key }) => entryId(key)))]
-  const rest = entries.slice(0, MOST.entries).flatMap((id) => wholeEntry(id, library) ?? [])
-  const text = [...best.map(({ key, heading, text: words }) => `[${entryId(key)}] ${heading}. ${words}`), ...rest].join(
-    '\n',
-  )
+  const passages = best.map(({ key, heading, text: words }) => `[${entryId(key)}] ${heading}. ${words}`).join('\n')
+  const rest = entries.slice(0, MOST.entries).flatMap((id) => wholeEntry(id, library, passages) ?? [])
+  const text = compact([passages, ...rest]).join('\n')
   return { call, text: text || 'Nothing found.', facts: text, entries }
 }
 

@@ -51,6 +51,8 @@ const SUM = /(\{=[^{}\n]*\}?)(%? of(?=(?: [^\s{]+){0,5}? budget))?/g
 const LONGEST_SUM = 300
 /** A sum may use any earlier result, so the time to check a text grows with the square of its number of sums. */
 const MOST_SUMS = 100
+/** People say "tomorrow" or "in two weeks", so a date may be this far from another without a figure in the material. */
+const FEW_DAYS = /^(?:\d|1[0-4])d$/
 const MINUTE_MS = 60_000n
 
 const TIME = String.raw`\d{4}-\d\d-\d\d(?:[ T]\d\d?:\d\d(?::\d\d)?)?|\d\d?:\d\d(?::\d\d)?`
@@ -222,7 +224,7 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
     .trim()
     .split(/ +as +/)
   const tokens = expression.replaceAll('−', '-').replaceAll('×', '*').match(TOKEN) ?? []
-  const operands = tokens.filter((token) => /^\d/.test(token))
+  const operands = tokens.filter((token) => /^\d/.test(token) && !(format === 'date' && FEW_DAYS.test(token)))
   // Between bare dates every day counts the same, even one on which the clocks change.
   const isInDays = !expression.includes(':') && !/^(?:time|date) /.test(format)
   const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar

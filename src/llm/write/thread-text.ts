@@ -21,7 +21,7 @@ const MESSAGE_SHARE = 0.3
 /** Indents a message's later lines, so that none looks like the start of somebody else's message. */
 export const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
-function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
+function messageText(message: ConversationMessage, zone: string, isWhole: boolean): string {
   const { author, text, forwarded, reply = '' } = message
   const weekday = WEEKDAYS[localOf(message.at, zone).dayOfWeek - 1]
   const who = [
@@ -31,9 +31,12 @@ function messageText(message: ConversationMessage, zone: string, isLate: boolean
     message.isToNines && 'to Nines',
     message.isRepliedTo && '(the new message replies to this one)',
   ]
+  const head = who.filter(Boolean).join(' ')
+  const ofNines = indentLaterLines(isWhole ? reply : shortened(reply, LONGEST_OLD_REPLY))
+  if (message.post) return `${head}: ${ofNines}`
   const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
-  const line = `${who.filter(Boolean).join(' ')}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
-  return reply ? `${line}\nNines: ${indentLaterLines(isLate ? reply : shortened(reply, LONGEST_OLD_REPLY))}` : line
+  const line = `${head}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
+  return reply ? `${line}\nNines: ${ofNines}` : line
 }
 
 /** Returns as much of a text's start as fits into `room` tokens. */
@@ -59,10 +62,14 @@ const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
  * it's often the alert, and so does the one that is replied to.
  */
 export function conversationWithin({ messages, others, isCut }: Conversation, zone: string, room: number) {
-  const late = messages.filter(({ reply }) => reply).slice(-WHOLE_REPLIES)
-  const print = (message: ConversationMessage): string =>
-    textWithin(messageText(message, zone, late.includes(message)), room * MESSAGE_SHARE)
   const pinned = messages.filter((message, at) => at === 0 || message.isRepliedTo)
+  const whole = [
+    ...messages.filter(({ reply, post }) => reply && !post).slice(-WHOLE_REPLIES),
+    ...messages.filter(({ post }) => post).slice(-WHOLE_REPLIES),
+    ...pinned.filter(({ post }) => post),
+  ]
+  const print = (message: ConversationMessage): string =>
+    textWithin(messageText(message, zone, whole.includes(message)), room * MESSAGE_SHARE)
   const texts = new Map<ConversationMessage, string>()
   let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
   for (const message of new Set([...pinned, ...messages.toReversed()])) {
@@ -75,7 +82,9 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
   const [first, ...rest] = seen.map((message) => texts.get(message))
   const isThreadCut = isCut || texts.size < messages.length
   const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
-  return { lines: withTitle(CONVERSATION, lines), seen, isThreadCut }
+  // A draft that stands in the thread may have figures that nobody has checked.
+  const facts = seen.flatMap((message) => (message.post === 'draft' ? [] : (texts.get(message) ?? [])))
+  return { lines: withTitle(CONVERSATION, lines), facts, seen, isThreadCut }
 }
 const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
 const LEFT_OUT = '(Older messages are left out here.)'

@@ -70,7 +70,7 @@ test('has the phases, the severity, tickets and what was ruled out', async () =>
 
     ## For customers
 
-    On 16 November 2026, api was unavailable from 19:02 to 23:20 Berlin time (4 hours 18 minutes). Then api was partly unavailable (50%) from 23:20 to 17 Nov 00:16 (56 minutes). On 17 November 2026, api was unavailable from 01:00 to 01:10 (10 minutes). Service has been restored. We're sorry for the disruption.
+    On 16 November 2026, api was unavailable from 19:02 to 23:20 Berlin time (4 hours 18 minutes). Then some requests to api (50%) failed from 23:20 to 17 Nov 00:16 (56 minutes). On 17 November 2026, api was unavailable from 01:00 to 01:10 (10 minutes). Service has been restored. We're sorry for the disruption.
 
     ## Loose ends
 

@@ -77,6 +77,8 @@ export async function withButtonsUnder(
 
 interface Verdict {
   readonly lead?: Block
+  /** Its question, which comes after the model's words. */
+  readonly closing?: Block | undefined
   readonly parts?: readonly Maybe<Part>[]
 }
 
@@ -108,9 +110,10 @@ export async function ownVerdict(reading: ThreadReading | undefined, context: Co
   await noteAsked(held, context)
   // The question may have been "can we ship?" or "should we wait?", so a bare No could be misread.
   const status = { ...held.assessment.likely, assessment: held.assessment }
-  const { words, hasBalance } = wordVerdict([status], policy, { omitsYesOrNo: true }, context)
+  const { words, hasBalance, parted } = wordVerdict([status], policy, { omitsYesOrNo: true }, context)
   return {
-    lead: text(...words, !hasBalance && ` ${standingText(status)}${countingText(status)}.`),
+    lead: text(...(parted?.hold ?? [...words, !hasBalance && ` ${standingText(status)}${countingText(status)}.`])),
+    closing: parted && text(parted.question),
     parts: [
       overridePart(held, context),
       await guestCaveat([held.assessment], context),
@@ -141,9 +144,11 @@ export async function afterModel(
 ): Promise<Reply> {
   const isUnlogged = reading && findLoggable(reading.review, reading.record)[0]
   const doubts = isUnlogged && { doubts: [...(reply.answer.doubts ?? []), { slot: 'thread', text: UNLOGGED }] }
-  // An answer in words opens with it already.
-  const blocks = compact([reply.answer.words === undefined && verdict.lead, ...reply.blocks])
-  const whole = withParts({ ...reply, blocks, answer: { ...reply.answer, ...doubts } }, ...(verdict.parts ?? []))
+  // An answer in words has both already.
+  const { lead, closing }: Verdict = reply.answer.words === undefined ? verdict : {}
+  const blocks = compact([lead, ...reply.blocks])
+  const parts = [closing && { role: 'question' as const, blocks: [closing] }, ...(verdict.parts ?? [])]
+  const whole = withParts({ ...reply, blocks, answer: { ...reply.answer, ...doubts } }, ...parts)
   if (reading)
     return withButtonsUnder({ ...whole, lookedUp: await costFields(reply, reading, context) }, reading, context)
   const review = context.thread.subject?.review ? await threadReview(context) : undefined

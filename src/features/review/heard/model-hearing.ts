@@ -12,6 +12,7 @@ import { writerOf } from '../../../replies/model-words.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { isVerdict } from '../channel/budgets.ts'
+import { findMeantOutage, findOutageBeforeReading } from '../prose/meant-outage.ts'
 import { hasOwnReview, NEW } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { byService, hasSeveralServices, loggedIncidents } from '../record/review.ts'
@@ -131,7 +132,7 @@ function inOwnWords(
       const isOwn = reading?.hasOutage && (call.raw.incident ?? NEW) === NEW
       const asked = { ...given, asker: reading?.context.asker ?? given.asker }
       const verdict = await ownVerdict(isOwn ? reading : undefined, asked)
-      const known = { ...asked, exchange: asked.exchange && { ...asked.exchange, verdict: verdict.lead } }
+      const known = { ...asked, exchange: asked.exchange && { ...asked.exchange, verdict } }
       const isPostmortem = call.form === 'write' && (call.raw.for ?? known.thread.drafted?.reader) === POSTMORTEM
       const bare = !isPostmortem || (await hasNewTalk(known)) || reading?.review !== reading?.record
       const reply = await (isOwn ? runOnReading(reading, known, run, bare) : run(known, bare)).catch((error) => {
@@ -228,6 +229,8 @@ async function hearingOf(
   hearAlone: HearAlone,
 ): Promise<Hearing | undefined> {
   const isOwn = isForWriter(call, asked)
+  const meant = isOwn && !reading.hasOutage && (await findMeantOutage(call, 'no outage', asked))
+  if (meant) return withoutReading(meant, hearAlone, asked)
   // A question may compare outages, but a draft would mix them up.
   const isOfOne = isBorrowed && call.form !== 'ask'
   if (isOfOne && !isOfReading(call, reading)) return isOwn ? inOwnWords(undefined, false, hearAlone, asked) : undefined
@@ -247,6 +250,14 @@ async function hearingOf(
   }
 }
 
+/** For a draft whose outage is settled, or has to be asked for. A reading would only tie the thread to another. */
+function withoutReading(meant: Call | Refusal, hearAlone: HearAlone, context: Context): Hearing {
+  const hearing = inOwnWords(undefined, false, hearAlone, context)
+  return meant instanceof Refusal
+    ? { ...hearing, answer: () => Promise.reject(meant) }
+    : { ...hearing, meant: () => meant }
+}
+
 /**
  * Undefined unless the model is there, and the call is for its own words or may depend on the thread's talk.
  * @param hearAlone how the thread is read if the model fails
@@ -263,6 +274,8 @@ export async function hearForModel(
   const hasTalk = asker.conversation !== undefined && (await loadTalk(context)).length > 0
   const isOwn = isForWriter(call, context)
   if (!isOwn && !(hasTalk && needsReading(call, isPressed, context))) return undefined
+  const settled = isOwn && (await findOutageBeforeReading(call, hasTalk, asked))
+  if (settled) return withoutReading(settled, hearAlone, asked)
   const isBorrowed = context !== asked
   const reading = hasTalk ? await readFor(call, isBorrowed, model, context) : undefined
   if (hasTalk && !reading) {

@@ -15,7 +15,7 @@ import { type ModelWords, marked, repeatCall, uncheckedText, withoutUnchecked } 
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { citationButtons, citationsToJson, sourcesText, withVersions } from '../../documents/citations.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
-import { pointerTo, type Which } from '../record/find.ts'
+import { NO_OUTAGE, pointerTo, type Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
@@ -199,7 +199,10 @@ export async function draftReply(written: Written, order: Order, context: Contex
     answer,
     again: repeatCall(words),
     remembered: withVersions(withoutUnchecked(prose, written), written.versions),
-    thread: { ...threadAfter(record, context), drafted: lastDraft(order, prose) },
+    thread: {
+      ...(order.which.incident !== NO_OUTAGE && threadAfter(record, context)),
+      drafted: lastDraft(order, prose),
+    },
   }
   return name === POSTMORTEM && isKept ? withExpiryNote(reply, record, context) : reply
 }

@@ -15,8 +15,6 @@ import { delegateTo } from '../../../replies/delegate.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { plainText } from '../../../values/literals.ts'
 import { periodIn } from '../../../values/period.ts'
-import { isSubject } from '../../documents/query.ts'
-import { hasAnyOf, termsOf } from '../../documents/terms.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { period as periodKind } from '../../slo/options.ts'
@@ -25,6 +23,7 @@ import {
   findReview,
   hasOwnReview,
   NEW,
+  NO_OUTAGE,
   noOutage,
   optionsToFindReview,
   POINTER,
@@ -42,6 +41,7 @@ import { buildReviewAnswer } from '../views/summary.ts'
 import { withOutageTalk } from '../watch/outage-talk.ts'
 import { assumedText } from '../wording/caveats.ts'
 import { answerFor, asDraft, draftReply, isPrivateFor, type Order, privateOffer, wantsStory } from './draft-reply.ts'
+import { hasOwnSubject, namesIncident } from './subject.ts'
 import { LONGEST_WISH, printWishes, requestText, WISHES, wishKind, withWish } from './wishes.ts'
 
 const readerName = plainText('reader', 80, SET_EXAMPLE)
@@ -105,18 +105,6 @@ function taskFor(
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
-const namesIncident = hasAnyOf('incident, outage, downtime, down, failure, happened, apology')
-const ORDERING = `write draft give make need send tell explain summary summarize summarise update status page note notice text message
-  email short brief two three line sentence paragraph`
-
-/** "An update for customers" can only be on an incident, but "tell customers that we rotate keys" has a subject of its own. */
-function hasOwnSubject(message: string, { raw }: Call): boolean {
-  const ordering = termsOf(compact([ORDERING, raw.for, raw.name]).join(' '))
-  const isOwn = (word: string): boolean =>
-    isForCustomers(word) && termsOf(word).some((term) => isSubject(term) && !ordering.includes(term))
-  return !namesIncident(message) && message.split(/[\s\p{P}]+/u).some(isOwn)
-}
-
 /**
  * The review that a text is about. Asked for in words, a text needs none: in a conversation on something else it's about that, and
  * not about the channel's last incident.
@@ -175,10 +163,11 @@ async function answerAsDraft(
 /** What a draft is about: a review, the thread's talk, or else only what the message says. */
 async function findMatter(meant: Which, message: string | undefined, raw: Raw, context: Context) {
   const record = await reviewFor(meant, message, context, sloCall('write', raw))
-  const hasTalk = (await loadTalk(context)).length > 0
+  const isOfNone = meant.incident === NO_OUTAGE
+  const hasTalk = !isOfNone && (await loadTalk(context)).length > 0
   const hasOutage = record.incidents.length > 0 || hasTalk
   const isOfThread = hasTalk && meant.incident === NEW
-  const which = isOfThread || !hasOutage ? { incident: NEW } : optionsToFindReview(record)
+  const which = isOfThread || !hasOutage ? { incident: isOfNone ? NO_OUTAGE : NEW } : optionsToFindReview(record)
   // Only the message says what such a text is about, so its buttons carry that as a wish.
   const topic = hasOutage || !message ? undefined : shortened(message, LONGEST_WISH / 2)
   return { record, hasOutage, which, topic }

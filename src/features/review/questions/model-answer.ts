@@ -79,7 +79,8 @@ export async function answerInWords(
   )
   if (!written) return 'failed'
   const { proposed, gaps, citations, versions } = written
-  const blocks = compact([context.exchange?.verdict, ...written.blocks])
+  const { lead, closing } = context.exchange?.verdict ?? {}
+  const blocks = compact([lead, ...written.blocks, closing])
   if (written.blocks.length + proposed.length === 0) {
     if (!written.lookups.some(({ forModel }) => forModel) && !(term && context.exchange?.message)) return 'silent'
     // It had a cost to tell, or a term to explain.

@@ -43,6 +43,8 @@ export interface Which {
 }
 
 export const NEW = 'new'
+/** For a draft that is about none of the channel's outages. */
+export const NO_OUTAGE = 'none'
 /** If a thread hasn't said which incident it's about, incidents from this many days back are offered. */
 export const RECENT_DAYS = 14
 
@@ -77,7 +79,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const { subject = NO_SUBJECT } = thread
   const isSameSlo = name === undefined || subject.slo === undefined || nameKey(name) === nameKey(subject.slo)
   const meansThreadsReview = incident === undefined && isSameSlo && hasOwnReview(context)
-  if (incident === NEW || meansThreadsReview) return loadReview(subject, context)
+  if (incident === NEW || incident === NO_OUTAGE || meansThreadsReview) return loadReview(subject, context)
   const ofSeveral = incident === undefined && (await reviewWith(name, context))
   if (ofSeveral) return ofSeveral
   if (incident !== undefined) {

@@ -20,12 +20,13 @@ const INSIDERS = new Set(
 )
 const LEADING = ['team', 'tech', 'engineering']
 const JOINING = new Set(
-  'the a an our my and of at in daily weekly meeting other another project next new day night senior upper whole non-technical technical'.split(
-    ' ',
-  ),
+  `the a an our my and of at in daily weekly meeting other another project next new day night senior upper whole non-technical technical
+  not very who is isn't he's she's`.split(/\s+/),
 )
 /** "Customer support" and "our payments team" are inside, though "customer" and "payments" may not be. */
 const DEPARTMENT = /\b[Cc]ustomer[ -](?:[Ss]upport|[Ss]uccess|[Ss]ervice|[Cc]are)\b|^(?:our|my) [a-z-]+ team$/g
+/** So is "the managing director", whatever they direct, unless that's another company. */
+const DIRECTOR = /\b(?!customer|client|vendor|supplier|partner|their)(?<!['’-])[a-z-]+ director\b/g
 
 const isForSupport = (reader: string): boolean =>
   ['support', 'service', 'helpdesk'].some((desk) => reader.toLowerCase().includes(`${desk} ticket`))
@@ -35,8 +36,9 @@ export function isForCustomers(reader: string): boolean {
   // A name with a capital, as in "our Acme team", may be a customer's.
   const words = reader
     .replace(DEPARTMENT, 'team')
+    .replace(DIRECTOR, 'director')
     .toLowerCase()
-    .split(/[\s,&/]+/)
+    .split(/[\s,&/()]+/)
   const named = words.filter((word) => word !== '' && !JOINING.has(word))
   const isInside = (word: string, at: number): boolean => {
     const singular = word.replace(/s$/, '')

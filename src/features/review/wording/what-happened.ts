@@ -39,6 +39,8 @@ const openingName = (name: string): string => name.replace(/^the /, 'The ')
 
 /** Stands for a state that nobody has called "down". The impact lines say what happened. */
 const UNTOLD = 'affected'
+/** What a text for customers calls a service that is down. */
+const UNAVAILABLE = 'unavailable'
 
 const VERBS = {
   began: { down: 'went', had: 'began to have', failed: 'began to fail' },
@@ -64,6 +66,9 @@ export function effectText(
   if (incident.failed && incident.share === '1/1' && tense === 'began') return `events of ${name} ${verbs.failed}`
   if (incident.share === '1/1')
     return down === UNTOLD ? `${subject} ${verbs.had} an incident` : `${subject} ${verbs.down} ${down}`
+  // Customers would take "partly unavailable" for an outage that hit everybody.
+  if (down === UNAVAILABLE && incident.shareOf !== 'users')
+    return `${opensSentence ? 'Some' : 'some'} requests to ${name} (${share}) ${verbs.failed}`
   if (incident.shareOf === 'requests') return `${share} of requests to ${name} ${verbs.failed}`
   return incident.shareOf === 'users'
     ? `${subject} ${verbs.down} ${down} for ${share} of users`
@@ -156,7 +161,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
 /** A text for customers. It gives the time and the effect, and never a cause. */
 export function customerText(review: Review): string {
   const isRunning = review.incidents.some(({ endsAt }) => endsAt === null)
-  return `${storyText(review, 'unavailable')} ${isRunning ? "We're working to restore it." : 'Service has been restored.'} We're sorry for the disruption.`
+  return `${storyText(review, UNAVAILABLE)} ${isRunning ? "We're working to restore it." : 'Service has been restored.'} We're sorry for the disruption.`
 }
 
 /** The review's own title, or else what failed. */
