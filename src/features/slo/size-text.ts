@@ -8,7 +8,6 @@ import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { clockText } from './incident-time.ts'
 import { incidentLength } from './ledger.ts'
-import { twoDigits } from './pending/estimate.ts'
 import { seenLength, seenPhase } from './seen.ts'
 import { CLOSE_ENOUGH_MS, timeSpread } from './size.ts'
 
@@ -53,7 +52,7 @@ export function lengthRangeText(shortest: Ms, longest: Ms | undefined): string {
   return hasLeast ? pairText(low, 'to', high) : `up to ${amountsText(high)}`
 }
 
-export const sizeLengthText = ({ least, most, ending }: Size): string =>
+const sizeLengthText = ({ least, most, ending }: Size): string =>
   lengthRangeText(incidentLength(least, 0), ending === 'over' ? incidentLength(most, 0) : undefined)
 
 function phaseShareText({ percent, shares }: ToldPhase): string {
@@ -94,11 +93,4 @@ function timeRangesText(phases: readonly ToldPhase[], zone: string): string {
 export function sizeText(size: Size, zone: string): string {
   const times = timeRangesText(size.phases, zone)
   return `${sizeLengthText(size)} at ${shareRangeText(size.phases)}${times && ` (${times})`}`
-}
-
-/** Such as "an estimated 31 minutes" or "an estimated 5.8 hours". */
-export function estimatedLengthText(length: Ms): string {
-  const isLong = length >= 100 * 60_000
-  const count = twoDigits(ratio(length, isLong ? HOUR_MS : 60_000))
-  return `an estimated ${count} ${isLong ? 'hour' : 'minute'}${count === '1' ? '' : 's'}`
 }

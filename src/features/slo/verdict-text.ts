@@ -15,6 +15,7 @@ import { findName, placeOf } from '../../values/slo-names.ts'
 import { bareAmountText, gapText } from './amounts.ts'
 import { maySeeNames } from './command-context.ts'
 import { knownAndAsked } from './depends-text.ts'
+import { shownCase } from './estimate-text.ts'
 import { clockText, onDayText, shortTimeText } from './incident-time.ts'
 import type { Assessment } from './pending/assessment.ts'
 import { isUpdate, type UnloggedOutage } from './pending/impact.ts'
@@ -22,7 +23,7 @@ import { hasNewTrouble } from './pending/override-cover.ts'
 import { countingText, reasonText, standingText, withFigures } from './pending/text.ts'
 import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdict } from './pending/verdict.ts'
 import type { Policy } from './policy.ts'
-import { rangeOf, roughAmountText, roughCount, unitOf } from './range.ts'
+import { roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
 import { sizeQuestion } from './size-text.ts'
 
@@ -102,12 +103,13 @@ function overByChatText({ certain, worst }: Assessment): string {
   return `${nameOf(certain)} ${standing}${until}, going by chat.`
 }
 
-/** Such as "api has an estimated 36 minutes left in May 2027, after 3 outages that I read in chat." */
+/** Such as "api has 36 minutes left in May 2027, after 3 outages that I read in chat." */
 function leftByChatText({ best, likely, worst, certain, counted }: Assessment): string {
   const outages = `${counted.length > 1 ? `${counted.length} outages` : 'one outage'} that I read in chat`
   const rest = `${best.period.text}, after ${counted.every(isUpdate) ? 'a correction that I read in chat' : outages}.`
   if (!worst) return `${nameOf(best)} has at most ${roughAmountText(certain.left, best)} left ${rest}`
-  if (rangeOf(likely) || !worst.met) return `${standingText(likely)} ${rest}`
+  // A yes would sound odd beside "at most", so it gives the bound that it rests on.
+  if (shownCase(likely)?.hedge === '' || !worst.met) return `${standingText(likely)} ${rest}`
   const bound = compare(worst.left, best.left) === 0 ? '' : 'at least '
   const left = roughCount(mul(worst.left, unitOf(best).perSecond))
   return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(best.budget, best)} left ${rest}`

@@ -10,11 +10,12 @@ import type { Reply } from '../../declarations/reply.ts'
 import { compact } from '../../declarations/reply.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
-import { minutesText } from '../../features/review/reading.ts'
+import { minutesText, youngRecordFrom } from '../../features/review/reading.ts'
 import { waitsInThread } from '../../features/slo/assumptions.ts'
+import { shownCase } from '../../features/slo/estimate-text.ts'
 import { countsPending, statusForJson, withFigures } from '../../features/slo/pending/text.ts'
 import { assessmentOf, decideDeploy } from '../../features/slo/pending/verdict.ts'
-import { rangeOf } from '../../features/slo/range.ts'
+import { restsOnChat } from '../../features/slo/seen.ts'
 import { hasRange, rangesOf } from '../../features/slo/size.ts'
 import { aboutBalance } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
@@ -150,9 +151,9 @@ function hasOtherFields({ answer, budgets = [], restsOn, hasOtherReviews }: Repl
     return (answer as { incidents?: { id: number }[] }).incidents?.some(({ id }) => id === 0) === true
   if (answer.type === 'incident-list' || answer.type === 'slo-report') return hasOtherReviews === true
   const statuses = withFigures(compact([...budgets, restsOn?.status]))
-  const hasVague = restsOn?.incidents.some((each) => rangesOf(each)?.some(hasRange)) === true
+  const hasVague = restsOn?.incidents.some((each) => rangesOf(each)?.some(hasRange) || restsOnChat(each)) === true
   return (
-    hasVague || statuses.some((each) => rangeOf(each) || countsPending(each) !== countsPending(statusForJson(each)))
+    hasVague || statuses.some((each) => shownCase(each) || countsPending(each) !== countsPending(statusForJson(each)))
   )
 }
 
@@ -164,8 +165,17 @@ export function printOwnResult(result: Result, known: readonly string[], zone: s
   const { call, reply } = result
   const { name, what, ...more } = call.raw
   const statuses = withFigures(compact([...(reply.budgets ?? []), reply.restsOn?.status]))
-  const isPlain =
-    ['show', 'deploy', 'left', 'used', 'cost'].includes(what ?? call.form) && Object.keys(more).length === 0
+  // An uptime or a result would hide that the record only covers a part of the window.
+  const isYoung = statuses.some((each) => youngRecordFrom(each) !== undefined)
+  const covered = [
+    'show',
+    'deploy',
+    'left',
+    'used',
+    'cost',
+    ...(isYoung ? ['availability', 'breach', 'met', 'verdict'] : []),
+  ]
+  const isPlain = covered.includes(what ?? call.form) && Object.keys(more).length === 0
   const isKnown = ({ slo, incidents }: SloStatus): boolean => known.includes(slo.name) && !incidents.some(waitsInThread)
   const printed = printResult(result, zone)
   if (!isPlain || statuses.length === 0 || !statuses.every(isKnown)) return printed

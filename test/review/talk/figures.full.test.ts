@@ -400,7 +400,7 @@ describe('each kind of outage', () => {
   test('a time that no message has says "about" on its button, and gives no length', async () => {
     const { team, answer } = await openRead(HOUR, '13:17-15:00 100%')
     expect(answer.row[0]).toBe('Log about 13:17–15:00, 100%')
-    expect((await team.aside('/slo incidents')).text).toMatch(/length unknown/)
+    expect((await team.aside('/slo incidents')).text).toMatch(/^(?!.*103).*length unknown/s)
   })
 
   test('one without a message still counts', async () => {

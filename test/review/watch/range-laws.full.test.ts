@@ -125,6 +125,7 @@ test('chat, the card, the list, the report, MCP and the gate agree', async () =>
     expectShown(row.split('|')[5]?.split('(').at(-1) ?? '', '', least, most)
     // No message has these times, so only the totals may have a figure.
     expect(textOf(card)).toContain('Its cost is unknown')
+    expect(await team.ask('/slo incidents')).not.toMatch(/\d minutes/)
     expect(estimate).toBeGreaterThan(least - 0.01)
     expect(estimate).toBeLessThan(most + 0.01)
   })

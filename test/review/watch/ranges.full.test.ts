@@ -71,7 +71,9 @@ describe('a vague outage', () => {
     )
     expect(textOf(team.card)).not.toMatch(/00:00|15%|estimate/)
     expect(textOf(team.card)).not.toContain('Still missing')
-    expect(await team.ask('/slo incidents')).toContain('U1 on checkout: today · Stuck uploads')
+    expect(await team.ask('/slo incidents')).toContain(
+      'U1 on checkout: 120 minutes, share unknown, today 08:00 UTC · Stuck uploads',
+    )
     const { markdown } = (await team.send('/slo report')).answer as { markdown?: string }
     expect(markdown?.match(/^\| checkout .*/gm)).toEqual([expect.stringContaining('about 10 (2 to 90)')])
     expect(await team.ask('/slo report')).toContain(QUESTION)
@@ -83,7 +85,7 @@ describe('a vague outage', () => {
     const narrow = await withVague({ phases: '09:00..09:20-09:40..10:00 1%..3%' })
 
     expect(await wide.ask('/slo deploy')).toMatch(
-      /^Yes\. checkout has at most 43.2 minutes left over 30 days, after one outage that I read in chat/,
+      /^Yes\. checkout has at least 28 of 43 minutes left over 30 days, after one outage that I read in chat/,
     )
     expect(await narrow.ask('/slo checkout')).toMatch(/^An estimated 42 minutes left/)
     expect(textOf(narrow.card)).not.toContain('?')

@@ -22,13 +22,14 @@ async function told(phases: string, talk: Record<string, string>) {
   }
   /** All that people and the model get to read of it, but for the working. */
   async function everywhere() {
-    const typed = ['/slo postmortem U1', '/slo deploy', '/slo review U1']
+    const typed = ['/slo postmortem U1', '/slo incidents', '/slo deploy', '/slo review U1']
     const replies = []
     for (const line of typed) replies.push(await team.ask(line, { thread: 'other' }))
-    const [postmortem, verdict, review] = replies
+    const [postmortem, list, verdict, review] = replies
     return {
       card: textOf(card),
       postmortem,
+      list,
       verdict: verdict?.split('\n')[0],
       review,
       material: await material(),
@@ -162,16 +163,27 @@ test('a verdict names the start at which it tips, if only that is in the way', a
   )
 })
 
-describe('a record that begins inside the window', () => {
-  test.each(['slo measure what=cost', 'slo show name=checkout'])(
-    'gives the model its first day, and no uptime or result: %s',
-    async (call) => {
-      const material = await (await told('14:04-14:54 40%', at('40%'))).material(call)
+test('a guess is gone once a message has the value', async () => {
+  const team = await told('14:04-14:30 100%', SEEN)
+  await team.say('05-03 22:40', 'checkout was completely down btw', HOME)
+  team.model.reads(finds({ day: '2027-05-03', outages: [{ id: 'o1', phases: '14:04-14:30 100%' }] }), '{}')
+  await team.tickAt('05-03 22:56', '05-03 23:11')
 
-      expect(material).toContain("Its record only begins on 1 May, so what's left assumes no earlier outage")
-      expect(material).not.toMatch(/99\.9\d+%|met true|you're within/i)
-    },
-  )
+  expect(textOf(team.cards()[0])).toContain('14:04 started · 14:30 ended · 26 minutes')
+})
+
+describe('a record that begins inside the window', () => {
+  test.each([
+    'slo measure what=cost',
+    'slo measure what=met',
+    'slo measure what=availability',
+    'slo show name=checkout',
+  ])('gives the model its first day, and no uptime or result: %s', async (call) => {
+    const material = await (await told('14:04-14:54 40%', at('40%'))).material(call)
+
+    expect(material).toContain("Its record only begins on 1 May, so what's left assumes no earlier outage")
+    expect(material).not.toMatch(/99\.9\d+%|met true|you're within/i)
+  })
 
   test('reaches back to its first logged incident', async () => {
     const team = await told('14:04-14:54 40%', at('40%'))
@@ -179,4 +191,18 @@ describe('a record that begins inside the window', () => {
 
     expect(await team.material()).toContain('Its record only begins on 20 Apr')
   })
+})
+
+test.each([
+  ['/slo measure what=paged', 'how long it lasted and what share of requests failed'],
+  ['/slo measure what=credit tiers="10% below 99.9"', 'how long it lasted and what share of requests failed'],
+  ['/slo measure what=within length=4h', 'how long it lasted'],
+  ['/slo what-if share=10% incident=U1', 'how long it lasted'],
+])("%s doesn't calculate with a guess", async (line, missing) => {
+  const team = await told('12:30..14:10-15:30..16:05 30%', {
+    '14:35': 'stalling since lunch',
+    '16:20': 'fine for a bit',
+  })
+
+  expect(await team.ask(line, HOME)).toContain(`I can't tell without knowing ${missing}.`)
 })

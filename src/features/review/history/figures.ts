@@ -7,6 +7,7 @@ import type { Period } from '../../../values/period.ts'
 import { inOrder } from '../../slo/cost.ts'
 import { tookText } from '../../slo/incident.ts'
 import { periodDowntime, timeToRecover } from '../../slo/ledger.ts'
+import { chatSizeOf, type SeenPhase, seenIncident, seenLength, seenPhase } from '../../slo/seen.ts'
 import { hasVagueTimes } from '../../slo/size-text.ts'
 import { byOutage, countedOnce, type PastIncident } from './load-period.ts'
 
@@ -35,8 +36,8 @@ export interface PeriodStats {
   readonly downtime: Ms
   /** The same with vague outages at their shortest and their longest. */
   readonly downtimeRange: readonly [Ms, Ms]
-  /** The same with each at its estimate. Undefined if one has none. */
-  readonly downtimeEstimate: Ms | undefined
+  /** The same with each at the length that people saw. It's a bound if they didn't see all of one. */
+  readonly seenDowntime: { readonly length: Ms; readonly isBound: boolean }
   /** The times to repair, from an outage's first start to its last end. Running and vague ones are left out. */
   readonly repair: Spread | undefined
   readonly detect: Spread | undefined
@@ -54,6 +55,15 @@ function summarizeTimes(times: readonly Ms[]): Spread | undefined {
   }
 }
 
+function seenDowntime(incidents: readonly PastIncident[], period: Period, now: Ms): PeriodStats['seenDowntime'] {
+  const sizes = incidents.map((each) => (each.planned ? undefined : chatSizeOf(each, now)))
+  const seen = incidents.map((each, at) => (sizes[at] ? seenIncident(sizes[at], 'low', 100) : each))
+  const isWhole = ({ length, isPartial }: SeenPhase): boolean =>
+    length !== undefined && length[0] === length[1] && !isPartial
+  const isBound = sizes.some((size) => size && !size.phases.map(seenPhase).every(isWhole))
+  return { length: periodDowntime(inOrder(seen), period, now), isBound }
+}
+
 /**
  * Works out a period's counts, its downtime, and its times to detect and repair.
  * @param incidents the incidents that touch the period, the earliest first
@@ -62,11 +72,11 @@ export function periodFigures(incidents: readonly PastIncident[], period: Period
   const impacts = incidents.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)
   const outages = byOutage(impacts)
   const repairTime = (all: (typeof outages)[number]): Ms[] =>
-    all.some(({ endsAt, size }) => endsAt === null || hasVagueTimes(size?.phases ?? []))
+    all.some(({ endsAt, size }) => endsAt === null || hasVagueTimes(size?.phases ?? []) || (size && !seenLength(size)))
       ? []
       : [Math.max(...all.map((each) => each.startsAt - all[0].startsAt + timeToRecover(each, now)))]
   const downtime = periodDowntime(incidents, period, now)
-  const downtimeAt = (bound: 'least' | 'estimate' | 'most'): Ms =>
+  const downtimeAt = (bound: 'least' | 'most'): Ms =>
     periodDowntime(inOrder(incidents.map((each) => each.size?.[bound] ?? each)), period, now)
   return {
     period,
@@ -77,9 +87,7 @@ export function periodFigures(incidents: readonly PastIncident[], period: Period
     downtimeRange: incidents.some(({ size }) => size?.isVague)
       ? [downtimeAt('least'), downtimeAt('most')]
       : [downtime, downtime],
-    downtimeEstimate: incidents.some(({ size }) => size?.isVague && !size.estimate)
-      ? undefined
-      : downtimeAt('estimate'),
+    seenDowntime: seenDowntime(incidents, period, now),
     repair: summarizeTimes(outages.flatMap(repairTime)),
     detect: summarizeTimes(
       outages.flatMap((all) => all.find((each) => each.timeToDetect !== undefined)?.timeToDetect ?? []),

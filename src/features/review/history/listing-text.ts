@@ -12,7 +12,7 @@ import { correctedNameText } from '../../slo/command-context.ts'
 import { incidentLine, tookText } from '../../slo/incident.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { countingText } from '../../slo/pending/text.ts'
-import { estimatedLengthText, lengthRangeText } from '../../slo/size-text.ts'
+import { lengthRangeText } from '../../slo/size-text.ts'
 import { outageRowParts, reasonsText } from '../record/channel.ts'
 import {
   areOftenVague,
@@ -102,14 +102,9 @@ function headline({ figures: { began, period }, before, filtered, only, clock }:
   ]).join(' ')
 }
 
-/** Such as "47 minutes". With vague outages it's an estimate, or else the least. */
-function downtimeText({
-  downtimeRange,
-  downtimeEstimate,
-}: Pick<PeriodStats, 'downtimeRange' | 'downtimeEstimate'>): string {
-  const [shortest, longest] = downtimeRange
-  if (shortest === longest) return lengthRangeText(shortest, longest)
-  return downtimeEstimate === undefined ? lengthRangeText(shortest, undefined) : estimatedLengthText(downtimeEstimate)
+/** Such as "47 minutes". Vague outages count with what people saw of them. */
+function downtimeText({ seenDowntime: { length, isBound } }: Pick<PeriodStats, 'seenDowntime'>): string {
+  return isBound && length < 60_000 ? 'an unknown time' : lengthRangeText(length, isBound ? undefined : length)
 }
 
 /** Words the comparison with the period before, as in ", against 4 (2 hours down) in October 2026". */

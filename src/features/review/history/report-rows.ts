@@ -4,14 +4,15 @@ import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budge
 import { type Block, compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, shortened } from '../../../format/text.ts'
-import { equal, floor, fromNumber, mul, ratio, round, sign, toNumber } from '../../../math/rational.ts'
+import { equal, floor, fromNumber, mul, ratio, round, sign } from '../../../math/rational.ts'
 import { table } from '../../../replies/blocks.ts'
-import type { Incident, Size } from '../../../store/slos.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { amountText } from '../../slo/amounts.ts'
+import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentWords } from '../../slo/incident.ts'
-import { isLogged, meanShare, periodAt } from '../../slo/ledger.ts'
+import { isLogged, periodAt } from '../../slo/ledger.ts'
 import {
   countsRequests,
   isMeasured,
@@ -22,13 +23,13 @@ import {
   shareOfWindow,
 } from '../../slo/measured.ts'
 import { percentText } from '../../slo/measured-text.ts'
-import { estimateCost, estimateText } from '../../slo/pending/estimate.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { reasonText, withFigures } from '../../slo/pending/text.ts'
 import { assessmentOf, holdsEitherWay, vagueOutages } from '../../slo/pending/verdict.ts'
-import { costRange, isNarrow, roughAmountText, uptimeRangeText } from '../../slo/range.ts'
+import { costRange, isNarrow, uptimeRangeText } from '../../slo/range.ts'
 import { estimateOf, isExact, resultLabel, usageOf } from '../../slo/result.ts'
-import { sizeLengthText, sizeQuestion } from '../../slo/size-text.ts'
+import { seenLengthText } from '../../slo/seen-text.ts'
+import { sizeQuestion } from '../../slo/size-text.ts'
 import { uptimeOf, uptimeText } from '../../slo/status.ts'
 import { outageName } from '../../slo/verdict-text.ts'
 import { lineTexts, type PastIncident } from './load-period.ts'
@@ -121,26 +122,16 @@ function measuredCostCell(incident: Incident, status: MeasuredStatus): string {
 function costCell(incident: PastIncident, status: SloStatus | undefined): string {
   if (!status) return ''
   if (isMeasured(status)) return measuredCostCell(incident, status)
+  const shown = shownCost([incident], status)
+  if (shown) return isUnknown(shown) ? 'unknown' : `${shownSpentText(shown)}${conditionOf(shown)}`
   const [least, most] = costRange([incident], status)
-  if (equal(least, most)) return amountText(status, least, 'document')
-  const estimate = estimateCost([incident], status)
-  if (!estimate) return 'unknown'
-  // A narrow range has more than two good digits, as the SLO's total does, so the rows add up to that.
-  const amount = isNarrow([least, most], status) ? roughAmountText(estimate, status) : estimateText(estimate, status)
-  return `about ${amount}`
-}
-
-/** Without its share, nobody could tell why a long outage cost so little. */
-function estimatedShareText({ estimate }: Size): string {
-  const percent = estimate ? Number((100 * toNumber(meanShare(estimate, 0))).toPrecision(2)) : 100
-  return percent < 100 ? `, an estimated ${percent}% affected` : ''
+  return equal(least, most) ? amountText(status, least, 'document') : 'unknown'
 }
 
 /** Prometheus knows better than any share that was told. */
 function lengthCell(incident: PastIncident, clock: Clock): string {
   const { size, owner } = incident
-  if (size && owner.indicator && (size.isVague || !incident.read?.match?.told)) return sizeLengthText(size)
-  if (size?.isVague) return sizeLengthText(size) + estimatedShareText(size)
+  if (size && owner.indicator && (size.isVague || !incident.read?.match?.told)) return seenLengthText(size) || 'unknown'
   const { length, details } = incidentWords({ ...incident, proposed: undefined }, clock)
   return [length, ...details].join(', ')
 }

@@ -15,6 +15,7 @@ import { readChange } from '../../../values/outage/options.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { lengthText } from '../../../values/time.ts'
 import { requireData } from '../../slo/budget-status.ts'
+import { shownCase } from '../../slo/estimate-text.ts'
 import { creditValues } from '../../slo/from-record.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
@@ -34,6 +35,7 @@ import { asMeasured, firstPage, totalDowntime, withCountedShare } from '../cost/
 import { isRunning, type Review } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
 import { noTarget } from './measure-budget.ts'
+import { checkSizeKnown } from './needs-size.ts'
 
 export const BY_CALCULATOR = ['left', 'deploy', 'freeze', 'recovery', 'paged', 'fits', 'credit', 'within'] as const
 type What = (typeof BY_CALCULATOR)[number]
@@ -153,8 +155,10 @@ async function budgetReply(
 async function fitsReply({ limit, percent, period }: Asked, review: Review, context: Context): Promise<Reply> {
   const each = readLimit(limit, review)
   const status = requireData((await budgetToday(review, context, { target: percent, period })) as BudgetStatus)
-  const count = Math.max(0, Math.floor((toNumber(status.left) * 1000) / each))
-  const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')
+  const seen = shownCase(status)?.seen
+  const count = Math.max(0, Math.floor((toNumber((seen?.high ?? status).left) * 1000) / each))
+  const outages =
+    count === 0 ? 'No more outages' : `${seen?.isWhole === false ? 'At most ' : ''}${plural(count, 'more outage')}`
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
   return {
     blocks: [text(bold(lead), `. ${leftText(status)} (${objectiveText(status)}).`)],
@@ -164,6 +168,8 @@ async function fitsReply({ limit, percent, period }: Asked, review: Review, cont
 }
 
 export async function byCalculator(what: What, asked: Asked, review: Review, context: Context): Promise<Reply> {
+  if (what === 'credit' || what === 'paged') checkSizeKnown(review, ['length', 'share'])
+  if (what === 'within') checkSizeKnown(review, ['length'])
   if (what === 'credit') return creditReply(asked.tiers, review, context)
   if (what === 'within') return withinReply(asked.limit, review)
   const target = asked.percent ?? review.slo?.target ?? review.subject.target?.toString()

@@ -58,6 +58,7 @@ import {
   type WhatIfResult,
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
+import { checkSizeKnown } from './needs-size.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
 
 /** A key that has no lines. Without one, the thread's own review would be loaded. */
@@ -244,6 +245,9 @@ export const whatIf = subcommand({
     if (isOfIncident && !whole.incident) throw whichOutage(whole.review, asked)
     const found = withOneService(whole, asked)
     const { slo, clock } = found.review
+    // Another share of a guessed length would pass for a cost.
+    if (found.incident && isOfIncident && !given.length && !(given.start && given.end))
+      checkSizeKnown({ incidents: [found.incident], clock }, ['length'])
     const args = withRepeatedPhase(given, found)
     const { times, on, another, failed } = args
     checkFailed(failed, slo, asked)

@@ -21,7 +21,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { burnMatchMark } from '../../slo/burn-text.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { shownCost, shownSpentText } from '../../slo/estimate-text.ts'
+import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { computeSpending, periodAt, periodTraffic } from '../../slo/ledger.ts'
@@ -29,7 +29,6 @@ import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadPrivateRows, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import {
-  briefOutageText,
   burnMatchOf,
   hasReview,
   isAccountedFor,
@@ -37,6 +36,7 @@ import {
   isOnSlo,
   isUpdate,
   mayBeChanged,
+  outageText,
   referenceTo,
   referredKey,
   sizedIncident,
@@ -125,7 +125,7 @@ export const reasonsText = (all: readonly (string | undefined)[]): string =>
 export const pastOutageLine = (outage: PastOutage, clock: Clock, quote?: string): string =>
   pastOutageParts(outage, clock, quote).join('')
 
-/** What an outage has cost by itself, such as "an estimated 30 minutes". Empty if it counts on no budget, or if Prometheus has counted it. */
+/** What an outage has cost by itself, such as "30 minutes". Empty if that's unknown, if it counts on no budget, or if Prometheus has counted it. */
 export function outageCostText(outage: PendingImpact & { readonly isDismissed?: boolean }, clock: Clock): string {
   const { slo, isDismissed } = outage
   const now = clock.now.epochMilliseconds
@@ -135,25 +135,24 @@ export function outageCostText(outage: PendingImpact & { readonly isDismissed?: 
   const of = { slo, target: slo.target, period: window, traffic: periodTraffic(slo, window, now), incidents: [], clock }
   const always = { ...of, ...computeSpending(of), period: { ...window, from: 0, to: now + 1 } }
   const shown = shownCost([incident], always)
-  if (shown) return shownSpentText(shown)
+  if (shown) return isUnknown(shown) ? '' : `${shownSpentText(shown)}${conditionOf(shown)}`
   const [least, most] = costRange([incident], always)
   const amount = roughAmountText(most, always)
-  if (!equal(least, most)) return `at most ${amount}`
-  return incident.size.phases.some(({ isEstimate }) => isEstimate) ? `an estimated ${amount}` : amount
+  return equal(least, most) ? amount : `at most ${amount}`
 }
 
 const causesOf = ({ lines }: PastOutage): string[] =>
   CAUSES.flatMap((kind) => lines.filter((line) => line.kind === kind).map(({ text }) => text)).slice(0, 2)
 
 /**
- * A list's row, such as "U3 on shop: 10 Dec · Stuck uploads · cost an estimated 30 minutes", and its `reasonsText`. Times that are known
+ * A list's row, such as "U3 on shop: 10 Dec · Stuck uploads · cost 30 minutes", and its `reasonsText`. Times that are known
  * stand beside the day, as in a logged incident's row.
  */
 export function outageRowParts(outage: PastOutage, clock: Clock): [string, string] {
   const { label, name, update, isDismissed, isElsewhere, lines } = outage
   if (!label) return pastOutageParts(outage, clock)
   const title = lines.find(isTitle)?.text
-  const when = briefOutageText({ ...(update ?? outage), name: '' }, clock)
+  const when = outageText({ ...(update ?? outage), name: '' }, clock)
   const cost = outageCostText(update ?? outage, clock)
   const cells = compact([
     when,
@@ -174,7 +173,7 @@ export function pastOutageParts(outage: PastOutage, clock: Clock, quote?: string
   // A full outage costs its length, which needn't be said twice.
   const cost = outageCostText(outage.update ?? outage, clock)
   const mark = outage.isDismissed ? 'Not counted' : 'Unconfirmed'
-  const what = `${briefOutageText(outage.update ?? outage, clock)}${outage.update ? ' (unconfirmed update)' : ''}`
+  const what = `${outageText(outage.update ?? outage, clock)}${outage.update ? ' (unconfirmed update)' : ''}`
   return [
     `${outage.label ? `${outage.label} · ` : ''}${mark}${outage.isElsewhere ? ', in another channel' : ''}: ${what}${cost && !what.includes(` ${cost},`) ? `, cost ${cost} of budget` : ''}`,
     why,

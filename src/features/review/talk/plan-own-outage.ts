@@ -124,7 +124,9 @@ const mayMove = ({ slo, mark, told: { review, service } }: InReview): boolean =>
 
 function isNews(finding: TalkOutage, known: RecordOutage, clock: Clock): boolean {
   if (finding.isWithdrawn || known.isWithdrawn) return !(finding.isWithdrawn && known.isWithdrawn)
-  return !haveSameFigures(asStored(finding, clock), known) || `${finding.rough}` !== `${known.rough}`
+  const backing = ({ rough, phases }: TalkOutage): string =>
+    JSON.stringify([rough, phases.map(({ guessed }) => guessed)])
+  return !haveSameFigures(asStored(finding, clock), known) || backing(finding) !== backing(known)
 }
 
 export function changeOwn(finding: TalkOutage, known: InReview, plan: Plan): Draft {

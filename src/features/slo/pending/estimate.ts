@@ -6,7 +6,7 @@ import { abs, compare, equal, mul, ONE, type Ratio, sign, toFixed, toPrecision }
 import type { Incident } from '../../../store/slos.ts'
 import { withIncidents } from '../measured.ts'
 import { isShareOpen } from '../phases.ts'
-import { atBound, costRange, unitOf, withOnly } from '../range.ts'
+import { atBound, costRange, unitOf } from '../range.ts'
 
 export interface Estimate {
   /** The budget with each outage at its estimate. Those in `unsized` count at their least. */
@@ -35,11 +35,6 @@ export function estimateBudget(status: SloStatus): Estimate {
 export function wholeEstimate(status: SloStatus): SloStatus | undefined {
   const estimate = estimateBudget(status)
   return estimate.unsized.length === 0 ? estimate.status : undefined
-}
-
-/** The seconds of a budget that these outages have probably spent by themselves. Undefined unless each has an estimate. */
-export function estimateCost(incidents: readonly Incident[], status: SloStatus): Ratio | undefined {
-  return wholeEstimate(withOnly(incidents, status))?.spent
 }
 
 /** Such as "1,200", "63", "4.5" or "0.3". It has no sign, and is never 0 for something. */

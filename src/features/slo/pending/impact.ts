@@ -132,12 +132,6 @@ export function outageText(outage: UnloggedOutage, clock: Clock): string {
   return compact([outage.name, incident ? incidentText(incident, clock) : dayText(outage.startsAt, clock)]).join(', ')
 }
 
-/** The same without any ranges, so a vague outage is just "shop, 10 Dec". */
-export function briefOutageText(outage: UnloggedOutage, clock: Clock): string {
-  const isVague = sizedIncident(outage, clock.now.epochMilliseconds)?.size.isVague && !outage.incident?.planned
-  return isVague ? compact([outage.name, dayText(outage.startsAt, clock)]).join(', ') : outageText(outage, clock)
-}
-
 /** The same after its number, if it has one. */
 export const numberedOutageText = (outage: UnloggedOutage, clock: Clock): string =>
-  compact([outage.label, briefOutageText(outage, clock)]).join(', ')
+  compact([outage.label, outageText(outage, clock)]).join(', ')
