@@ -25,8 +25,6 @@ import {
   threadReview,
 } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
-import { sortedPhases } from '../../features/slo/phases.ts'
-import { hasStatedShare } from '../../features/slo/seen.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
@@ -55,7 +53,6 @@ const LONGEST_QUERY = 2000
 const LAYOUT = "\nTHE TEAM'S LAYOUT. Use its headings in its order, and leave out those for which you have nothing."
 const VERDICT =
   "\nNINES' VERDICT. Your answer is shown right after it, so go on from there. Never contradict it, and only repeat it to translate it."
-const PARTIAL = "It only hit some requests or users, so the service wasn't down or unavailable."
 const CLOSING = "This is shown right after your answer, so don't repeat it or ask its question:"
 
 export interface Material {
@@ -231,7 +228,6 @@ export async function loadMaterial(
     ...costs,
     ...lengthLines(review),
     ...offsetLines(task, review),
-    ...extentLines(task, review),
   ]
   const message = [
     exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
@@ -300,12 +296,6 @@ function verdictLines({ kind }: Task, { exchange }: Context, hasOutsiders: boole
   const { lead, closing } = exchange?.verdict ?? {}
   if (kind !== 'answer' || hasOutsiders || !lead) return []
   return [VERDICT, plainBlock(lead), ...(closing ? [CLOSING, plainBlock(closing)] : [])]
-}
-
-/** A model would tell customers that the service was unavailable, whatever its share. */
-function extentLines({ isPublic }: Task, { incidents }: Review): string[] {
-  const isPartial = incidents.every(hasStatedShare) && sortedPhases(incidents).every(({ share }) => share !== '1/1')
-  return isPublic && incidents[0] && isPartial ? [PARTIAL] : []
 }
 
 /** A timeline names its zone, and a model would have to guess whether summer time applied. */

@@ -41,6 +41,7 @@ import { buildReviewAnswer } from '../views/summary.ts'
 import { withOutageTalk } from '../watch/outage-talk.ts'
 import { assumedText } from '../wording/caveats.ts'
 import { answerFor, asDraft, draftReply, isPrivateFor, type Order, privateOffer, wantsStory } from './draft-reply.ts'
+import { extentText } from './extent.ts'
 import { hasOwnSubject, namesIncident } from './subject.ts'
 import { LONGEST_WISH, printWishes, requestText, WISHES, wishKind, withWish } from './wishes.ts'
 
@@ -143,7 +144,11 @@ async function withMoreTalk(record: Review, context: Context): Promise<Context |
 /** Undefined if the model fails. */
 async function writeDraft(task: Task, order: Order, writer: Model, context: Context): Promise<Reply | undefined> {
   const wider = await withMoreTalk(order.record, context)
-  const written = await writer.write({ ...task, authors: mentionsIn(printWishes(order.wishes)) }, wider ?? context)
+  const request = compact([task.request, task.isPublic && (await extentText(order.record, context))]).join('\n')
+  const written = await writer.write(
+    { ...task, request, authors: mentionsIn(printWishes(order.wishes)) },
+    wider ?? context,
+  )
   if (!written?.blocks[0]) return undefined
   const reply = await draftReply(written, order, context)
   return wider ? asNotKept(reply) : reply

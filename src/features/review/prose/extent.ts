@@ -1,0 +1,21 @@
+// Tells the model that an outage only hit a part of the traffic. Otherwise it tells customers that the service was unavailable.
+
+import type { Context } from '../../../declarations/context.ts'
+import { shareText } from '../../../format/numbers.ts'
+import { listText } from '../../../format/text.ts'
+import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
+import { hasStatedShare } from '../../slo/seen.ts'
+import { costsOfReview } from '../cost/cost.ts'
+import { asMeasured } from '../cost/impact.ts'
+import type { Review } from '../record/review.ts'
+
+/** Empty if all of it was down at some point, or nobody knows. A text for outsiders gets no cost, so this has the measured share. */
+export async function extentText(record: Review, context: Context): Promise<string> {
+  if (record.incidents.length === 0) return ''
+  const { incidents } = asMeasured(record, await costsOfReview(record, context))
+  const phases = sortedPhases(incidents)
+  if (!incidents.every(hasStatedShare) || phases.some(({ share }) => share === '1/1')) return ''
+  const shares = listText([...new Set(phases.map((each) => shareText(shareAsRatio(each))))])
+  const what = phases.every(({ shareOf }) => shareOf === 'requests') ? 'requests' : 'requests or users'
+  return `It only hit some ${what} (${shares}), so the service wasn't down or unavailable.`
+}
