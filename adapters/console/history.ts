@@ -222,6 +222,8 @@ export function createOverheard(): Overheard {
       const join = async (review: string): Promise<void> => void joined.set(key, review)
       const readers = {
         recent: async () => thread,
+        // A first question reads the channel in place of its thread, even below a post.
+        recentInThread: async () => thread,
         ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
         // As in a chat, a thread's first question stands at the top level, and may be for the review that is going on there.
         conversation: { id, ...(isMention && { inChannel: { join } }) },

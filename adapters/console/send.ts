@@ -56,7 +56,7 @@ export function createOutbox(): Outbox {
         posts.push({ workspace, place, ...thread, key, ref, reply: await withNames(reply, names) })
         // A post at the top level begins a thread, whose id is its reference.
         const own = { text: unnamedReply(reply), at, isAbove: !thread }
-        overheard.addOwn({ workspace, place }, within?.thread ?? ref, ref, own)
+        overheard.addOwn({ workspace, place }, within?.thread || ref, ref, own)
         onPost()
         return { outcome: 'posted', reference: ref }
       },

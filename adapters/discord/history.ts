@@ -35,6 +35,7 @@ import {
   readInTime,
   readPages,
   type ThreadMessage,
+  whatItAnswers,
 } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
@@ -95,7 +96,7 @@ const isOwn = ({ system, type, author, client }: Message): boolean =>
 export function readOwnMessage(message: Message, isAbove: boolean, mentionedAt: readonly number[] = []): OwnMessage {
   const { text, at } = readThreadMessage(message)
   const isReply = message.type === MessageType.Reply || followsMention(at, mentionedAt)
-  return { text, at, answers: message.webhookId ? 'control' : isReply ? 'message' : undefined, isAbove }
+  return { text, at, answers: whatItAnswers(message.webhookId !== null, isReply), isAbove }
 }
 
 function ownMessages(all: readonly Message[], thread: string): OwnMessage[] {

@@ -17,6 +17,7 @@ import {
   readInTime,
   readPages,
   type ThreadMessage,
+  whatItAnswers,
 } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { within } from '../../src/runtime/timeout.ts'
@@ -92,7 +93,7 @@ function ownMessages(all: readonly SlackMessage[], thread: string, reader: Reade
     return {
       text: decodeByAuthor({ text: '', ...message }, true).text,
       at: msOf(ts),
-      answers: user === undefined ? 'control' : isReply ? 'message' : undefined,
+      answers: whatItAnswers(user === undefined, isReply),
       isAbove: ts === thread,
     }
   })

@@ -67,6 +67,11 @@ export const LONGEST_WAIT_MS = 5 * 60_000
 export const followsMention = (at: number, mentionedAt: readonly number[]): boolean =>
   mentionedAt.some((each) => each <= at && at - each < LONGEST_WAIT_MS)
 
+export function whatItAnswers(isOfControl: boolean, isReply: boolean): OwnMessage['answers'] {
+  if (isOfControl) return 'control'
+  return isReply ? 'message' : undefined
+}
+
 /** The end of a thread, for a question that is asked there. */
 export interface Recent {
   /** The oldest first, without the bot's own and those that were addressed to it. After the thread's first message come the latest. */

@@ -1,13 +1,21 @@
 // What the writing model gets in a watched channel, through Bolt and discord.js: the outage that was meant, and Nines' own posts.
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { readEnvironment } from '../../src/cli/open.ts'
+import { commands } from '../../src/commands.ts'
+import type { ModelConfig } from '../../src/llm/config.ts'
+import { openModel } from '../../src/llm/model.ts'
 import { MARKS } from '../../src/replies/model-words.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, serveModel, wrote } from '../support/model.ts'
 import { finds } from '../support/readings.ts'
+import { remembering } from '../support/world.ts'
 import { PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
+import type { Handle } from './discord/driver.ts'
+import * as people from './discord/people.ts'
 import { BOT as DISCORD_BOT, user } from './discord/world.ts'
 import { BOT as SLACK_BOT } from './slack/web-api.ts'
+import { onDiscord } from './team.ts'
 import { openWatchedTeam, textOf } from './watched-team.ts'
 
 const DRAFT = 'We are sorry for the trouble.'
@@ -71,6 +79,14 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     await team.shown(await team.press(asked.at(-1), labels[0] ?? ''))
     expect(team.record()).toContain('a poison message')
     expect(team.material()).toContain(`Wish: ${words}`)
+  })
+
+  test("a draft on an outage that is named by its number doesn't tie its thread to another", async () => {
+    await using team = await open(platform)
+    const seen = await team.tell('two lines on U2 for my manager', 'slo write for=managers incident=U2')
+
+    expect(team.record()).toContain('a poison message')
+    expect(textOf(seen)).not.toContain('I take this thread')
   })
 
   test('None of these drafts the text without any outage, and so does Shorter after it', async () => {
@@ -143,4 +159,20 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(team.material()).toContain('the alert is due')
     expect(team.material()).not.toMatch(/zebrafish|okapi/)
   })
+})
+
+test('on Discord, the writer sees the post that a message replies to, without permission to read threads', async () => {
+  const [model, { store }] = [await serveModel(), remembering()]
+  onTestFinished(model.close)
+  const config = { ...(readEnvironment(model.env).model as ModelConfig), workspaces: ['discord:*'] }
+  await using team = await onDiscord(false, await openModel({ config, commands, store }))
+  const due = Temporal.Now.zonedDateTimeISO('UTC').add({ days: 2 }).withPlainTime('09:01')
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say(`/slo weekly ${due.toLocaleString('en', { weekday: 'short' })} 09:00 UTC`)
+  const [post] = await team.tick(due.toInstant())
+  const { message } = (post as Seen).handle as Required<Handle>
+  model.says(calls('slo ask'), wrote('All is well.'))
+  await team.send('MESSAGE_CREATE', people.reply('what does that tell us', message as NonNullable<typeof message>))
+
+  expect(model.requests[1]?.join()).toMatch(/Nines \(the new message replies to this one\): .*Error budgets this week/)
 })

@@ -77,7 +77,7 @@ export async function withChannelTalk(asker: Asker, loadThread: () => Promise<Th
   if (about && isIncidentChannel(about.name) && !isReview(await loadThread())) {
     const readers = readersOf((ms) => channel.read('whole', ms))
     const conversation = { id: `channel/${placeOf(asker)}` }
-    const recentInThread = channel.isTopLevel ? undefined : recent
+    const recentInThread = channel.isTopLevel ? asker.recentInThread : recent
     return { ...asker, ...readers, recentInThread, conversation, incidentChannel: about }
   }
   if (channel.isTopLevel) return { ...asker, ...readersOf((ms) => channel.read(dayBefore(now.epochMilliseconds), ms)) }

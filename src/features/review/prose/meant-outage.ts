@@ -16,8 +16,8 @@ import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { dayText } from '../../slo/incident-time.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
-import { loadUnloggedHistory, onePerReview, type PastOutage, referenceTo } from '../record/channel.ts'
-import { hasOwnReview, NEW, NO_OUTAGE, RECENT_DAYS } from '../record/find.ts'
+import { loadUnloggedHistory, onePerReview, type PastOutage, referenceTo, referredKey } from '../record/channel.ts'
+import { hasOwnReview, NO_OUTAGE, RECENT_DAYS } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { incidentId, indexIncidents, lineMatcher, searchWords } from '../search/incident-index.ts'
 import { isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
@@ -152,7 +152,7 @@ async function hasTalkOfItsOwn(context: Context): Promise<boolean> {
 }
 
 /**
- * The same before any talk is read, where that talk isn't the thread's own. A button's call stays as it is if it has the answer.
+ * The same before any talk is read, where that talk isn't the thread's own. A call that has its outage's number stays as it is.
  * @param hasTalk there's talk from the channel to read
  */
 export async function findOutageBeforeReading(
@@ -161,6 +161,7 @@ export async function findOutageBeforeReading(
   context: Context,
 ): Promise<Call | Refusal | undefined> {
   if (call.form !== 'write' || hasOwnReview(context) || (await hasTalkOfItsOwn(context))) return undefined
-  const isChosen = !context.exchange?.message && ![NEW, 'last'].includes(call.raw.incident ?? NEW)
+  const { incident = '' } = call.raw
+  const isChosen = incident === NO_OUTAGE || referredKey(incident) || /^[U#]?\d+$/i.test(incident)
   return isChosen ? call : findMeantOutage(call, hasTalk ? 'unread' : 'none', context)
 }
