@@ -113,6 +113,7 @@ export interface KnownCalls {
     'is-back': Words<'review name until'>
     'not-planned': Words<'review'>
     'same-outage': Words<'review same'>
+    'pick-burn': Words<'review burns name'>
     'log-listed': Words<'review share name target when'>
     lowered: Words<'review right'>
     'watch-first': Words<'name target window channel since'>

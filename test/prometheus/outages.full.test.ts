@@ -4,8 +4,10 @@ import { once } from 'node:events'
 import { createServer, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { sloCall } from '../../src/declarations/call.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
-import { at, openTeam, textOf } from '../review/watch/team.ts'
+import { at, GUEST, labelsOf, openTeam, textOf } from '../review/watch/team.ts'
+import { calls, wrote } from '../support/model.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
 import { finds } from '../support/readings.ts'
 import { direct } from '../support/stores.ts'
@@ -102,7 +104,9 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
       const team = await open()
       const card = await team.tell(told)
 
-      expect(textOf(card)).toMatch(/09:00 started.*09:30 ended · 30 minutes, 20%.*Took 14% of the budget/is)
+      expect(textOf(card)).toMatch(
+        /09:00 started.*09:30 ended · 30 minutes, 20%.*Took 14% of the budget.*going by Prometheus/is,
+      )
       expect(await team.ask('/slo incidents')).toMatch(/U1 on checkout: 30 minutes.*going by Prometheus/)
       await team.press(card?.reply, /^Log/, HOME)
       expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
@@ -122,6 +126,48 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
       expect(text).toContain('14% of the budget')
   })
 
+  test('Not this burn gives it the figures from chat until Undo, whatever is read later', async () => {
+    const team = await open()
+    const card = await team.tell()
+    expect((await team.press(card?.reply, 'Not this burn', { ...HOME, by: GUEST })).answer.type).toBe('refusal')
+    const declined = await team.press(card?.reply, 'Not this burn', HOME)
+    await team.say('05-03 10:40', 'it was over by 09:40', HOME)
+    team.model.reads(
+      finds({ day: '2027-05-03', outages: [{ id: 'o1', phases: VAGUE.replace('09:50', '09:40') }] }),
+      '{}',
+    )
+    await team.tickAt('05-03 10:56', '05-03 11:30')
+
+    expect(textOf(card)).not.toMatch(/09:00 started|Took/)
+    expect(await team.ask('/slo incidents')).toMatch(/U1.*going by chat.*Only in Prometheus/s)
+    await team.press(declined, 'Undo', HOME)
+    expect(textOf(card)).toContain('09:00 started')
+  })
+
+  test.each([
+    ['today 03:00 UTC', 20],
+    ['All of them', 390],
+  ])('with two burns that fit, it asks, and takes "%s"', async (label, minutes) => {
+    const team = await open('two')
+    const card = await team.tell('02:00..09:40-10m ?')
+
+    expect(textOf(card)).not.toContain('Took')
+    expect(labelsOf(card?.reply)).toEqual(expect.arrayContaining(['All of them', 'None']))
+    await team.press(card?.reply, label.startsWith('All') ? label : /03:00/, HOME)
+    await team.press(card?.reply, /^Log/, HOME)
+    expect(await team.ledger()).toMatchObject([{ minutes }])
+  })
+
+  test('without a burn, Prometheus shows nothing, and no cost is given', async () => {
+    const team = await open()
+    const card = await team.tell('05:00-05:20 100%')
+
+    for (const text of [textOf(card), await team.page('/slo postmortem U1')]) {
+      expect(text).toContain('Prometheus shows nothing')
+      expect(text).not.toMatch(/took (0%|none)/i)
+    }
+  })
+
   test('a later reading sees what chat said, and its news is matched again', async () => {
     const team = await open()
     const card = await team.tell()
@@ -137,6 +183,16 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
   })
 
+  test('a model gets the burn without looking it up, and its button logs that', async () => {
+    const team = await open()
+    await team.tell()
+    team.model.says(calls('slo ask'), wrote('It took 14% of the budget.'))
+    await team.press(await team.send('how bad was that?', HOME), /^Log/, HOME)
+
+    expect(team.model.requests.at(-1)?.join()).toMatch(/Prometheus.*6,000 of 30,000 requests/s)
+    expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
+  })
+
   test('a service that fails for five minutes and then dies gets no yes', async () => {
     const team = await open('dies')
     await team.tell('08:50..09:02-09:05..09:58 100%')
@@ -150,20 +206,30 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     team.front.fault = fault
     team.setClock('05-03 20:00')
 
+    const [row] = await direct(team.config, 'select review from outages')
+    expect(plainReply(await team.read(sloCall('card', { review: `${row?.review}` })))).toMatch(
+      /09:00 started.*6,000 of 30,000/s,
+    )
     expect(await team.ask('/slo incidents')).toMatch(
       /U1 on checkout: 30 minutes.*going by Prometheus.*can't list the burns/s,
     )
     expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
   })
 
-  test.each(['down', 'partial'])("if Prometheus is %s at first, it has chat's figures", async (fault) => {
-    const team = await open()
-    team.front.fault = fault
-    const card = await team.tell()
+  test.each(['down', 'partial'])(
+    "if Prometheus is %s at first, it has chat's figures until that's over",
+    async (fault) => {
+      const team = await open()
+      team.front.fault = fault
+      const card = await team.tell()
 
-    expect(textOf(card)).toContain('unknown right now')
-    expect(await team.ask('/slo incidents')).toMatch(/U1.*going by chat/)
-  })
+      expect(textOf(card)).toContain('going by chat')
+      expect(await team.ask('/slo incidents')).toMatch(/U1.*going by chat/)
+      team.front.fault = ''
+      // A request that is still under way may fail once more.
+      await expect.poll(() => team.ask('/slo incidents'), { timeout: 20_000 }).toMatch(/U1.*going by Prometheus/)
+    },
+  )
 
   test('a list comes while Prometheus is silent', { timeout: 120_000 }, async () => {
     const team = await open()
@@ -217,12 +283,12 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     expect(await team.ask('/slo log checkout since 09:14')).toMatch(/[89]00 of 4,500 requests/)
   })
 
-  test("a member's logged figures stay", async () => {
+  test("a member's logged figures stay, with Prometheus' beside them", async () => {
     const team = await open()
     team.setClock('05-03 10:00')
     await team.send('/slo log checkout 08:50-09:40 80%', HOME)
 
-    expect(await team.ask('/slo review card', HOME)).toMatch(/50 minutes, 80%/)
+    expect(await team.ask('/slo review card', HOME)).toMatch(/50 minutes, 80%.*In Prometheus, 6,000 of 50,000/s)
   })
 
   test('logging a burn from before an override leaves that in force', async () => {
@@ -252,6 +318,9 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     const { reply } = await bot.answer({ say: 'what did that cost us?' }, team.askerIn(HOME))
 
     expect(plainReply(reply)).toMatch(/14% of the budget.*began during the burn of today 09:00/s)
+    expect(plainReply((await bot.answer({ say: 'when did it start?' }, team.askerIn(HOME))).reply)).toMatch(
+      /^It started at 09:00/,
+    )
     await team.press(reply, 'Log it', HOME)
     expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
   })

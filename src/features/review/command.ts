@@ -98,6 +98,7 @@ import { searchAnswer, searchSubcommand } from './search/search.ts'
 import { isBack } from './talk/is-back.ts'
 import { withMatchedBurns } from './talk/match-burns.ts'
 import { notPlanned } from './talk/not-planned.ts'
+import { pickBurn } from './talk/pick-burn.ts'
 import { sameOutage } from './talk/same-outage.ts'
 import { timesAnswer } from './timeline/times.ts'
 import { openingOf, readSloLine } from './typed.ts'
@@ -222,6 +223,7 @@ export const sloWithReviews = command({
     'is-back': isBack,
     'not-planned': notPlanned,
     'same-outage': sameOutage,
+    'pick-burn': pickBurn,
     'count-listed': countListed,
     'update-listed': updateListed,
     continue: continueIncident,

@@ -1,7 +1,7 @@
 // For the rest of the source: a review's record, and the facts, costs and timeline that follow from it.
 
 export type { ClockMoment } from '../../declarations/domain/review.ts'
-
+export { matchesOf } from './cost/burn-cost.ts'
 export { budgetLeftCall, costAnswers, costsOfReview, knownCosts } from './cost/cost.ts'
 export { cardCostText, costText } from './cost/cost-text.ts'
 export { untimedCostText } from './cost/event-budget.ts'

@@ -197,5 +197,5 @@ export async function incidentCosts(
 /** Prometheus is asked about all the time in which a vague outage may have run. */
 function asMeasurable(incident: Incident, now: Ms): Incident {
   const size = vagueSizeOf(incident, now)
-  return size?.ending === 'over' && hasVagueTimes(size.phases) ? size.most : incident
+  return size?.ending === 'over' && hasVagueTimes(size.phases) ? { ...size.most, read: incident.read } : incident
 }

@@ -19,6 +19,7 @@ import { workingBlocks } from '../../replies/working.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { amountText } from './amounts.ts'
+import { matchText } from './burn-text.ts'
 import { tookText } from './incident.ts'
 import { timeText } from './incident-time.ts'
 import { type SloPeriod, type SloStatus, targetAsRatio } from './ledger.ts'
@@ -29,6 +30,7 @@ import {
   findDataGaps,
   incidentSpan,
   isMeasured,
+  isUnmatched,
   type MeasuredStatus,
   measuredImpact,
   spentDuringGaps,
@@ -57,9 +59,9 @@ export function coverageText(status: MeasuredStatus): string {
   return `only ${tookText(covered > 5 * DAY_MS ? Math.round(covered / DAY_MS) * DAY_MS : covered)} of data`
 }
 
-/** Adds "so far" to a running calendar window that Prometheus measures, because its budget only covers the part that has passed. */
+/** Calls the figure of a running calendar window that Prometheus measures a pace, because its budget only covers the part that has passed. */
 export const periodText = ({ measured, period, clock }: SloStatus): string =>
-  measured && period.to > clock.now.epochMilliseconds ? `${period.text} so far` : period.text
+  measured && period.to > clock.now.epochMilliseconds ? `${period.text}, at the pace so far` : period.text
 
 /** What's wrong with a service right now. A sentence needs the verb, and a list leaves it out. */
 export interface Trouble {
@@ -157,6 +159,7 @@ function describeImpact(status: SloPeriod, incident: Incident): { readonly text:
   const estimated = spentDuringGaps({ ...status, incidents: [incident] }, status.measured.blind)
   if (sign(estimated) > 0)
     return { text: `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}.` }
+  if (isUnmatched(incident)) return { text: matchText(incident.read?.match, incident, status.slo, status.clock) }
   const impact = measuredImpact(status, incident)
   if (!impact) return { text: "Prometheus can't tell what failed at exactly that time, so it adds nothing." }
   if (impact.share <= allowedErrorRate(status))

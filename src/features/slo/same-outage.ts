@@ -85,7 +85,8 @@ export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock
 export function sameness(report: Incident, known: Incident, clock: Clock): Sameness | undefined {
   if (report.planned !== known.planned) return undefined
   const relation = relate(report, known, clock)
-  if (!relation.isTimed) return relation.isSameDay ? (relation.isAlike ? 'same' : 'assumed') : undefined
+  if (!relation.isTimed && !relation.isSameDay) return undefined
+  if (!relation.isTimed) return relation.isAlike ? 'same' : 'assumed'
   const { later, gap, shared } = relation
   const startsTogether = Math.abs(later) <= LEEWAY_MS
   if (known.endsAt === null) {

@@ -10,6 +10,7 @@ import {
   costsOfReview,
   isRunning,
   knownCosts,
+  matchesOf,
   onlyService,
   type Review,
   sentencesOf,
@@ -38,7 +39,7 @@ import { fieldsText, leftOf, lookUp } from './results.ts'
 /** The model gets this many SLOs with their incidents. */
 const MOST_BUDGETS = 4
 
-/** A cost or a balance that rests on a vague outage has no exact fields. */
+/** A cost or a balance that rests on a vague outage has no exact fields, and a measured one has no minutes. */
 function vagueCostLine(cost: Cost): string {
   const { slo, target, period } = cost
   const figures = compact([cardCostText(cost, [cost], 'document'), settlingText(cost)]).join(' ')
@@ -47,7 +48,9 @@ function vagueCostLine(cost: Cost): string {
 
 export async function costLines(review: Review, context: Context): Promise<string[]> {
   const costs = await withUnconfirmed(knownCosts(await costsOfReview(review, context)), review, context)
-  const { vague = [], exact = [] } = Object.groupBy(costs, ({ end }) => (shownCase(end) ? 'vague' : 'exact'))
+  const { vague = [], exact = [] } = Object.groupBy(costs, ({ end }) =>
+    shownCase(end) || end.measured ? 'vague' : 'exact',
+  )
   // Nobody can tell yet whether an SLO is met while an outage runs, or if its record only covers a part of the window.
   const hidesMet = isRunning(review) || exact.some(({ window }) => youngRecordFrom(window) !== undefined)
   const exactLines = costAnswers(exact).map((cost) => {
@@ -71,7 +74,11 @@ export async function costLines(review: Review, context: Context): Promise<strin
     )
     return `target ${Number((100 * cost.target).toPrecision(12))}%, ${fields}`
   })
-  const lines = [...vague.map(vagueCostLine), ...exactLines]
+  const measured = matchesOf(review).map(
+    ({ name, text }) =>
+      `${name} is measured by Prometheus, whose times, share and cost replace what people guessed. On the record's outage: ${text}`,
+  )
+  const lines = [...measured, ...vague.map(vagueCostLine), ...exactLines]
   const isTargetOnly = !review.slo && lines.length > 0
   // The record only names smaller shares, so "at 100%" in a sum would have no source.
   const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)

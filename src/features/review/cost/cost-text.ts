@@ -29,6 +29,7 @@ import { countedImpactText } from '../../slo/measured-text.ts'
 import { isShareOpen, sortedPhases } from '../../slo/phases.ts'
 import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
+import { differingCountsText, lacksBurn, wholeBudget } from './burn-cost.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
 import { settlingText, unknownCostText } from './unknown-cost.ts'
 
@@ -58,6 +59,7 @@ function eitherShareText(cost: Cost, name: string): string | undefined {
 export const vagueCostOf = ({ incidents, end }: Cost): ShownCase | undefined => shownCost(incidents, end)
 
 function shareOf(cost: Cost, name: string): string {
+  if (lacksBurn(cost)) return `an unknown share of ${name}`
   const shown = vagueCostOf(cost)
   if (shown) return `${shownShareText(shown)} of ${name}${conditionOf(shown)}`
   return eitherShareText(cost, name) ?? costShare(cost, name)
@@ -66,7 +68,7 @@ function shareOf(cost: Cost, name: string): string {
 const costShare = (cost: Cost, name: string): string =>
   sign(cost.end.budget) === 0
     ? `all of ${name}`
-    : `${isEstimated(cost) ? 'an estimated ' : isCostBounded(cost) ? 'at most ' : ''}${partOfBudget(div(cost.spent, cost.end.budget), name)}`
+    : `${isEstimated(cost) ? 'an estimated ' : isCostBounded(cost) ? 'at most ' : ''}${partOfBudget(div(cost.spent, wholeBudget(cost)), name)}`
 
 /** Explains that a count of failed events was ignored, if the SLO can only count time. Otherwise returns ''. */
 export function uncountedText(slo: SloRow | undefined, incidents: readonly Incident[]): string {
@@ -100,8 +102,9 @@ function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget', un
 export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'): string {
   const { spent, end } = cost
   if (sign(end.budget) === 0) return `${amountText(end, spent, precision)}, with no budget`
-  const part = partText(end, spent, precision)
+  const part = partText(isMeasured(end) ? { ...end, budget: wholeBudget(cost) } : end, spent, precision)
   const name = budgetName(cost, all)
+  if (lacksBurn(cost)) return shareOf(cost, name)
   const shown = vagueCostOf(cost)
   if (shown && isUnknown(shown)) return shareOf(cost, name)
   if (shown) return `${shownShareText(shown)} of ${name} (${shownPartText(shown)})${conditionOf(shown)}`
@@ -129,10 +132,10 @@ function leftAfterText(cost: Cost, precision: Precision): string {
   return shown ? shownLeftText(shown, '') : leftText(cost.end, precision)
 }
 
-/** Whether nothing at all is known of a cost, because its outages lack a seen length or a stated share. */
+/** Whether nothing at all is known of a cost, because its outages lack a seen length, a stated share or a burn. */
 export function isCostUnknown(cost: Cost): boolean {
   const shown = vagueCostOf(cost)
-  return shown !== undefined && isUnknown(shown)
+  return lacksBurn(cost) || (shown !== undefined && isUnknown(shown))
 }
 
 /** Describes a cost for the card, such as "Took 23% of the budget. 34 minutes left after it." */
@@ -142,7 +145,7 @@ export function cardCostText(cost: Cost, all: Costs, precision: Precision = 'cha
   const figures = isCostUnknown(cost)
     ? all.length > 1 && `I don't know what it took of ${name}.`
     : `Took ${part}. ${leftAfterText(cost, precision)} after it.${openShareText(cost.end)}`
-  const known = compact([figures, unknownCostText(cost)]).join(' ')
+  const known = compact([figures, unknownCostText(cost), differingCountsText(cost)]).join(' ')
   return `${known}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 }
 

@@ -38,6 +38,7 @@ import {
   type ReviewedIncident,
   toldTraffic,
 } from '../record/review.ts'
+import { lacksBurn, wholeBudget } from './burn-cost.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
 export type Costs = readonly ((Cost | UnmeasuredStatus) & OfService)[]
@@ -210,7 +211,7 @@ function costAnswer(cost: Cost): z.infer<typeof costFields> {
     to: isoText(period.to),
     budgetSeconds: toNumber(end.budget),
     spentSeconds: toNumber(spent),
-    spentRatio: sign(end.budget) === 0 ? null : toNumber(div(spent, end.budget)),
+    spentRatio: sign(end.budget) === 0 || lacksBurn(cost) ? null : toNumber(div(spent, wholeBudget(cost))),
     remainingAtStartSeconds: toNumber(start.left),
     remainingAtEndSeconds: toNumber(end.left),
     ...(traffic && {

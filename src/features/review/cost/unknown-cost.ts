@@ -8,6 +8,7 @@ import { seenAmountText } from '../../slo/estimate-text.ts'
 import { roundedLeft } from '../../slo/range.ts'
 import { type SeenPhase, seenIncident, seenPhase } from '../../slo/seen.ts'
 import { type ChatOutage, chatOutagesOf, seenBudget, withSeen } from '../../slo/seen-budget.ts'
+import { lackingBurnText, lacksBurn } from './burn-cost.ts'
 
 const ownOutages = ({ incidents, end }: Cost): ChatOutage[] =>
   chatOutagesOf(end).filter(({ incident }) => incidents.includes(incident))
@@ -53,6 +54,7 @@ function stepText(cost: Cost): string {
 
 /** Empty if people saw the length and stated the share of each of its outages. */
 export function unknownCostText(cost: Cost): string {
+  if (lacksBurn(cost)) return lackingBurnText(cost)
   const phases = phasesOf(ownOutages(cost))
   const lacksShare = phases.some(({ share }) => !share)
   const part = phases.some(({ share }) => share) ? ' in the rest of it' : ''

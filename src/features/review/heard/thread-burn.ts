@@ -53,9 +53,12 @@ async function findThreadBurn(record: Review, heard: Review, context: Context): 
   return other || isOfOtherTime ? undefined : only
 }
 
+const asksForFigure = (call: Call): boolean =>
+  needsFigures(call) || (call.form === 'recall' && ['start', 'end', 'day', 'share'].includes(call.raw.what ?? ''))
+
 function answeringFromBurn(hearing: Hearing, context: Context): Hearing {
   const takes = (call: Call): boolean =>
-    concerns(call, context) && isOfIncident(call, context) && needsFigures(call) && !call.raw.name
+    concerns(call, context) && isOfIncident(call, context) && asksForFigure(call) && !call.raw.name
   return {
     ...hearing,
     async answer(call, known, run) {

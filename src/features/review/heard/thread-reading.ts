@@ -31,7 +31,7 @@ import { planOutages } from '../talk/plan-outages.ts'
 import { readTalk, toSaid } from '../talk/read.ts'
 import type { Wanted } from '../talk/request.ts'
 import { saveFindings, startsOf } from '../talk/save-findings.ts'
-import { askWhetherSame } from '../views/card-reading.ts'
+import { askWhetherSame, askWhichBurn, decliningChoices } from '../views/card-reading.ts'
 import { findWatchedOutage, isWatchedForOthers } from '../watch/asked.ts'
 
 export interface ThreadReading {
@@ -162,6 +162,15 @@ function samenessParts(review: Review, context: Context): Maybe<Part>[] {
   return [caveat(`${same.question} I count both until somebody tells me.`), ranked('answer', ...choices)]
 }
 
+/** The same for the burn that its outage was. */
+function burnParts({ record }: ThreadReading, context: Context): Maybe<Part>[] {
+  const asked = askWhichBurn(record)
+  const offered = (asked?.choices ?? decliningChoices(record)).map(({ label, call }) =>
+    context.answerButton(label, call),
+  )
+  return offered[0] ? [asked && caveat(asked.question), ranked(asked ? 'answer' : 'last', ...offered)] : []
+}
+
 /**
  * Undefined if the model fails. It's only asked if the talk has changed since it last read that, or if lines are wanted.
  * @param isPressed somebody has pressed for the thread's lines, so they're stored. Otherwise only figures are.
@@ -203,9 +212,10 @@ export async function readThread(
   }
   const saved = reviews.get(home.review.key.review)
   const elsewhere = [...reviews.values()].filter((each) => each !== saved)
+  const reading = await takeUp(isPressed ? { ...found, lines: [] } : found, link, context)
   return {
-    ...(await takeUp(isPressed ? { ...found, lines: [] } : found, link, context)),
-    parts: [...parts, ...samenessParts(home.review, context)],
+    ...reading,
+    parts: [...parts, ...samenessParts(home.review, context), ...burnParts(reading, context)],
     saved,
     waiting,
     elsewhere,

@@ -16,7 +16,7 @@ import { overlapOf } from '../../../prometheus/steps.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import { actingAs } from '../../../store/decisions.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { BurnMatch, ReadMark } from '../../../store/slos.ts'
 import { turnSources } from '../../../store/turn-reads.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
@@ -56,7 +56,7 @@ interface ReadOutage {
   readonly figures: Figures
 }
 
-export function measuredOutagesOf(review: Review): ReadOutage[] {
+function measuredOutagesOf(review: Review): ReadOutage[] {
   return (review.incidents[0] ? review.incidents : [undefined]).flatMap((incident) => {
     const told = toldOutageOf(review, incident?.service, incident)
     const { slo } = affectedService(review, incident)
@@ -148,7 +148,7 @@ async function planMatch(outage: ReadOutage, context: Context, waitMs?: number):
   )
 }
 
-/** A copy of a review with its outages matched, as far as Prometheus answers. `silent` gathers the SLOs for which it doesn't. */
+/** The edits that match a review's outages, as far as Prometheus answers. `silent` gathers the SLOs for which it doesn't. */
 async function planMatches(review: Review, context: Context, silent = new Set<string>()): Promise<Edit[]> {
   const edits: Edit[] = []
   for (const outage of measuredOutagesOf(review)) {
@@ -232,4 +232,19 @@ export function withMatchedBurns<T extends Command['subcommands']>(subcommands: 
     { ...own, call: (raw, context) => matchBurnsOnce(context).then(() => own.call(raw, context)) },
   ])
   return Object.fromEntries(wrapped) as T
+}
+
+/**
+ * Stores which burns a member says an outage was. Rejects with NoData if that needs Prometheus and it doesn't answer.
+ * @param picked their starts. Without any list, the match is Nines' own again.
+ */
+export function savePickedBurns(
+  outage: UnloggedOutage,
+  picked: readonly Ms[] | undefined,
+  context: Context,
+): Promise<boolean> {
+  return saveOn(outage, context, async (review) => {
+    const own = measuredOutagesOf(review).find(({ slo }) => isOnSlo(outage, slo))
+    return own ? planMatch({ ...own, mark: { ...own.mark, picked } }, context) : []
+  })
 }

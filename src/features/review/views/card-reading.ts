@@ -3,8 +3,10 @@
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Block, bold, compact, link, smallText, text } from '../../../declarations/reply.ts'
+import { cut } from '../../../format/text.ts'
 import type { ReadMark, Size } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
+import { burnChoices } from '../../slo/burn-text.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { costRange, isNarrow } from '../../slo/range.ts'
@@ -12,12 +14,12 @@ import { overlap } from '../../slo/same-outage.ts'
 import { sizeOutage, withSize } from '../../slo/size.ts'
 import { hasVagueShare, hasVagueTimes, sizeQuestion } from '../../slo/size-text.ts'
 import { hearsReplies, howToAnswer } from '../../slo/verdict-text.ts'
+import { lacksBurn, matchesOf, type ReviewMatch } from '../cost/burn-cost.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
-import { isCostUnknown } from '../cost/cost-text.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { missingSlots } from '../record/facts.ts'
 import { pointerTo } from '../record/find.ts'
-import { isRunning, type Review } from '../record/review.ts'
+import { hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 
 /** `isPublic` marks one whose reply the whole thread sees. */
 export type CardChoice = Choice & { isPublic?: true }
@@ -43,7 +45,7 @@ function openQuestion(review: Review, costs: Costs): string {
   const sizes = sizesOf(review)
   if (sizes.some(({ ending }) => ending === 'running')) return ''
   const isWide = (cost: Cost): boolean =>
-    !isSizeMeasured(cost) && (isCostUnknown(cost) || !isNarrow(costRange(cost.incidents, cost.end), cost.end))
+    !isSizeMeasured(cost) && !isNarrow(costRange(cost.incidents, cost.end), cost.end)
   const matters = costs.length > 0 ? knownCosts(costs).some(isWide) : !review.slo?.indicator
   const size = matters && sizes.length > 0 && sizeQuestion(sizes.flatMap(({ phases }) => phases))
   return compact([!review.slo && !review.service && !review.target && 'Which service was it?', size]).join(' ')
@@ -72,10 +74,44 @@ export function askWhetherSame(review: Review): { question: string; choices: Car
   }
 }
 
+/** Undefined unless a member has to say which of Prometheus' burns an outage was. */
+export function askWhichBurn(review: Review): { question: string; choices: CardChoice[] } | undefined {
+  const open = matchesOf(review).find(({ match }) => match?.found === 'choice')
+  if (!open) return undefined
+  const on = hasSeveralServices(review) ? ` on ${open.name}` : ''
+  const question = open.match?.burns[1] ? `Which burn was it${on}?` : `Was it that burn${on}?`
+  return { question, choices: choicesFor(open, review) }
+}
+
+function choicesFor({ match, name }: ReviewMatch, review: Review): CardChoice[] {
+  const suffix = hasSeveralServices(review) && match?.found === 'burn' ? ` (${cut(name, 40)})` : ''
+  return burnChoices(match, review.key.review, name, review.clock).map(({ label, call }) => ({
+    label: label + suffix,
+    call,
+    isPublic: true,
+  }))
+}
+
+/** **Not this burn**, for each outage that has taken one. */
+export const decliningChoices = (review: Review): CardChoice[] =>
+  matchesOf(review).flatMap((each) => (each.match?.found === 'burn' ? choicesFor(each, review) : []))
+
+/** Says whose figures the outages on measured SLOs have, unless the line on their cost has. */
+function sourceBlocks(review: Review, costs: Costs): Block[] {
+  const isSaid = (name: string): boolean =>
+    !isRunning(review) && knownCosts(costs).some((cost) => cost.slo.name === name && lacksBurn(cost))
+  const sentences = matchesOf(review)
+    .filter(({ name }) => !isSaid(name))
+    .map(({ name, text: words }) => (hasSeveralServices(review) ? `${name}: ${words}` : words))
+  return smallText(sentences.join(' '))
+}
+
 /** A card asks one thing at a time. */
 function questionBlock(review: Review, costs: Costs, nobodyKnows: boolean, context: Context): Block | undefined {
   const same = askWhetherSame(review)
   if (same) return text(bold(same.question), ' I count both until somebody tells me.')
+  const burn = askWhichBurn(review)
+  if (burn) return text(bold(burn.question))
   if (isPlanned(review))
     return text(bold('Was this planned work?'), ' I read it that way, so it takes none of the budget.')
   const question = nobodyKnows ? '' : openQuestion(review, costs)
@@ -103,6 +139,7 @@ export function readingBlocks(
   ])
   return compact([
     isDismissed ? text("I don't count this.") : questionBlock(review, costs, nobodyKnows, context),
+    ...sourceBlocks(review, costs),
     ...smallText('A language model read this in your messages', ...links, links.length > 0 ? ').' : '.'),
   ])
 }
@@ -122,8 +159,8 @@ export function readingChoices(review: Review, isDismissed: boolean): CardChoice
   const count = sloCall('count-listed', { review: key, counts: isDismissed ? 'yes' : 'no' })
   if (isDismissed) return [{ label: 'Count it again', call: count, isPublic: true }]
   const dismiss: CardChoice = { label: "Don't count it", call: count, isPublic: true }
-  const same = askWhetherSame(review)
-  if (same) return [...same.choices, dismiss]
+  const asked = askWhetherSame(review) ?? askWhichBurn(review)
+  if (asked) return [...asked.choices, dismiss]
   const unplanned = sloCall('not-planned', { review: key })
   return [
     isWhole(review)
@@ -131,5 +168,6 @@ export function readingChoices(review: Review, isDismissed: boolean): CardChoice
       : { label: 'Log…', call: sloCall('log-form', { review: key }) },
     { label: 'Change', call: sloCall('record', pointerTo(review)) },
     isPlanned(review) ? { label: "It wasn't planned", call: unplanned, isPublic: true } : dismiss,
+    ...decliningChoices(review),
   ]
 }
