@@ -130,7 +130,7 @@ describe('two outages', () => {
     await other.press(joined, 'Different incident')
     expect(await spent()).toBe(28)
     expect((await other.say('/slo review cause')).text).toContain('the cache fell over')
-    expect((await thread('live').say('/slo review cause')).text).toContain('Nobody has told me the cause')
+    expect((await thread('live').say('/slo review cause')).text).toContain('No cause is recorded')
   })
 
   test('that only share their times of day count once, and the verdict says what else it could be', async () => {

@@ -272,7 +272,7 @@ describe('a correction arrives', () => {
 })
 
 test.each([
-  ['did this meet the RTO?', /^It lasted 40 minutes, but nobody has told me your RTO/],
+  ['did this meet the RTO?', /^It lasted 40 minutes, but I can't find your RTO/],
   ['our RTO is 30 minutes || did the outage stay within our RTO', /^It lasted 40 minutes, which is over an RTO of 30/],
   ['was it within the RTO of 1 hour?', /^It lasted 40 minutes, which is within an RTO of/],
   ['were we within our RPO?', /^I can't tell/],

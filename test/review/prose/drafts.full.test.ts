@@ -554,7 +554,7 @@ describe('with NINES_MODEL_WRITING=0, a question about the incident', async () =
     const chat = await openReview({}, bot)
     model.says(calls('slo ask lines=none'))
 
-    expect((await chat.say('did we lose any data?')).text).toMatch(/^Nobody has told me that\./)
+    expect((await chat.say('did we lose any data?')).text).toMatch(/^I can't find that in the review's lines\./)
   })
 
   test("isn't said to be open by a model that hasn't seen the lines", async () => {

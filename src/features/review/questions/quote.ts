@@ -44,7 +44,7 @@ const lineId = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
 
 /**
  * Finds the lines with these ids. Returns undefined if any id is unknown, so that a wrong id doesn't lead to the answer
- * "nobody has told me".
+ * that the review lacks it.
  */
 function linesNamed(ids: string, { lines }: Review): readonly ReviewLine[] | undefined {
   if (ids.toLowerCase() === 'none') return []
@@ -118,11 +118,13 @@ async function quotesReply(
       notes && `The incident's note is “${shortened(notes, MOST.quote)}”.`,
       waitingText(review),
     ])
-    const sentence =
-      chosen && more.length === 0 ? 'Nobody has told me that.' : "I can't find that in the review's lines."
     const edit = context.button('Edit the review', sloCall('record', pointerTo(review)))
     const hint = more.join(' ') || "If you know, tell me and I'll keep it with the review."
-    return { blocks: [...assumed, text(`${sentence} ${hint}`), ...buttons([edit])], answer, thread }
+    return {
+      blocks: [...assumed, text(`I can't find that in the review's lines. ${hint}`), ...buttons([edit])],
+      answer,
+      thread,
+    }
   }
   const lead = chosen ? 'From the review' : 'These lines of the review have words of your question'
   const more = all.length > lines.length ? ` (${lines.length} of ${all.length} lines)` : ''

@@ -101,14 +101,19 @@ function recallFact(what: keyof typeof OF_FACTS, question: string, review: Revie
   if (what !== 'share' && !namedEventIn(question).role && lines[0]?.happenedAt) return quotesOr('', lines, review)
   const own = timelineEvents(review).flatMap(({ role, line }) => (role === what && line) || [])
   const lead = factText(what, review)
-  const lack = what === 'share' && isShareDoubted(review) ? "It isn't confirmed yet" : 'Nobody has told me'
+  const lack = what === 'share' && isShareDoubted(review) ? "It isn't confirmed yet" : 'I have no record of'
   return lead
     ? { lead, lines: [...new Set([...own, ...lines])].slice(0, MOST_QUOTES) }
     : quotesOr(`${lack} ${OF_FACTS[what]}`, matchingLines(question, review), review)
 }
 
-const recallFix = (question: string, review: Review): Recalled =>
-  quotesOr('Nobody has told me what fixed it', narrowed(linesOfKind(review, 'fix'), question), review)
+/** A fix may stand in the timeline without its label, so the last steps are quoted in place of a missing one. */
+function recallFix(question: string, review: Review): Recalled {
+  const fixes = narrowed(linesOfKind(review, 'fix'), question)
+  const steps = inOrder(linesOfKind(review, 'timeline')).slice(-MOST_QUOTES)
+  if (fixes[0] || !steps[0] || hiddenText(review)) return quotesOr('No fix is recorded', fixes, review)
+  return { lead: 'No line is marked as the fix. This is how the timeline ends.', lines: steps }
+}
 
 function recallOwner(question: string, review: Review): Recalled {
   const actions = linesOfKind(review, 'action')
@@ -118,7 +123,7 @@ function recallOwner(question: string, review: Review): Recalled {
   const others = matchingLines(question, review)
   if (!actions[0] && !others[0] && review.lines.some(({ author }) => author)) return recallPeople(question, review)
   return others[0]?.happenedAt || !actions[0]
-    ? quotesOr('Nobody has told me who', others, review)
+    ? quotesOr("I can't find who in the review", others, review)
     : { lead: 'These are all the actions that I have.', lines: actions }
 }
 
@@ -226,7 +231,8 @@ function recallObjective(question: string, review: Review): Recalled {
   const lengths = incidents.flatMap(splitIntoPhases).map((each) => incidentLength(each, clock.now.epochMilliseconds))
   const total = lengths.reduce((sum, each) => sum + each, 0)
   const lasted = `${isRunning(review) ? 'It has lasted' : 'It lasted'} ${minutesText(total)}${lengths[1] ? ' in all' : ''}`
-  if (!goal) return { lead: `${lasted}, but nobody has told me your RTO. Say “our RTO is …” and ask again.`, lines: [] }
+  if (!goal)
+    return { lead: `${lasted}, but I can't find your RTO in the review. Say “our RTO is …” and ask again.`, lines: [] }
   // Whether an RTO counts each of several outages, or their sum, is the team's to say.
   const verdict = total > goal ? 'over' : isRunning(review) ? 'so far within' : 'within'
   const isClear = !other && (!lengths[1] || total <= goal)

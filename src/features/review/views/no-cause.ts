@@ -15,11 +15,11 @@ export function noCauseText(review: Review, thread: Thread): string {
   if (unconfirmedLinesText(review, CAUSES, thread)) return 'No cause is recorded yet.'
   const suspect = review.lines.findLast(({ kind }) => SUSPECTS.includes(kind))
   if (suspect)
-    return `Nobody has told me the cause. ${suspect.kind === 'guess' ? "There's only a guess" : 'This was ruled out'}: ${quoted(suspect.text, LONGEST_QUOTE)}.`
+    return `No cause is recorded. ${suspect.kind === 'guess' ? "There's only a guess" : 'This was ruled out'}: ${quoted(suspect.text, LONGEST_QUOTE)}.`
   const found = timelineItems(review).findLast(({ event }) => event.line?.role === 'cause')
   return found
     ? `No cause is recorded. At ${found.time}, the timeline says ${quoted(found.event.text, LONGEST_QUOTE)}.`
     : review.subject.isHeard
       ? "I can't find a cause in what people wrote. Say “cause: …” and I'll keep it."
-      : "Nobody has told me the cause, and I can't work it out. Say “cause: …” and I'll keep it."
+      : "No cause is recorded, and I can't work it out. Say “cause: …” and I'll keep it."
 }
