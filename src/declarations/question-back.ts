@@ -18,6 +18,8 @@ export interface AskedAbout {
   readonly isOfModel?: true
   /** It asks whether a message begins a review. Telling more of the incident is a yes. */
   readonly opensReview?: true
+  /** It asks whether this SLO's service is failing right now, or any if it has none. Verdicts wait an hour for the answer. */
+  readonly mayBeFailing?: { readonly slo?: string | undefined }
   /** It moves to the question's entry in the thread's list. */
   readonly proposal?: PendingChange | undefined
   /** So do these. */

@@ -6,7 +6,6 @@ import type { ReaderContext } from '../declarations/context.ts'
 import { type Clause, type Message, NAME } from '../declarations/message.ts'
 import { unlessBug } from '../declarations/refusal.ts'
 import { isRunning } from '../features/review/reading.ts'
-import { isSaidToBeDown, isSaidToFail } from '../values/outage/name-place.ts'
 import { plannedIn } from '../values/outage/planned.ts'
 import { ASKS_DEPLOY } from '../values/review/words.ts'
 import { wordSet } from '../values/scan/chat-words.ts'
@@ -18,6 +17,7 @@ import { offerWrite } from './offer.ts'
 import { readMessage } from './read.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { breaksIn } from './review/sentences.ts'
+import { failureStatedIn, OURS } from './review/states-failure.ts'
 import { isOf } from './tagger/kinds.ts'
 import { partsOf } from './tagger/parts.ts'
 
@@ -28,12 +28,10 @@ export interface ReportBeside {
   readonly request: Message
 }
 
-const LEADS = wordSet('the our and but because so ok hey hi fyi btw also now looks like i think')
 /** These go on to say when, where or for whom it fails. */
 const DETAILS = wordSet(
   'again now right atm today yesterday since from between at for in on after with and but because due hard completely',
 )
-const OURS = wordSet('we it prod production site everything')
 
 /** Each way to cut a text in two. The longest report comes first, so that it keeps a "but only on staging". */
 function splitsOf(text: string): (readonly [report: string, request: string])[] {
@@ -48,16 +46,9 @@ function splitsOf(text: string): (readonly [report: string, request: string])[] 
 
 /** Whether a clause begins with the service and says that it fails, unlike "next time checkout is down" or "checkout is failing lint". */
 function statesFailure({ masked }: Clause, isVerdict: boolean): boolean {
-  const said = words(masked.replaceAll('’', "'").replaceAll("'s ", ' is ').replaceAll("'re ", ' are '))
-  const [subject = '', ...rest] = said.slice(said.findIndex((word) => !LEADS.has(word)))
+  const { subject = '', rest: [next] = [] } = failureStatedIn(masked) ?? {}
   // Trouble that names no SLO may be a symptom for the library.
-  if (subject !== NAME && !(isVerdict && OURS.has(subject))) return false
-  const after = rest.slice(rest.findIndex((word) => word !== 'and' && word !== NAME))
-  const last = after.findIndex((_, at) =>
-    [isSaidToBeDown, isSaidToFail].some((test) => test({ before: [], after: after.slice(0, at + 1) })),
-  )
-  const next = after[last + 1]
-  return last >= 0 && (next === undefined || DETAILS.has(next))
+  return (subject === NAME || (isVerdict && OURS.has(subject))) && (next === undefined || DETAILS.has(next))
 }
 
 /** Without its times, "checkout was down" only points at an outage that people know of. */

@@ -191,6 +191,7 @@ describe('inside the reader', () => {
       'read.ts',
       'without-aside.ts',
       'report-beside.ts',
+      'guessed-outage.ts',
       'about-action.ts',
       'explain.ts',
     ],

@@ -8,6 +8,7 @@ import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { askAboutAction } from '../../english/about-action.ts'
 import { analyse } from '../../english/analyse.ts'
+import { askIfGuessedOutage } from '../../english/guessed-outage.ts'
 import { isWrite } from '../../english/is-write.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
@@ -133,6 +134,8 @@ export async function readSentence(
   const chosen = isMadeAsItIs ? candidate : await withChosenSource(reading, message, readerContext)
   const isBuiltIn = !('translation' in candidate)
   const both = isBuiltIn && !isPasted && !reading.lacksStore && (await withReportFirst(chosen, message, readerContext))
+  const guessed = isBuiltIn && !reading.lacksStore && (await askIfGuessedOutage(both || chosen, message, readerContext))
+  if (guessed) return { ...guessed, message, readerContext, modelFailure }
   if (both) return { ...both, message, readerContext, modelFailure }
   const alone = isBuiltIn && !modelFailure && (await readWithoutAside(chosen, message, readerContext))
   if (alone) return { ...alone, readerContext }

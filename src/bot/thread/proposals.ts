@@ -17,6 +17,8 @@ import {
 import { unlessBug, unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { isOnLedger, type Subject, type Thread } from '../../declarations/thread.ts'
+import { onlyAsksAboutReleases } from '../../english/plain-forms/release-question.ts'
+import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
 import { onlySoundsLikeReport } from '../../english/review/begin.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
 import { mayNameOtherService, releaseAsked } from '../../english/yes-or-no/question.ts'
@@ -117,6 +119,12 @@ function keepingProposed(request: Request, { thread: { subject }, asker, command
     : request
 }
 
+/** Whether a sentence has words beside its question that only the built-in reader has seen. */
+function mayTellMore({ message, readerContext, translation, steps, isAnswer, unread = [] }: CallRequest): boolean {
+  if (!message || !readerContext || translation || isAnswer || steps?.[0]?.name === PLAIN_FORM.name) return false
+  return unread.length > 0 || !onlyAsksAboutReleases(message, readerContext)
+}
+
 /**
  * Runs a call on the thread as it would be with its unconfirmed changes, and with what people said to each other there.
  * The reply then says what its figures assume.
@@ -137,6 +145,7 @@ export async function runWithPendingChanges(
     thread: copy ?? context.thread,
     omitsYesOrNo,
     mayMeanOtherService,
+    mayTellMore: mayTellMore(request),
     namedSlos: message?.names,
     asksDeploy,
     isInWords,

@@ -50,6 +50,9 @@ export interface PendingImpact {
   /** For a watch's unread talk: such as "#incidents", and "the daily limit is used up". No logged incident accounts for it. */
   readonly unread?: { readonly where: string; readonly because: string } | undefined
 
+  /** Nines has asked whether the service is failing, and has no answer. Once that has lapsed, it's on no list and holds nothing. */
+  readonly question?: 'open' | 'lapsed' | undefined
+
   /** Words that follow "That depends on", if its kind doesn't say enough. */
   readonly what?: string | undefined
   /** The call that says that the record is right as it is. */

@@ -10,12 +10,14 @@ import { confirmation } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { freshSubject } from '../../features/review/calls.ts'
 import { hasOutage, isUnderReview } from '../../features/review/reading.ts'
+import { isMember } from '../../features/slo/command-context.ts'
 import { loadUnloggedOutages } from '../../features/slo/pending/channel-list.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn, hasTooManyValues } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -130,6 +132,7 @@ async function askToOpen(opening: Candidate | undefined, context: Context): Prom
 function afterAskedOpening(asked: OpenQuestion, read: Candidate | undefined): Candidate | undefined {
   if (!read?.isCommand) return read
   const earlier = answersTo(asked)
+    .slice(0, 1)
     .flatMap(callsOf)
     .map(
       (call): Candidate => ({
@@ -147,10 +150,24 @@ function afterAskedOpening(asked: OpenQuestion, read: Candidate | undefined): Ca
   ])
 }
 
+const tellsOfEnd = (parts: readonly MessagePart[], { text }: Message): boolean =>
+  parts.some((part) => part.kind === 'end' && part.chance >= SURE && !isAsked(part, text))
+
+/** Within about an hour of "Is checkout failing right now?", "it's back" says that it was, and ends that outage. */
+async function endOfAsked(
+  parts: readonly MessagePart[],
+  message: Message,
+  context: Context,
+): Promise<Candidate | undefined> {
+  const now = context.asker.now.epochMilliseconds
+  const asked = openQuestions(context).find((each) => each.mayBeFailing && now < each.waitsUntil + HOUR_MS)
+  if (!asked || message.values[0] || !tellsOfEnd(parts, message) || !(await isMember(context.asker))) return undefined
+  return afterAskedOpening(asked, { call: sloCall('facts', { end: 'now' }), isCommand: true })
+}
+
 /** Whether a message tells of an end while another thread's outage is running. Its review then continues that one. */
-async function endsUnlogged(parts: readonly MessagePart[], { text }: Message, context: Context): Promise<boolean> {
-  const isEnd = parts.some((part) => part.kind === 'end' && part.chance >= SURE && !isAsked(part, text))
-  if (!isEnd || !context.mayReport || hasOutage(context.thread.subject)) return false
+async function endsUnlogged(parts: readonly MessagePart[], message: Message, context: Context): Promise<boolean> {
+  if (!tellsOfEnd(parts, message) || !context.mayReport || hasOutage(context.thread.subject)) return false
   return (await loadUnloggedOutages(context)).some(
     ({ slo, incident, doubt }) => slo && !doubt && incident?.endsAt === null,
   )
@@ -210,7 +227,7 @@ export async function readOutsideReview(
   // The outage was only asked about, and this is the answer.
   if (thread.waiting?.[0] && !message.asks && !message.values[0] && deniesOutage(message.masked))
     return { call: sloCall('dismiss', { until: `${context.asker.now.epochMilliseconds}` }), isCommand: true }
-  const ended = await endOfLogged(parts, message, readerContext)
+  const ended = (await endOfLogged(parts, message, readerContext)) ?? (await endOfAsked(parts, message, context))
   if (ended) return ended
   if (context.asker.conversation && !needsArithmetic(parts, message) && !isSum(parts, message, thread)) {
     const read = await readStatement(parts, message, readerContext, readAlone)

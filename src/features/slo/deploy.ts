@@ -10,6 +10,7 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { requireData } from './budget-status.ts'
 import { correctedNameText, sloMeant, slosMeant } from './command-context.ts'
+import { wordGuardedVerdict } from './guarded-verdict.ts'
 import { threadAboutSlo } from './incident.ts'
 import { type BudgetStatus, isLogged } from './ledger.ts'
 import { isMeasured } from './measured.ts'
@@ -20,7 +21,7 @@ import { assessmentOf } from './pending/verdict.ts'
 import { EXAMPLE_POLICY, loadPolicy, minimumOffers, ownText } from './policy.ts'
 import { loadAssessedStatus, overviewLead, overviewReply, sloNamesText, worstFirst } from './remaining.ts'
 import { statusLine, statusReply } from './status.ts'
-import { leadingVerdict, wordVerdict } from './verdict-text.ts'
+import { leadingVerdict } from './verdict-text.ts'
 
 export const BY_LEDGER = 'goes by logged incidents alone.'
 
@@ -54,7 +55,7 @@ export async function withVerdict(
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} ${BY_LEDGER}`
   const style = { isFreeze, precedesBalance, omitsYesOrNo: context.omitsYesOrNo }
-  const { words, hasBalance } = wordVerdict(all, own, style, context)
+  const { words, hasBalance } = wordGuardedVerdict(all, own, style, context)
   return [
     ...words,
     ...(hasBalance && !precedesBalance ? [] : [' ', ...numbers, source]),

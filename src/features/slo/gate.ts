@@ -16,7 +16,9 @@ import { correctedNameText, placeKey, sloMeant } from './command-context.ts'
 import { isMeasured } from './measured.ts'
 import { gapsText, unloggedGaps } from './measured-text.ts'
 import { sloName } from './options.ts'
+import { findQuestion } from './pending/find-question.ts'
 import { likelyStatus, loadPendingImpacts } from './pending/load.ts'
+import { questionText } from './pending/questions.ts'
 import { pendingNotes, statusForJson } from './pending/text.ts'
 import { answerOf, assessmentOf, decideDeploy, decideVerdict, type Verdict } from './pending/verdict.ts'
 import { loadPolicy } from './policy.ts'
@@ -55,7 +57,7 @@ const SETTLE_IN_CHAT = "Settle that with `/slo deploy` in the team's channel."
 const SETTLE_IN_TERMINAL = `Log or confirm what you've told me in the terminal. To drop it, say "start over" there.`
 
 /** Chat's verdict, followed by what a pipeline's log needs in place of buttons. */
-function gateMessage(status: SloStatus, verdict: Verdict, context: Context): string {
+async function gateMessage(status: SloStatus, verdict: Verdict, context: Context): Promise<string> {
   const { assessment, minimum = null } = verdict
   const { words, hasBalance } = wordVerdict([status], { text: null, minimum }, { isForGate: true }, context)
   const lead = plainBlock(text(...words, ...(hasBalance ? [] : [' ', ...statusLine(status)])))
@@ -63,13 +65,15 @@ function gateMessage(status: SloStatus, verdict: Verdict, context: Context): str
   // Only the terminal's gate has a conversation of its own.
   const settle =
     verdict.impact || assessment.reasons.some((each) => 'key' in each) ? SETTLE_IN_CHAT : SETTLE_IN_TERMINAL
+  const asked = await findQuestion(verdict, [status], context)
   return compact([
     lead,
+    asked && questionText(asked, status.clock),
     endedOverrideText(verdict),
     running && `#${running.number} on ${status.slo.name} is still running.`,
     isMeasured(status) && gapsText(unloggedGaps(status), status),
     // A log has no working to open.
-    ...pendingNotes([status], { saysWhatCounts: true, named: verdict.impact }),
+    ...pendingNotes([status], { saysWhatCounts: true, named: verdict.impact ?? asked }),
     answerOf(verdict) === 'depends' && settle,
   ]).join(' ')
 }
@@ -113,7 +117,7 @@ export const gate = subcommand({
     )
     const reason = decideDeploy(assessmentOf(status), min)
     const verdict = decideVerdict(assessmentOf(status), min)
-    const message = gateMessage(status, verdict, context)
+    const message = await gateMessage(status, verdict, context)
     const { left, budget } = statusForJson(status)
     return {
       blocks: [text(message)],

@@ -37,7 +37,7 @@ export function recoveryText(status: SloStatus, isForDeploy: boolean): string {
     const at = whenBack(status, sub(ZERO, aboveMinimum(status, minimum)))
     return `You have the policy's ${minimum}% of the budget again ${on(at)}, if nothing else happens.`
   }
-  if (met && isForDeploy) return "Now. There's budget for it."
+  if (isForDeploy && hasEnough(status)) return "Now. There's budget for it."
   if (sign(spent) === 0) return 'You already have the whole budget.'
   if (status.measured) {
     const lead = met ? "You're within the SLO now, and have the whole budget back" : "You're back within the SLO"

@@ -31,7 +31,7 @@ import { incidentLength, type SloStatus } from './ledger.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
 import { withExclusions } from './pending/channel-list.ts'
 import { assessWithPending } from './pending/load.ts'
-import { hasEnough } from './pending/verdict.ts'
+import { assessmentOf, decideVerdict, hasEnough } from './pending/verdict.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
 import { loadPolicy, ownPolicyText } from './policy.ts'
 import { isAlike } from './read-incidents.ts'
@@ -185,6 +185,15 @@ function unloggedOutages({ extra }: WhatIf, { subject }: Thread): Outage[] {
     .map((outage) => ({ ...detailsOf(findInThread(outage) ?? {}), ...outage }))
 }
 
+/** Whether "when can we deploy?" has budget for a "now" that the verdict, the team's policy or the rest of the message may deny. */
+async function needsVerdictForNow(status: SloStatus, context: Context): Promise<boolean> {
+  if (!hasEnough(status)) return false
+  if ((await ownPolicyText(context)) !== undefined) return true
+  const { state, trouble } = decideVerdict(assessmentOf(status), status.minimum)
+  // While there's trouble, the answer is that nobody can tell when.
+  return !trouble && (state !== 'fits' || context.mayTellMore === true)
+}
+
 /** The lines that answer the question, and say what was supposed. */
 async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloStatus, context: Context) {
   const { args, raw, slo, clock } = whatIf
@@ -204,9 +213,7 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
     .join(' ')
   const ruled =
     recovery && deploy === 'yes' ? { ...status, minimum: minimumFor(status, await loadPolicy(context)) } : status
-  // "When can we deploy?" gets no "now" if the team's policy may say otherwise.
-  const isVerdict =
-    deploy === 'yes' && (!recovery || (hasEnough(ruled) && (await ownPolicyText(context)) !== undefined))
+  const isVerdict = deploy === 'yes' && (!recovery || (await needsVerdictForNow(ruled, context)))
   const numbers = [
     recovery === 'yes' ? `${recoveryText(ruled, deploy === 'yes' && !isVerdict)}\n` : '',
     ...(raw.uptime ? figureLine(status, 'uptime') : statusLine(status)),

@@ -86,10 +86,15 @@ test.each([
   }
 })
 
-test.each(['checkout', 'the migration', 'tonight', 'on Friday', 'to prod', 'v2.3', 'before lunch', 'yet', 'again'])(
+test.each(['checkout', 'tonight', 'on Friday', 'to prod', 'yet', 'again'])(
   '“can we deploy %s?” gets a plain yes',
   async (rest) => {
     const team = await openTeam({ hasModel: false })
     expect((await team.aside(`can we deploy ${rest}?`)).text).toMatch(/^Yes, /)
   },
 )
+
+test.each(['the migration', 'v2.3', 'before lunch'])('“can we deploy %s?” names no other service', async (rest) => {
+  const team = await openTeam({ hasModel: false })
+  expect((await team.aside(`can we deploy ${rest}?`)).text).toMatch(/^There's budget: 43 minutes left\./)
+})

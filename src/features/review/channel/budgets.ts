@@ -15,6 +15,7 @@ import { overridePart } from '../../slo/decisions/override.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, isLogged, isSavedSlo, isUnlogged, type SloStatus } from '../../slo/ledger.ts'
 import type { Assessment } from '../../slo/pending/assessment.ts'
+import { findQuestion } from '../../slo/pending/find-question.ts'
 import { hasReview, isHeldCost, isListed, isUpdate, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { assessed, loadOtherOutages } from '../../slo/pending/load.ts'
 import {
@@ -25,12 +26,13 @@ import {
   statusForJson,
   withFigures,
 } from '../../slo/pending/text.ts'
-import { assessmentOf, decideDeploy } from '../../slo/pending/verdict.ts'
+import { assessmentOf, decideDeploy, type Verdict } from '../../slo/pending/verdict.ts'
 import { loadPolicy } from '../../slo/policy.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { endedOverrideText, leadingVerdict } from '../../slo/verdict-text.ts'
 import { dismissCall, settlingButtons } from '../record/channel.ts'
 import { hasOwnReview } from '../record/find.ts'
+import { failingParts } from './failing-parts.ts'
 import { logFormCall, mayLogByForm } from './log-form.ts'
 import { goAheadButton, verdictButtons } from './verdict-buttons.ts'
 
@@ -145,6 +147,35 @@ async function budgetsShownBy({ budgets, restsOn, receipts, thread }: Reply, con
   return stated.map((status) => (status.assessment ? status : assessed(status, others)))
 }
 
+/** The link to what is unconfirmed, and the buttons that settle it. */
+function settlingParts(
+  all: readonly Assessment[],
+  { verdict, asked }: { readonly verdict: Verdict | undefined; readonly asked: UnloggedOutage | undefined },
+  call: Call,
+  context: Context,
+): Maybe<Part>[] {
+  const isOfOtherThread = ({ thread }: UnloggedOutage): boolean => thread !== context.asker.conversation?.id
+  // What the verdict depends on comes first.
+  const reasons = all.filter((each) => decideDeploy(each) === 'unconfirmed').flatMap((each) => each.reasons)
+  const deciding = reasons
+    .filter((each) => 'startsAt' in each)
+    .filter(isListed)
+    .filter(({ isWaived }) => !isWaived)
+  const listed = [...deciding, ...all.flatMap(({ counted, uncounted }) => [...uncounted, ...counted]).filter(isListed)]
+  const { link: address } = listed.find((each) => each.link && isOfOtherThread(each)) ?? {}
+  const where = note(address && verdict?.state !== 'size' && link('That thread', address))
+  // An open question has its own buttons.
+  if (asked?.question === 'open') return [where]
+  // A sentence in the outage's own thread gets that thread's Log.
+  const toLog = deciding.find((each) => mayLogByForm(each, context) && (isOfOtherThread(each) || !context.isInWords))
+  const ownButtons = verdict && verdictButtons(verdict, context)
+  return [
+    where,
+    ...(ownButtons ? [ownButtons] : pendingButtons(all, toLog, call, context)),
+    verdict?.state === 'doubt' && deciding[0] && ranked('last', goAheadButton(deciding[0], context)),
+  ]
+}
+
 /** The parts that `withPendingShown` has added. If one subcommand calls another, the outer one's take their place. */
 const added = new WeakSet<Part>()
 
@@ -158,40 +189,25 @@ export async function withPendingShown(reply: Reply, call: Call, context: Contex
   if (!stated[0] || call.form === 'gate') return reply
   const all = stated.map(assessmentOf)
   const verdict = isVerdict(call) ? leadingVerdict(stated, await loadPolicy(context)) : undefined
+  const asked = verdict && (await findQuestion(verdict, stated, context))
   const lead = reply.blocks[0] ? plainBlock(reply.blocks[0]) : ''
   const saysWhatCounts =
     OF_LEDGER.includes(call.form) || stated.every((each) => countsPending(each) && lead.includes(countingText(each)))
   const sentence = pendingText(stated, {
     thread: context.asker.conversation?.id,
     saysWhatCounts,
-    named: verdict?.impact,
+    named: verdict?.impact ?? asked,
   })
   const isPending =
-    sentence !== '' || verdict?.impact !== undefined || all.some(({ counted }) => counted.some(isListed))
-  const isOfOtherThread = ({ thread }: UnloggedOutage): boolean => thread !== context.asker.conversation?.id
-  // What the verdict depends on comes first.
-  const reasons = all.filter((each) => decideDeploy(each) === 'unconfirmed').flatMap((each) => each.reasons)
-  const deciding = reasons
-    .filter((each) => 'startsAt' in each)
-    .filter(isListed)
-    .filter(({ isWaived }) => !isWaived)
-  const listed = [...deciding, ...all.flatMap(({ counted, uncounted }) => [...uncounted, ...counted]).filter(isListed)]
-  const { link: address } = listed.find((each) => each.link && isOfOtherThread(each)) ?? {}
-  // A sentence in the outage's own thread gets that thread's Log.
-  const toLog = deciding.find((each) => mayLogByForm(each, context) && (isOfOtherThread(each) || !context.isInWords))
-  const ownButtons = verdict && verdictButtons(verdict, context)
-  const settling = [
-    note(address && verdict?.state !== 'size' && link('That thread', address)),
-    ...(ownButtons ? [ownButtons] : pendingButtons(all, toLog, call, context)),
-    verdict?.state === 'doubt' && deciding[0] && ranked('last', goAheadButton(deciding[0], context)),
-  ]
+    sentence !== '' || (verdict?.impact ?? asked) !== undefined || all.some(({ counted }) => counted.some(isListed))
   const parts = compact([
     verdict && overridePart(verdict, context),
     caveat(verdict && endedOverrideText(verdict)),
     ...(isVerdict(call) ? await verdictParts(all, context) : []),
+    ...(verdict ? failingParts(verdict, asked, stated, context) : []),
     caveat(sentence),
     OVERVIEWS.includes(call.form) && caveat(await decisionsInForceText(stated, context)),
-    ...(isPending && !isChange ? settling : []),
+    ...(isPending && !isChange ? settlingParts(all, { verdict, asked }, call, context) : []),
   ])
   for (const part of parts) added.add(part)
   // If the figures count unconfirmed outages, the JSON answer also gives them without those.

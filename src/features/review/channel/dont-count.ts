@@ -16,6 +16,7 @@ import { alreadyDecided } from '../../slo/decisions/decision.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { isHeldCost, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { isQuestionKey } from '../../slo/pending/questions.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import { countElsewhere, countRow } from '../outages/exclusion.ts'
 import { findListed } from '../record/channel.ts'
@@ -43,6 +44,17 @@ async function leaveOutDrill(review: string, context: Context): Promise<Reply> {
   const doubt = "That doesn't sound like a real outage of yours, so I won't count it outside this thread."
   const button = context.answerButton('Count it', sloCall('count-listed', { review, counts: 'yes' }))
   return withParts(linesReply(doubt, 'none', [], {}, context), { ...ranked('extra', button), isKept: true })
+}
+
+/** Takes a no to "Is checkout failing right now?", or its Undo. The question may have lapsed, and so be on no list. */
+async function countQuestion(review: string, isCounted: boolean, context: Context): Promise<Reply> {
+  const row = await findRow(review, context)
+  if (row?.audience === 'channel') await checkMember(context)
+  if (!row || Boolean(row.isCounted) === isCounted) return alreadyDecided('Somebody has answered that already.')
+  await withStore(context, ({ outages }) => outages.count({ ...placeKey(context.asker), review }, isCounted))
+  if (isCounted) return linesReply('OK, that question is open again.', 'none', [], {}, context)
+  const undo = sloCall('count-listed', { review, counts: 'yes', undoes: 'yes' })
+  return linesReply("OK, then I won't take that message for an outage.", 'none', [], { undo }, context)
 }
 
 /** The outages of a key. Throws a Refusal unless the asker may decide on them. */
@@ -96,6 +108,7 @@ export const countListed = subcommand({
   },
   async run({ review: given, of = given, counts, guessed, until, part }, context): Promise<Reply> {
     if (guessed) return leaveOutDrill(given, context)
+    if (isQuestionKey(given)) return countQuestion(given, counts === 'yes', context)
     const row = (await findRow(given, context)) ?? (await findRow(of, context))
     const review = row?.review ?? given
     const all = await findToCount(review, row, context)

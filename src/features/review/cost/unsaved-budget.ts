@@ -15,6 +15,7 @@ import { isSameOutage, withAssumptions } from '../../../values/outage/known.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { readTarget, targetKind } from '../../../values/target.ts'
 import { balanceWords, gapText, isBounded, leftText } from '../../slo/amounts.ts'
+import { wordGuardedVerdict } from '../../slo/guarded-verdict.ts'
 import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
@@ -26,7 +27,6 @@ import { recoveryText } from '../../slo/recovery.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { type remainingAnswer, runsOutText, statusReply } from '../../slo/status.ts'
 import { type Supposition, splitByWindow } from '../../slo/suppose.ts'
-import { wordVerdict } from '../../slo/verdict-text.ts'
 import { threadReview } from '../record/load.ts'
 import { NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
 import { sloOfIncident } from './cost.ts'
@@ -99,7 +99,7 @@ export async function unsavedBudget(
   const style = { isFreeze: whatIf.asksFreeze === true, omitsYesOrNo: context.omitsYesOrNo, precedesBalance: true }
   const lines = [
     whatIf.asksRecovery ? `${recoveryText(status, false)}\n` : '',
-    ...(policy ? [...wordVerdict([status], policy, style, context).words, ' '] : []),
+    ...(policy ? [...wordGuardedVerdict([status], policy, style, context).words, ' '] : []),
     ...figures,
     policy && ownText(policy) ? `\n${ownText(policy)}` : '',
   ]

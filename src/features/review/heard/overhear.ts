@@ -107,6 +107,7 @@ function withOutage(copy: Copy, isInsisted: boolean, context: Context): Hearing 
         ...withoutChanges(there),
         omitsYesOrNo: known.omitsYesOrNo,
         mayMeanOtherService: known.mayMeanOtherService,
+        mayTellMore: known.mayTellMore,
         namedSlos: known.namedSlos,
         isInWords: true,
       }

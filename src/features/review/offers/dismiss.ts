@@ -15,8 +15,8 @@ export const dismiss = subcommand({
   changes: true,
   options: { until: optional(freeText, "When the button was made, if it's only for what would change a figure") },
   async run({ until }, context): Promise<Reply> {
-    const isMeant = ({ at = 0, calls }: WaitingEntry): boolean =>
-      !until || (at <= Number(until) && calls.some(changesBudget))
+    const isMeant = ({ at = 0, calls, question }: WaitingEntry): boolean =>
+      !until || (at <= Number(until) && (calls.some(changesBudget) || question?.mayBeFailing !== undefined))
     const waiting = context.thread.waiting?.filter((entry) => !isMeant(entry))
     await waitingRows.close(waitingOutages({ waiting: context.thread.waiting?.filter(isMeant) }), context)
     // A what-if may have been built on it.

@@ -21,14 +21,16 @@ import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { outline } from '../../../replies/change-text.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
+import type { StoredOutage } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { isSameOutage } from '../../../values/outage/known.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { withoutEach } from '../../../values/review/unlogged.ts'
 import { findName } from '../../../values/slo-names.ts'
-import { loadSlos } from '../../slo/command-context.ts'
+import { isMember, loadSlos } from '../../slo/command-context.ts'
 import { findRow, hasGuessHere } from '../../slo/pending/channel-list.ts'
 import { hasReview, referredKey } from '../../slo/pending/impact.ts'
+import { isQuestionKey, questionKey } from '../../slo/pending/questions.ts'
 import { toPart } from '../outages/doubt-rows.ts'
 import { mayList, putRow, removeRow } from '../outages/rows.ts'
 import { findListed, loadListed } from '../record/channel.ts'
@@ -153,9 +155,24 @@ async function saveNamedCorrection(question: QuestionBack, context: Context): Pr
   return proposal && saveProposed(proposal, there)
 }
 
+async function saveFailingQuestion(name: string | undefined, context: Context): Promise<string> {
+  const [slos, { zone, now }] = await Promise.all([loadSlos(context), clockOf(context)])
+  const review = questionKey(name, context.asker)
+  const isListed = await mayList(context)
+  const times = { zone, about: now.epochMilliseconds, seenAt: now.epochMilliseconds }
+  await putRow(
+    { review, audience: isListed ? 'channel' : 'thread' },
+    isListed ? { kind: 'doubt', ...times } : { kind: 'report', ...times },
+    name === undefined ? undefined : findName(name, slos),
+    context,
+  )
+  return review
+}
+
 async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
-  const { proposal } = question
+  const { proposal, mayBeFailing } = question
   const { thread } = context
+  if (mayBeFailing) return saveFailingQuestion(mayBeFailing.slo, context)
   const named = isPublic && (await saveNamedCorrection(question, context).catch(unlessUnfit))
   if (named) return named
   if (proposal && isCorrection(proposal, thread)) return isPublic ? saveProposed(proposal, context) : undefined
@@ -179,11 +196,15 @@ async function saveRefused(call: Call, context: Context): Promise<string | undef
   return saveReport({ slo: other === undefined ? name : undefined, besides }, { audience: 'thread' }, context)
 }
 
+/** A guest's answer mustn't lift the channel's hold, and a no has to stay for its Undo. */
+const keepsQuestion = async ({ review, isCounted, audience }: StoredOutage, { asker }: Context): Promise<boolean> =>
+  isQuestionKey(review) && (!isCounted || (audience === 'channel' && !(await isMember(asker))))
+
 /** A row that has become a review since is no longer the question's to close. */
 async function close(keys: readonly string[], context: Context): Promise<void> {
   for (const key of keys) {
     const row = await findRow(key, context)
-    if (row && !hasReview(row)) await removeRow(key, context)
+    if (row && !hasReview(row) && !(await keepsQuestion(row, context))) await removeRow(key, context)
   }
 }
 

@@ -10,13 +10,14 @@ import type { Store } from '../../../store/store.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { formerKeysOf, placeOf, readable } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
-import { isLogged } from '../ledger.ts'
+import { isLogged, isSavedSlo, type SloStatus } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
 import { isAlike } from '../read-incidents.ts'
 import { overlap } from '../same-outage.ts'
 import { withGoAhead } from './go-ahead.ts'
 import { hasReview, isAccountedFor, isHeldCost, isOnSlo, type UnloggedOutage } from './impact.ts'
 import { parseListing } from './listing.ts'
+import { isAnsweredBy, withQuestionAged } from './questions.ts'
 import { impactsOfRow } from './row-impacts.ts'
 
 /** Only a team's own people learn which channels it watches. */
@@ -78,6 +79,7 @@ function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOut
         (isHeldCost(outage) && isExcluded(withLowered(outage, all).lowered))
       )
     if (hasReview(outage) && kind !== 'counted') return all.some((it) => it.kind === 'counted' && it.review === review)
+    if (outage.question) return false
     if (kind === 'doubt' && isOfDismissed(review)) return true
     const isOfSame = (each: UnloggedOutage): boolean => each.name === name || (!name && each.thread === outage.thread)
     const known = compact(all.map((each) => hasReview(each) && isOfSame(each) && each.incident))
@@ -91,11 +93,24 @@ function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOut
   return all.filter((each) => !isSuperseded(each))
 }
 
+/** Leaves out the questions that an unconfirmed outage has answered. An excluded one, or one with a go-ahead, would hide new trouble. */
+function withoutAnswered(all: readonly UnloggedOutage[]): UnloggedOutage[] {
+  const holding = all.filter((each) => hasReview(each) && !each.isDismissed && !each.isWaived)
+  const knownOn = ({ slo }: UnloggedOutage): Incident[] =>
+    compact(holding.map((each) => (!slo || isOnSlo(each, slo)) && each.incident))
+  return all.filter((each) => !each.question || !isAnsweredBy(each, knownOn(each)))
+}
+
+const isCurrent = ({ question }: UnloggedOutage): boolean => question !== 'lapsed'
+
 /**
  * All that a channel's members see: its own rows, and the figures that other channels have on its SLOs. The last changed comes first.
  * @param earlier in a direct chat, the keys of its own reviews, which are all that it sees
  */
-export async function readChannelList(
+export const readChannelList: typeof readWithLapsed = async (...given) =>
+  (await readWithLapsed(...given)).filter(isCurrent)
+
+async function readWithLapsed(
   store: Store,
   channel: InPlace,
   now: Ms,
@@ -110,7 +125,9 @@ export async function readChannelList(
     const listing = parseListing(row)
 
     const isShown = earlier ? earlier.includes(row.ofReview ?? row.review) : row.audience === 'channel'
-    const impacts = isShown ? impactsOfRow(row, listing, { place, slos, now }) : []
+    const impacts = isShown
+      ? impactsOfRow(row, listing, { place, slos, now }).flatMap((each) => withQuestionAged(each, now))
+      : []
     if (row.place === place) return impacts
     return (
       impacts
@@ -120,7 +137,8 @@ export async function readChannelList(
         .map((each) => (decisions.has(each.key) ? { ...each, isDismissed: true } : each))
     )
   })
-  return withLabels(withoutSuperseded(all, now)).map((each) => withGoAhead(withLowered(each, all), decisions))
+  const listed = withLabels(withoutSuperseded(all, now))
+  return withoutAnswered(listed.map((each) => withGoAhead(withLowered(each, all), decisions)))
 }
 
 /** The figures that other channels have on the SLOs that are open to the asker's. A private owner's only reach an incident's channel. */
@@ -129,7 +147,7 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
   const open = (await loadSlos(context)).filter(({ shared, place }) => shared === OPEN && place !== placeOf(asker))
   const found = [...Map.groupBy(open, ({ place }) => place)].map(async ([place, slos]) => {
     const all = await withStore(context, (store) =>
-      readChannelList(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
+      readWithLapsed(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
     )
     const isOwn = ({ review, isElsewhere }: UnloggedOutage) => isElsewhere && own.some((each) => each.review === review)
     const isOnThese = (each: UnloggedOutage): boolean =>
@@ -150,7 +168,10 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
  * The rows that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
  * company gets no review that touches another channel's SLO, since it couldn't see that logged.
  */
-export async function loadChannelList(context: Context): Promise<UnloggedOutage[]> {
+export const loadChannelList = async (context: Context): Promise<UnloggedOutage[]> =>
+  (await loadWithLapsed(context)).filter(isCurrent)
+
+async function loadWithLapsed(context: Context): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
   const earlier = asker.direct
     ? compact([thread.subject?.review, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
@@ -158,9 +179,7 @@ export async function loadChannelList(context: Context): Promise<UnloggedOutage[
   if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
     return []
   const channel = placeKey(asker)
-  const rows = await withStore(context, (store) =>
-    readChannelList(store, channel, asker.now.epochMilliseconds, earlier),
-  )
+  const rows = await withStore(context, (store) => readWithLapsed(store, channel, asker.now.epochMilliseconds, earlier))
   const hidesNames = rows.some(({ unread }) => unread) && (asker.isOutsider || (await asker.hasOutsiders()))
   const all = hidesNames ? rows.map(withoutChannelNames) : rows
   if (!asker.isOutsider) return earlier ? all : [...all, ...(await loadOnOpenSlos(all, context))]
@@ -169,7 +188,10 @@ export async function loadChannelList(context: Context): Promise<UnloggedOutage[
 }
 
 /** The rows that only the asker's thread may see, such as a private thread's or a guest's. */
-export async function loadPrivateRows(context: Context): Promise<UnloggedOutage[]> {
+export const loadPrivateRows = async (context: Context): Promise<UnloggedOutage[]> =>
+  (await loadPrivateWithLapsed(context)).filter(isCurrent)
+
+async function loadPrivateWithLapsed(context: Context): Promise<UnloggedOutage[]> {
   const { asker, thread, store } = context
   if (!asker.conversation || store.isEmpty?.()) return []
   const channel = placeKey(asker)
@@ -177,7 +199,20 @@ export async function loadPrivateRows(context: Context): Promise<UnloggedOutage[
   const own = { id: asker.conversation.id, keys: compact([thread.subject?.review, ...waitingOutages(thread)]) }
   const rows = await withStore(context, ({ outages }) => outages.open(channel, now, own))
   const slos = rows.length > 0 ? await loadSlos(context) : []
-  return rows.flatMap((row) => impactsOfRow(row, parseListing(row), { place: channel.place, slos, now }))
+  return rows
+    .flatMap((row) => impactsOfRow(row, parseListing(row), { place: channel.place, slos, now }))
+    .flatMap((each) => withQuestionAged(each, now))
+}
+
+/** The latest question on these budgets that has lapsed without an answer. */
+export async function findLapsedQuestion(
+  statuses: readonly SloStatus[],
+  context: Context,
+): Promise<UnloggedOutage | undefined> {
+  const all = [...(await loadWithLapsed(context)), ...(await loadPrivateWithLapsed(context))]
+  const concerns = (lapsed: UnloggedOutage, { slo, incidents }: SloStatus): boolean =>
+    isSavedSlo(slo) && (!lapsed.slo || isOnSlo(lapsed, slo)) && !isAnsweredBy(lapsed, incidents)
+  return all.find((each) => !isCurrent(each) && !each.isDismissed && statuses.some((it) => concerns(each, it)))
 }
 
 /**

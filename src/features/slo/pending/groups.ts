@@ -15,6 +15,7 @@ import { asNothing, isEndless, joinPhases, type SizedIncident, sizeOutage } from
 import { hasVagueShare } from '../size-text.ts'
 import { withCorrectionsPlaced, withoutUpdated } from './corrections.ts'
 import { hasReview, isAccountedFor, isInPeriod, isListed, isOnSlo, isUpdate, sizedIncident } from './impact.ts'
+import { isAnsweredBy } from './questions.ts'
 
 export interface AssessOptions {
   /** The incidents that a what-if has replaced. Pending reports of them don't count either. */
@@ -33,15 +34,15 @@ export interface AssessOptions {
 type Group = 'counted' | 'duplicates' | 'uncounted' | 'margins'
 
 /** Whether an impact is unplanned, not dismissed, in the budget's period, and not on another SLO. */
-export function concernsBudget(impact: PendingImpact, { slo, period, clock }: SloStatus): boolean {
-  if (impact.incident?.planned) return false
+export function concernsBudget(impact: PendingImpact, { slo, period, clock, incidents }: SloStatus): boolean {
+  if (impact.incident?.planned || isAnsweredBy(impact, incidents)) return false
   if (isListed(impact) && (impact.isDismissed || impact.isUnrelated || !isSavedSlo(slo))) return false
   return (!impact.slo || isOnSlo(impact, slo)) && isInPeriod(impact, period, clock.now.epochMilliseconds)
 }
 
 /** Prometheus wins for the time that it has data for. Only a correction can still say that this time wasn't planned. */
 export function isMeasuredInstead(impact: PendingImpact, { measured, clock }: SloStatus): boolean {
-  if (!measured || impact.replaces) return false
+  if (!measured || impact.replaces || impact.question) return false
   const { kind, startsAt, during } = impact
   const roughly = { startsAt, endsAt: kind === 'review' ? null : (during?.to ?? null) }
   const time = sizedIncident(impact, clock.now.epochMilliseconds)?.size.most ?? roughly

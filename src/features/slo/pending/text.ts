@@ -23,6 +23,7 @@ import {
   sizedIncident,
   type UnloggedOutage,
 } from './impact.ts'
+import { questionText } from './questions.ts'
 import { type Assessed, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
 /** Such as "a correction that nobody has confirmed". */
@@ -147,6 +148,7 @@ function uncountedText(outage: UnloggedOutage, clock: Clock, thread: string | un
   const which = `(${(hasReview(outage) ? numberedOutageText : outageText)(outage, clock)})`
   const channel = outage.isFoundHere ? 'this channel' : 'another channel'
   const where = isElsewhere ? channel : outage.thread === thread ? 'this thread' : 'another thread'
+  if (outage.question) return questionText(outage, clock)
   if (isHeldCost(outage))
     return `${claimText(outage, clock)} Is that right? Until a member says so, the worst case keeps its old figures ${which}.`
   if (open === 'correction') return `I haven't counted a correction ${which}, because nobody has confirmed it.`

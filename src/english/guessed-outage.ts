@@ -1,0 +1,115 @@
+// Asks "Is checkout failing right now?" in place of opening a running outage that the tagger has only guessed.
+
+import { allOf, type Call, partsOf, sloCall, withArguments } from '../declarations/call.ts'
+import type { Candidate } from '../declarations/command.ts'
+import type { ReaderContext } from '../declarations/context.ts'
+import { type Message, NAME } from '../declarations/message.ts'
+import { confirmation } from '../declarations/refusal.ts'
+import { compact } from '../declarations/reply.ts'
+import { affectedService, hasOutage, RUNNING } from '../features/review/reading.ts'
+import { loadUnloggedOutages } from '../features/slo/pending/channel-list.ts'
+import { isOnSlo } from '../features/slo/pending/impact.ts'
+import { questionKey } from '../features/slo/pending/questions.ts'
+import { listText } from '../format/text.ts'
+import type { SloRow } from '../store/schema.ts'
+import { clausesIn } from '../values/outage/clauses.ts'
+import { ASKS_DEPLOY } from '../values/review/words.ts'
+import { chatValuesIn } from '../values/scan/chat.ts'
+import { wordSet } from '../values/scan/chat-words.ts'
+import { findName } from '../values/slo-names.ts'
+import { isWrite } from './is-write.ts'
+import { reviewGoingOn } from './review/read.ts'
+import { failureStatedIn, OURS } from './review/states-failure.ts'
+import { hasRunningIncident } from './slo/log.ts'
+import { verdictAsked } from './slo/several-slos.ts'
+
+const MOST_NAMED = 3
+
+/** After the words for failing, these only say that it's now, and for everybody. */
+const FILLERS = wordSet(
+  'again right now atm hard completely for to in everyone everybody all users customers prod production',
+)
+
+/** Whether one whole clause is a service and words for failing, as in "checkout is down again". */
+function statesOutage({ masked, name }: Message): boolean {
+  const clauses = clausesIn(masked).flatMap(({ from, to }) => masked.slice(from, to).split(ASKS_DEPLOY, 1))
+  return clauses
+    .flatMap((clause) => clause.replaceAll(' and ', ': ').split(': '))
+    .map(failureStatedIn)
+    .some((stated) => {
+      if (!stated?.rest.every((word) => FILLERS.has(word))) return false
+      return stated.subject === NAME || OURS.has(stated.subject) || stated.subject === name?.toLowerCase()
+    })
+}
+
+const hasFigures = ({ text }: Message): boolean =>
+  chatValuesIn(text).some(({ kind }) => kind === 'time' || kind === 'length' || kind === 'share')
+
+const opensRunning = ({ form, raw }: Call): boolean =>
+  form === 'facts' && raw.end === RUNNING && raw.assumed?.includes('start') === true
+
+/** More talk of an outage that holds deploys already opens no new one. */
+async function isKnownToFail(slo: SloRow, readerContext: ReaderContext): Promise<boolean> {
+  const listed = await loadUnloggedOutages(readerContext.context)
+  const isCounted = listed.some((each) => isOnSlo(each, slo) && each.incident?.endsAt === null && !each.isDismissed)
+  return isCounted || hasRunningIncident(slo.name, readerContext)
+}
+
+/** The SLOs on which these calls would open an outage that nobody has told of yet. */
+async function slosGuessed(calls: readonly Call[], readerContext: ReaderContext): Promise<SloRow[]> {
+  const { slos } = readerContext
+  const review = calls.some(({ form }) => form === 'move-on') ? undefined : await reviewGoingOn(readerContext)
+  // Whoever has begun a review has said that there's an outage.
+  const isOfReview = ({ raw: { name } }: Call): boolean =>
+    review !== undefined && (!name || [name, ''].includes(affectedService(review).name))
+  const opening = calls.filter((call) => opensRunning(call) && !isOfReview(call))
+  const meant = [...new Set(opening.flatMap(({ raw: { name } }) => (name ? (findName(name, slos) ?? []) : slos)))]
+  const known = await Promise.all(meant.map((slo) => isKnownToFail(slo, readerContext)))
+  const isNamed = opening.every(({ raw }) => raw.name)
+  return isNamed || !known.includes(true) ? meant.filter((_, at) => !known[at]) : []
+}
+
+/** A verdict that waits for the answer has to work after a no too, which leaves the thread without a review. */
+function withoutReview(request: Candidate, name: string | undefined): Candidate {
+  const form = verdictAsked(request.call)
+  return form ? { call: sloCall(form, { name: request.call.raw.name ?? name }) } : request
+}
+
+/** Undefined unless the reading opens a running outage on an SLO, without a time, a length, a share or plain words for it. */
+export async function askIfGuessedOutage(
+  read: Candidate,
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Candidate | undefined> {
+  const { context, thread } = readerContext
+  const { asker } = context
+  const all = [read, ...(read.following ?? [])]
+  const isMade = ({ call, ask, askedAbout }: Candidate): boolean =>
+    ask ? askedAbout?.opensReview === true : isWrite(call, context)
+  const writes = all.filter(isMade).flatMap(({ call }) => partsOf(call))
+  // "It's back" after this question tells of a past outage.
+  const isOver = writes.some(({ raw }) => raw.end !== undefined && raw.end !== RUNNING)
+  if (!writes.some(opensRunning) || isOver || hasFigures(message) || statesOutage(message)) return undefined
+  const guessed = await slosGuessed(writes, readerContext)
+  if (!guessed[0]) return undefined
+
+  // The thread's earlier sum mustn't enter the new review, and only a yes may put it aside.
+  const movesOn = read.next?.subject && hasOutage(thread.subject) && sloCall('move-on', { guessed: 'yes' })
+  const call = allOf(compact([movesOn, ...writes.map((each) => withArguments(each, { ask: '' }))]))
+  const slo = guessed[1] ? undefined : guessed[0].name
+  const no = { label: 'No', call: sloCall('count-listed', { review: questionKey(slo, asker), counts: 'no' }) }
+  const names =
+    guessed.length > MOST_NAMED
+      ? 'something'
+      : listText(
+          guessed.map(({ name }) => name || 'the service'),
+          'or',
+        )
+  const following = all.filter((each) => !each.ask && !isMade(each)).map((each) => withoutReview(each, slo))
+  return {
+    call,
+    ask: confirmation(`Is ${names} failing right now?`, call, [no]),
+    askedAbout: { opensReview: true, leavesOut: true, mayBeFailing: { slo } },
+    ...(following[0] && { following }),
+  }
+}

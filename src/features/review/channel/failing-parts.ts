@@ -1,0 +1,39 @@
+// Offers **It's failing now** below a verdict that may have missed trouble, and names a question on that which nobody has answered.
+
+import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, ranked } from '../../../declarations/parts.ts'
+import { compact, type Maybe, type Part } from '../../../declarations/reply.ts'
+import { isReview } from '../../../declarations/thread.ts'
+import { isSavedSlo, type SloStatus } from '../../slo/ledger.ts'
+import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { questionText } from '../../slo/pending/questions.ts'
+import type { Verdict } from '../../slo/pending/verdict.ts'
+import { RUNNING } from '../facts/slots.ts'
+import { dismissCall } from '../record/channel.ts'
+import { hasOutage } from '../record/review.ts'
+
+/** Opens an unconfirmed outage, apart from any that the thread has. Without a thread, it can only be logged. */
+function failingCall(name: string | undefined, asked: UnloggedOutage | undefined, { asker, thread }: Context): Call {
+  if (!asker.conversation) return sloCall('log', { name, when: 'since now' })
+  const start = asked?.question === 'open' ? new Date(asked.startsAt).toISOString() : 'now'
+  const movesOn = (isReview(thread) || hasOutage(thread.subject)) && sloCall('move-on', { guessed: 'yes' })
+  return allOf(compact([movesOn, sloCall('facts', { name, start, end: RUNNING, assumed: 'start' })]))
+}
+
+export function failingParts(
+  verdict: Verdict,
+  asked: UnloggedOutage | undefined,
+  statuses: readonly SloStatus[],
+  context: Context,
+): Maybe<Part>[] {
+  const mention = caveat(asked && questionText(asked, verdict.assessment.likely.clock))
+  const [only, other] = statuses.map(({ slo }) => slo).filter(isSavedSlo)
+  const isGuarded = verdict.state === 'fits' && context.mayTellMore && only
+  if (context.asker.readOnly || !(asked || isGuarded)) return [mention]
+  const name = asked?.slo?.name ?? (other ? undefined : only?.name)
+  const yes = context.answerButton("It's failing now", failingCall(name, asked, context))
+  // Only its own channel can drop a question.
+  const no = asked && !asked.isElsewhere && context.answerButton("It's not failing", dismissCall(asked, context))
+  return [mention, ranked('answer', yes, no)]
+}

@@ -1,0 +1,215 @@
+// Without a model, Nines gives no plain yes to words that it hasn't understood, and asks before it believes a guessed outage.
+
+import { describe, expect, test } from 'vitest'
+import { actsOf, LOGGED, OVERRIDE, teamAfter, WITHOUT_SIZE } from './decisions.ts'
+
+const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
+const GUESS = 'checkout is ready'
+const MENTION = 'I asked whether checkout was failing, and nobody has answered.'
+
+describe('a question about releases', () => {
+  test.each([
+    'can we deploy?',
+    'Can we deploy checkout today?',
+    'hey, is it ok to ship checkout to prod?',
+    'do we still have enough budget to release?',
+    '/slo deploy checkout',
+  ])('“%s” gets a plain yes', async (words) => {
+    const { text, labels } = await (await teamAfter()).aside(words)
+
+    expect(text).toMatch(/^Yes/)
+    expect(labels).not.toContain("It's failing now")
+  })
+
+  test.each([
+    'can we deploy? the dashboards look grim',
+    'can we deploy checkout while the cache is melting?',
+    'do we need to freeze? the phones keep ringing',
+  ])('“%s” only gets the budget, and leaves the gate open', async (words) => {
+    const team = await teamAfter()
+
+    expect((await team.aside(words)).text).toContain(`There's budget: 43 minutes left. ${ONLY_BUDGET}`)
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test.each([
+    [[], 'checkout was down for 10 minutes yesterday, can we deploy?'],
+    [['/slo policy min=25'], 'can we deploy? the dashboards look grim'],
+    [['/slo set search 99.9 30d'], 'can we deploy? the dashboards look grim'],
+    [['checkout was completely down yesterday from 12:00 to 12:10'], 'can we deploy? the dashboards look grim'],
+  ])('after %j, “%s” gets no plain yes either', async (before, words) => {
+    const { text } = await (await teamAfter(...before)).aside(words)
+
+    expect(text).toMatch(/^There's budget/)
+    expect(text).toContain(ONLY_BUDGET)
+  })
+
+  test("an override's yes warns of new trouble, and a no stays as it is", async () => {
+    const team = await teamAfter(LOGGED)
+    expect((await team.aside('can we deploy? the dashboards look grim')).text).toMatch(/^No/)
+    await team.aside(OVERRIDE)
+
+    expect((await team.aside('can we deploy? the dashboards look grim')).text).toMatch(/^You can deploy.*Hold off/)
+  })
+
+  test.each(['/slo show', 'checkout was completely down yesterday from 12:00 to 12:10'])(
+    "It's failing now holds deploys in a thread that began with “%s”",
+    async (first) => {
+      const team = await teamAfter()
+      const thread = team.thread()
+      await thread.say(first)
+      await thread.press(await thread.say('can we deploy while the cache is melting?'), "It's failing now")
+
+      expect((await team.aside('/slo deploy')).text).toMatch(/^No, unless it's the fix.*since 1\d:\d\d/)
+      expect(await actsOf(team)).not.toContain('edit')
+    },
+  )
+
+  test.each([WITHOUT_SIZE, GUESS])(
+    '“when can we deploy?” gets no “Now” after “%s” in another thread',
+    async (words) => {
+      const team = await teamAfter()
+      const thread = team.thread()
+      await thread.say('checkout was completely down today from 10:00 to 10:05')
+      expect((await thread.say('when can we deploy?')).text).toMatch(/^Now/)
+      await team.aside(words)
+
+      expect((await thread.say('when can we deploy?')).text).toMatch(/^That depends/)
+    },
+  )
+})
+
+describe('a running outage without figures', () => {
+  test.each([
+    'checkout is down again',
+    'checkout is throwing 502s',
+    'heads up, the checkout service is broken',
+    "we're down",
+    'checkout is down, we are on it',
+  ])('“%s” opens at once', async (words) => {
+    expect((await (await teamAfter(words)).aside('/slo deploy')).text).toMatch(/^No, unless it's the fix/)
+  })
+
+  test.each([GUESS, 'checkout is acting up', 'checkout is failing lint'])('“%s” is asked about', async (words) => {
+    const team = await teamAfter()
+
+    expect((await team.aside(words)).text).toMatch(/^Is checkout failing right now\?/)
+    expect((await team.aside('/slo deploy')).text).toMatch(/^That depends on whether checkout is failing/)
+    expect((await team.aside('can we deploy checkout?', 'search-team')).text).toMatch(/^That depends/)
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test('two questions are answered one by one, and each only holds its own SLO', async () => {
+    const team = await teamAfter('/slo set search 99.9 30d', '/slo set cart 99.9 30d', 'search is acting up')
+    const thread = team.thread()
+    const question = await thread.say(GUESS)
+    expect(await Promise.all(['checkout', 'search', 'cart'].map(team.gate))).toEqual([
+      'unconfirmed',
+      'unconfirmed',
+      'enough',
+    ])
+    await thread.press(question, 'No')
+
+    expect(await Promise.all(['checkout', 'search'].map(team.gate))).toEqual(['enough', 'unconfirmed'])
+  })
+
+  test('the question holds for an hour, is mentioned for a day, and is in no list or report', async () => {
+    const [team, untouched] = [await teamAfter(GUESS), await teamAfter()]
+    await team.wait(0.9)
+    expect(await team.gate()).toBe('unconfirmed')
+    await team.wait(0.2)
+    await untouched.wait(1.1)
+
+    expect(await team.readGate()).toMatchObject({ reason: 'enough', message: expect.stringContaining(MENTION) })
+    for (const line of ['/slo', '/slo incidents', '/slo report this month', '/slo audit'])
+      expect((await team.aside(line)).text).toBe((await untouched.aside(line)).text)
+    await team.wait(23.5)
+    expect((await team.aside('/slo deploy')).text).toMatch(new RegExp(`^Yes.*${MENTION}`, 's'))
+    await team.wait(0.5)
+    expect((await team.aside('/slo deploy')).text).not.toContain(MENTION)
+  })
+
+  describe.each([0.1, 3])('after %d hours', (hours) => {
+    async function asked(where: string) {
+      const team = await teamAfter()
+      const own = team.thread()
+      const question = await own.say(GUESS)
+      await team.wait(hours)
+      const thread = where === 'question' ? own : team.thread()
+      return { team, thread, message: where === 'question' ? question : await thread.say('/slo deploy') }
+    }
+
+    test.each([
+      ['question', 'Yes'],
+      ['verdict', "It's failing now"],
+    ])("the %s's “%s” opens the outage", async (where, label) => {
+      const { team, thread, message } = await asked(where)
+      await thread.press(message, label)
+
+      expect((await team.aside('/slo deploy')).text).toMatch(/^No, unless it's the fix/)
+    })
+
+    test.each([
+      ['question', 'No'],
+      ['verdict', "It's not failing"],
+    ])("the %s's “%s” settles it, until Undo", async (where, label) => {
+      const { team, thread, message } = await asked(where)
+      const answered = await thread.press(message, label)
+      const { text } = await team.aside('/slo deploy')
+      await thread.press(answered, 'Undo')
+
+      expect(text).toMatch(/^Yes/)
+      expect(text).not.toContain(MENTION)
+      expect((await team.aside('/slo deploy')).text).toContain(MENTION)
+    })
+  })
+
+  test.each(['no', 'false alarm'])('a typed “%s” settles it', async (words) => {
+    const team = await teamAfter()
+    const thread = team.thread()
+    await thread.say(GUESS)
+    await thread.say(words)
+
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test.each(['Yes', 'No'])("a guest's %s doesn't lift the hold", async (label) => {
+    const team = await teamAfter()
+    const thread = team.thread()
+    await thread.guest.press(await thread.say(GUESS), label)
+
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test("an earlier outage of that day isn't its answer, but one that went on is", async () => {
+    const team = await teamAfter('/slo log checkout 5m', GUESS)
+    expect(await team.gate()).toBe('unconfirmed')
+    await team.aside('/slo log checkout since now')
+    await team.wait(0.1)
+    await team.aside('/slo end checkout')
+
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test("“it's back” after the question keeps the outage", async () => {
+    const team = await teamAfter()
+    const thread = team.thread()
+    await thread.say('checkout is acting up')
+    await team.wait(0.1)
+    await thread.say("it's back")
+
+    expect((await team.aside('/slo incidents')).text).toContain('U1')
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test("in a direct chat, it only holds that chat's verdicts", async () => {
+    const team = await teamAfter()
+    const chat = team.thread('', 'shop', { direct: true })
+    await chat.say(GUESS)
+
+    expect((await chat.say('/slo deploy')).text).toMatch(/^That depends/)
+    expect(await team.gate()).toBe('enough')
+    await team.wait(1.1)
+    expect((await chat.say('/slo deploy')).text).toMatch(/^Yes/)
+  })
+})
