@@ -4,7 +4,8 @@ import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { audit, currentActor } from './decisions.ts'
 import { withDueTarget } from './revisions.ts'
-import type { Act, Db, IncidentRow, SloRow } from './schema.ts'
+import type { Act, Db, IncidentRow, Ms, SloRow } from './schema.ts'
+import { table } from './table.ts'
 
 /** What an entry keeps of a logged incident. */
 export type LoggedFigures = Pick<
@@ -29,11 +30,24 @@ function actOnIncident(before: IncidentRow | undefined, after: IncidentRow): Act
   return before.slo === after.slo && isDeepStrictEqual(figuresOf(before), figuresOf(after)) ? undefined : 'edit'
 }
 
+/** It may have been known before it was logged. One that was imported, or logged before 1.12, has no entry for that. */
+async function firstKnownAt(db: Db, { workspace, place, number, changedAt }: IncidentRow): Promise<Ms> {
+  const entries = table(db, 'decisions').select({ workspace, place, incident: number })
+  const first = await entries.orderBy('id').limit(1).executeTakeFirst()
+  return first ? (JSON.parse(first.details).knownAt ?? first.at) : changedAt
+}
+
 export async function auditIncident(db: Db, before: IncidentRow | undefined, after: IncidentRow): Promise<void> {
   const act = actOnIncident(before, after)
   const { workspace, place, slo, number } = after
-  const details = { before: before && figuresOf(before), after: figuresOf(after) }
-  if (act) await audit(db, { workspace, place, act, slo, incident: number, details })
+  if (!act) return
+  const details = {
+    before: before && !before.removed ? figuresOf(before) : undefined,
+    after: figuresOf(after),
+    knownAt: before && (await firstKnownAt(db, before)),
+    movedFrom: before?.slo === slo ? undefined : before?.slo,
+  }
+  await audit(db, { workspace, place, act, slo, incident: number, details, changedAt: before?.changedAt })
 }
 
 /** What an entry keeps of an SLO. `measuredBy` is a digest of its queries. */

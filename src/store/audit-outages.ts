@@ -16,11 +16,14 @@ interface Standing {
   readonly figures: readonly { readonly planned?: true }[] | undefined
   /** Its figures stand for a range. */
   readonly isVague: boolean
+  readonly ranges: object | undefined
+  /** People have told of a further part, but not its times. */
+  readonly isPartial: true | undefined
   /** JSON of whatever else it may cost. */
   readonly doubts: string
 }
 
-const FIGURES = ['from', 'day', 'seconds', 'percent', 'running', 'continues', 'planned', 'failed']
+const FIGURES = ['from', 'day', 'seconds', 'percent', 'running', 'continues', 'planned', 'failed', 'openShare']
 
 function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 'service'>>): Standing {
   const {
@@ -35,7 +38,7 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
     joined,
     about,
   } = JSON.parse(row.subject)
-  const told: { running?: true; openShare?: object; ranges?: object }[] | undefined = row.outages
+  const told: { running?: true; openShare?: object; ranges?: { phases: object } }[] | undefined = row.outages
     ? JSON.parse(row.outages)
     : reported
   // A running outage's length so far isn't a change.
@@ -46,6 +49,8 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
     namesake,
     figures: steady && JSON.parse(JSON.stringify(steady, FIGURES)),
     isVague: told?.[0]?.ranges !== undefined,
+    isPartial,
+    ranges: told ? told[0]?.ranges?.phases : ranges,
     doubts: JSON.stringify([
       isPartial,
       stranger,
@@ -114,6 +119,41 @@ async function placeEntry(db: Db, { row, service, namesake }: Standing): Promise
   return { workspace, place: home, ...which, isAnonymous: home !== place && !isOpenSlo }
 }
 
+/** The outage whose old cost a row holds, whatever has become of it. */
+async function findHeldOutage(db: Db, { row, service }: Standing): Promise<Standing | undefined> {
+  if (row.kind !== 'held-cost' || !row.ofReview) return undefined
+  const all = [...(await loadStandings(db, [{ ...row, review: row.ofReview }])).values()]
+  const isNamed = (each: Standing): boolean => row.review.endsWith(`/${each.row.part}`)
+  return all.find(isNamed) ?? all.find((each) => each.service === service) ?? all[0]
+}
+
+/** Settling a held cost is what lowers its outage, so that entry has the outage's number and its new figures. */
+async function describeChange(
+  db: Db,
+  act: Act,
+  before: Standing | undefined,
+  changed: Standing | undefined,
+): Promise<Entry> {
+  const standing = (changed ?? before) as Standing
+  const held = act === 'settle' ? await findHeldOutage(db, standing) : undefined
+  const after = held ?? changed
+  const placed = await placeEntry(db, held && before ? { ...held, service: before.service } : standing)
+  const { slo: oldSlo } = before && before.service !== after?.service ? await placeEntry(db, before) : placed
+  const hasFigures = held !== undefined || NUMBERED.includes(standing.row.kind)
+  const details = {
+    kind: standing.row.kind,
+    before: before?.figures,
+    after: after?.figures,
+    isVague: { before: before?.isVague, after: after?.isVague },
+    isPartial: { before: before?.isPartial, after: after?.isPartial },
+    ranges: { before: before?.ranges, after: after?.ranges },
+    knownAt: hasFigures ? (held ?? before)?.row.listedAt : undefined,
+    movedFrom:
+      oldSlo && after && after.service !== before?.service && (held || oldSlo !== placed.slo) ? oldSlo : undefined,
+  }
+  return { ...placed, act, details, changedAt: before?.row.changedAt }
+}
+
 /**
  * Runs a write to the rows of these keys, all of one channel, and adds an entry for each row that it changes.
  * @param db a transaction
@@ -135,16 +175,10 @@ export async function auditingOutages<T>(
     const { kind } = standing.row
     const act = NUMBERED.includes(kind) ? actOnOutage(before, after) : actOnAmendment(before, after)
     if (!act) continue
-    const entry = {
-      ...(await placeEntry(db, standing)),
-      act,
-      details: {
-        kind,
-        before: before?.figures,
-        after: after?.figures,
-        isVague: { before: before?.isVague, after: after?.isVague },
-      },
-    }
+    const isHeld = [...later.values()].some(
+      ({ row }) => row.kind === 'held-cost' && row.isCounted && row.ofReview === standing.row.review,
+    )
+    const entry = { ...(await describeChange(db, act, before, after)), isHeld }
     await actingAs(actors?.get(standing.row.review) ?? currentActor(), () => audit(db, entry))
   }
   return result

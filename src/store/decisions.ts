@@ -9,6 +9,17 @@ import type { Act, Db, DecisionRow, InPlace, Ms } from './schema.ts'
 import { addNumbered, Conflict, inTransaction, table } from './table.ts'
 import { readOnce } from './turn-reads.ts'
 
+/** An entry that is about to be written. Its last two fields aren't stored. */
+export interface Draft extends Omit<DecisionRow, 'id'> {
+  /** When its outage was last changed before this. */
+  readonly changedAt?: Ms | undefined
+  /** The same write keeps the outage's old cost in the worst case. */
+  readonly isHeld?: boolean | undefined
+}
+
+/** Completes an entry, or leaves it out. If it throws a Veto, the entry's change is rolled back. */
+export type Judge = (entry: Draft) => Draft | undefined
+
 /** Whose act the running writes are. */
 export interface Actor {
   readonly person: string
@@ -17,22 +28,25 @@ export interface Actor {
   readonly at: Ms
   readonly reason?: string | undefined
   readonly isUndo?: boolean | undefined
+  readonly judge?: Judge
+  /** Its judge is that of a call which is still running. */
+  readonly isInChange?: true
 }
 
 const acting = new AsyncLocalStorage<Actor | undefined>()
 
 export const currentActor = (): Actor | undefined => acting.getStore()
 
-/** Without an actor, as for what a language model has read, the work leaves no entries. */
+/** Without an actor, the work leaves no entries. */
 export const actingAs = <T>(actor: Actor | undefined, work: () => T): T => acting.run(actor, work)
 
-/** Runs a part of the current actor's work with a reason, or as an Undo. */
-export function actingWith<T>(more: Pick<Actor, 'reason' | 'isUndo'>, work: () => T): T {
+/** Runs a part of the current actor's work with a reason, as an Undo, or with another judge. */
+export function actingWith<T>(more: Partial<Omit<Actor, 'person' | 'place' | 'at'>>, work: () => T): T {
   const actor = currentActor()
   return actingAs(actor && { ...actor, ...more }, work)
 }
 
-export interface Entry extends InPlace, Partial<Pick<DecisionRow, 'slo' | 'outage' | 'incident'>> {
+export interface Entry extends InPlace, Partial<Pick<Draft, 'slo' | 'outage' | 'incident' | 'changedAt' | 'isHeld'>> {
   readonly act: Act
   readonly details?: object
   /** The actor is in a channel that this one mustn't learn of. */
@@ -47,7 +61,8 @@ export async function audit(db: Db, entry: Entry): Promise<number | undefined> {
   const { person = '', reason = '' } = entry.isAnonymous ? {} : actor
   const details = JSON.stringify({ ...entry.details, isUndo: actor.isUndo || undefined })
   const row = { workspace, place, at: actor.at, person, act, slo, outage, incident, reason, details, governs: null }
-  return addNumbered(db, 'decisions', 'id', row)
+  const judged = actor.judge ? actor.judge({ ...row, changedAt: entry.changedAt, isHeld: entry.isHeld }) : row
+  return judged && addNumbered(db, 'decisions', 'id', { ...row, details: judged.details })
 }
 
 /** What a decision puts in force, or ends. */

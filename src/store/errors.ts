@@ -13,6 +13,11 @@ class StoreUnavailable extends Error {
   override readonly name = 'StoreUnavailable'
 }
 
+/** The judge of the audit log has rolled a change back. */
+export class Veto extends Error {
+  override readonly name = 'Veto'
+}
+
 /** Whether the store is the problem, so that asking in another way would change nothing. */
 export const isStoreDown = (error: unknown): boolean => error instanceof StoreError || error instanceof StoreUnavailable
 
@@ -78,7 +83,7 @@ async function withStoreRetries(use: () => Promise<unknown>): Promise<unknown> {
     try {
       return await use()
     } catch (cause) {
-      if (isStoreDown(cause) || isProgramError(cause)) throw cause
+      if (isStoreDown(cause) || isProgramError(cause) || cause instanceof Veto) throw cause
       const error = new StoreUnavailable(messageOf(cause), { cause })
       const isRepeatable = attempt?.commits === commits && isTemporary(error) && !lastingProblem(error)
       if (!attempt?.mustFinish || !isRepeatable) throw error

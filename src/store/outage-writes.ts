@@ -68,7 +68,8 @@ async function keepOneWithoutFigures(db: Db, rows: readonly StoredOutage[]): Pro
 async function matchRowsToFigures(db: Db, rows: readonly StoredOutage[], parts: readonly number[]): Promise<void> {
   const spare = rows.filter(({ state, part }) => state === 'open' && !parts.includes(part))
   // An exclusion is for the outage that people knew of, so a further one counts.
-  const template = { ...(rows[0] as StoredOutage), isCounted: 1 } as const
+  const first = rows[0] as StoredOutage
+  const template = { ...first, isCounted: 1, listedAt: first.changedAt } as const
   for (const part of parts) {
     const own = rows.find((row) => row.part === part)
     const taken = own ? undefined : spare.shift()

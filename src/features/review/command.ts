@@ -22,6 +22,7 @@ import { exclude, excludeForm, include, undoExclusion } from './channel/exclude.
 import { afterReport } from './channel/find-same.ts'
 import { followCall } from './channel/follow-call.ts'
 import { joinOutages } from './channel/join-numbered.ts'
+import { followJudged } from './channel/judged-change.ts'
 import { logCorrected, logForm, logSized } from './channel/log-form.ts'
 import { answerLowered } from './channel/lowered.ts'
 import { withMissingSlo } from './channel/other-channels.ts'
@@ -257,7 +258,8 @@ export const sloWithReviews = command({
   waitingRows,
   findAmendments,
   overhearing: withThreadBurns(overhearing),
-  keepOutages,
+  keepOutages: async (changes, call, context) =>
+    (await followJudged(context, () => keepOutages(changes, call, context))) ?? {},
   async afterChange(reply, context): Promise<Reply> {
     const { asker, watcher } = context
     if (reply.answer.type === 'incident') await watcher?.afterLog(asker.workspace, placeOf(asker), asker.now)

@@ -62,9 +62,17 @@ export async function firstDayText(given: string | undefined, context: Context):
   return ` from ${weekdayText(readFirstDay(given, clock), todayOf(clock))}`
 }
 
-/** Such as " Its target changes to 99% on 1 Jun." Empty if none is scheduled. */
-export function scheduledText({ scheduled, zone }: Pick<SloRow, 'scheduled' | 'zone'>): string {
-  if (!scheduled) return ''
+type Scheduled = Pick<SloRow, 'scheduled' | 'zone'>
+
+function changeText(scheduled: string, zone: string): string {
   const { target, since } = JSON.parse(scheduled)
-  return ` Its target changes to ${target}% on ${dateText(since, zone)}.`
+  return `to ${target}% on ${dateText(since, zone)}`
+}
+
+/** Such as " Its target changes to 99% on 1 Jun." Empty if none is scheduled, or was `before`. */
+export function scheduledText({ scheduled, zone }: Scheduled, before?: Scheduled): string {
+  // An SLO only has one later target.
+  const replaced = before?.scheduled && before.scheduled !== scheduled && changeText(before.scheduled, zone)
+  if (!scheduled) return replaced ? ` Its target no longer changes ${replaced}.` : ''
+  return ` Its target changes ${changeText(scheduled, zone)}${replaced ? `, instead of ${replaced}` : ''}.`
 }

@@ -51,8 +51,14 @@ function figuresText(status: SloStatus): string {
   return `${used === 'unknown' ? 'an unknown part' : used} of ${unit ? `${allowed} ${unit}s` : 'its budget'}`
 }
 
-function rowOf(status: BudgetStatus): OverviewRow {
-  const row = { name: status.slo.name, result: resultLabel(status), tone: TONES[resultOf(status)] }
+const MARK_NOTE = '* Rests on a decision that the report names'
+
+function rowOf(status: BudgetStatus, isMarked: boolean): OverviewRow {
+  const row = {
+    name: status.slo.name,
+    result: resultLabel(status) + (isMarked ? '*' : ''),
+    tone: TONES[resultOf(status)],
+  }
   if ('problem' in status || row.tone === 'none') return { ...row, figures: '' }
   return { ...row, figures: figuresText(status), bar: barOf(status) }
 }
@@ -84,6 +90,8 @@ interface Pictured {
   readonly name: string
   readonly title: string
   readonly statuses: readonly BudgetStatus[]
+  /** Those whose result would be another without somebody's decision. */
+  readonly marked?: readonly BudgetStatus[]
   /** The strip's time, which may differ from that of the budgets, and its incidents. */
   readonly period: TimeSpan
   readonly incidents: readonly Incident[]
@@ -124,15 +132,19 @@ const standInName = (at: number): string => `SLO ${at + 1}`
 
 /** The picture, and a key to the names that its font can't draw. Empty if no SLO has figures. */
 export function overviewBlocks(pictured: Pictured): Block[] {
-  const { name, title, statuses } = pictured
-  const rows = inOrderOfResults(statuses).slice(0, MOST_ROWS).map(rowOf)
+  const { name, title, statuses, marked = [] } = pictured
+  const shown = inOrderOfResults(statuses).slice(0, MOST_ROWS)
+  const rows = shown.map((each) => rowOf(each, marked.includes(each)))
   if (!rows.some(({ bar }) => bar)) return []
   const days = daysOf(pictured)
   const badDays = days.filter(({ state }) => state === 'outage').length
   const overview: Overview = {
     title,
     rows,
-    rowsNote: statuses.length > MOST_ROWS ? `The worst ${MOST_ROWS} of ${statuses.length} SLOs` : '',
+    rowsNote: compact([
+      statuses.length > MOST_ROWS && `The worst ${MOST_ROWS} of ${statuses.length} SLOs`,
+      shown.some((each) => marked.includes(each)) && MARK_NOTE,
+    ]).join('. '),
     days,
     daysTitle: badDays > 0 ? `${plural(badDays, 'day')} with an outage` : 'No outage counted',
   }

@@ -277,7 +277,7 @@ async function scheduleTarget(name: string, target: string, raw: Raw, context: C
   )
   return savedReply(
     saved,
-    text(bold(slo.name), ` stays at ${promiseText(slo)} for now.`, scheduledText(saved.row)),
+    text(bold(slo.name), ` stays at ${promiseText(slo)} for now.`, scheduledText(saved.row, saved.before)),
     context,
   )
 }

@@ -70,6 +70,19 @@ test('an unconfirmed outage that was marked as planned gains an outage that coun
   expect((await team.readGate()).unconfirmed?.remainingSeconds).toBe(2592 - 3600)
 })
 
+test.each(['checkout is down again since 16:00', 'it went down again at 16:00'])(
+  '“%s” holds deploys after a decision, although I have to ask back',
+  async (words) => {
+    for (const decision of ['/slo exclude U1 the CDN', '/slo edit U1 planned=yes', '/slo edit U1 end=09:10']) {
+      const team = await teamAfter()
+      const thread = team.thread()
+      for (const line of ['checkout was completely down today from 09:00 to 11:00', decision, words])
+        await thread.say(line)
+      expect(await team.gate(), decision).toBe('unconfirmed')
+    }
+  },
+)
+
 test('planned work that is still to come can be extended', async () => {
   const team = await teamAfter('/slo log checkout today 16:00-18:00 planned=yes', '/slo edit 1 end=19:00')
   await team.wait(3)

@@ -11,6 +11,7 @@ import { refreshCorrections } from '../offers/waiting-rows.ts'
 import { refreshRows } from '../outages/review-rows.ts'
 import { removeRow, threadRow } from '../outages/rows.ts'
 import { loadReview } from '../record/load.ts'
+import { followJudged } from './judged-change.ts'
 import { tellOtherThreads } from './other-threads.ts'
 
 const SCOPE = ['slo', 'service', 'target', 'window', 'isApart', 'incidents'] as const
@@ -35,7 +36,7 @@ async function followSubject(subject: Subject, call: Call, before: Thread, conte
   const review = await loadReview({ ...subject, told: [] }, context)
   const isOnSlo = isRescoped && subject.slo !== undefined && call.raw.target === undefined
   const act = findSubcommand(commands, call)?.changes ? 'edits' : 'calculates'
-  await refreshRows(review, { act: isOnSlo ? 'tells' : act }, context)
+  await followJudged(context, () => refreshRows(review, { act: isOnSlo ? 'tells' : act }, context))
 }
 
 /** An Undo may take back a change to the review of another thread. */
@@ -44,7 +45,7 @@ async function followUndoElsewhere({ form, raw: { review } }: Call, context: Con
   if (!listing) return
   const subject = { ...listing.subject, review }
   const there = { ...context, thread: { subject }, mayReport: true, subjectWrite: () => undefined }
-  await refreshRows(await loadReview(subject, there), { act: 'edits' }, there)
+  await followJudged(context, async () => refreshRows(await loadReview(subject, there), { act: 'edits' }, there))
 }
 
 /** @param context has the thread as the call has left it */
@@ -56,6 +57,7 @@ export async function followCall(call: Call, before: Thread, context: Context): 
     await followUndoElsewhere(call, context)
   if (!asker.conversation) return
   if (subject?.review !== undefined) await followSubject(subject, call, before, context)
-  if (settledAt !== undefined && settledAt !== before.settledAt) await removeSettledTalk(settledAt, context)
+  if (settledAt !== undefined && settledAt !== before.settledAt)
+    await followJudged(context, () => removeSettledTalk(settledAt, context))
   if (findSubcommand(commands, call)?.changes) await refreshCorrections(context)
 }

@@ -25,6 +25,7 @@ import { addsMessage, findWatchedHere } from './added-message.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
 import { followCall } from './follow-call.ts'
+import { runJudged } from './judged-change.ts'
 import { addToLatest, findTarget, stayingHere } from './meant-action.ts'
 import { withNamedIncident } from './named-incident.ts'
 import { openListed } from './open-outage.ts'
@@ -159,9 +160,12 @@ function withOutageNumber(effect: Effect | undefined, { incident }: Raw): Effect
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
   const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
     const callOf = (raw: Raw) => ({ command: 'slo', form, raw }) as Call
+    const run = async (raw: Raw, context: Context): Promise<Reply> =>
+      runInChannel(own, await withNumberResolved(callOf(raw), context), context)
     const subcommand: Subcommand = {
       ...own,
-      call: async (raw, context) => runInChannel(own, await withNumberResolved(callOf(raw), context), context),
+      call: (raw, context) =>
+        own.changes ? runJudged(callOf(raw), context, () => run(raw, context)) : run(raw, context),
     }
     if (own.effect)
       subcommand.effect = async (raw, context) =>

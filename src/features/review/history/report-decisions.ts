@@ -1,4 +1,4 @@
-// The decisions that a report owns up to: exclusions, late removals, overrides and changes of target, and whether its result rests on them.
+// The decisions that a report owns up to: exclusions, late corrections, overrides and changes of target, and whether its result rests on them.
 
 import type { Context } from '../../../declarations/context.ts'
 import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budget.ts'
@@ -8,29 +8,19 @@ import type { Clock } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { SloFigures } from '../../../store/audit-ledger.ts'
 import type { Act, DecisionRow, Ms } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
 import { maySeeNames, withStore } from '../../slo/command-context.ts'
-import { AS_PLANNED, entryText, figuresIn, numberIn, whoText, whyText } from '../../slo/decisions/entry-text.ts'
+import { AS_PLANNED, entryText, FROM_CHAT, numberIn, whoText, whyText } from '../../slo/decisions/entry-text.ts'
+import { changeIn, versionIn } from '../../slo/decisions/given-back.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { computeSpending, isLogged } from '../../slo/ledger.ts'
-import { measuredStatus } from '../../slo/measured.ts'
-import { isInPeriod, isListed, isOnSlo, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { likelyStatus } from '../../slo/pending/load.ts'
+import { isLogged } from '../../slo/ledger.ts'
+import { isInPeriod, isListed, isOnSlo, outageText } from '../../slo/pending/impact.ts'
 import { withFigures } from '../../slo/pending/text.ts'
-import { assessmentOf } from '../../slo/pending/verdict.ts'
-import { resultOf } from '../../slo/result.ts'
-import { touches } from './load-period.ts'
+import { resultOf, type SloResult } from '../../slo/result.ts'
+import { entriesGivingBack, findGivenBack, type GivenBack, type Restored, statusWith } from './report-given-back.ts'
 import { fewText, type ReportDecisions } from './report-summary.ts'
 
-/** Removing an incident within this time only corrects a slip. */
-const SLIP_MS = 3_600_000
-
 /** An outage of the period that no figure counts. */
-interface LeftOut {
-  readonly number: string
-  /** How it would count. */
-  readonly outage: Incident | UnloggedOutage
-  readonly verb: 'excluded' | 'removed'
+interface LeftOut extends Restored {
   /** Missing if nobody has decided it, or did so before there was an audit log. */
   readonly entry: DecisionRow | undefined
   /** It was planned from the first, so it's only listed. */
@@ -48,7 +38,7 @@ function excludedAs(
 ): LeftOut {
   const entry = lastEntry(entries, number, 'exclude')
   const explained = entry && isPlanned ? { ...entry, reason: entry.reason || AS_PLANNED } : entry
-  return { number, outage, verb: 'excluded', entry: explained, isPlannedWork: isPlanned && !entry }
+  return { number, outage, entry: explained, isPlannedWork: isPlanned && !entry }
 }
 
 function excludedIn(
@@ -77,21 +67,6 @@ function excludedIn(
   return [...logged, ...unconfirmed]
 }
 
-function removedIn({ period, clock }: SloStatus, entries: readonly DecisionRow[]): LeftOut[] {
-  return entries
-    .filter(({ act }) => act === 'remove')
-    .flatMap((entry): LeftOut | [] => {
-      const number = numberIn(entry)
-      const figures = figuresIn(entry, 'before', clock.zone)
-      const isLate = entry.at - (lastEntry(entries, number, 'log', 'report')?.at ?? 0) > SLIP_MS
-      const isStillGone = lastEntry(entries, number, 'remove', 'restore') === entry
-      const outage = figures && { ...figures, endsAt: figures.endsAt ?? entry.at }
-      return outage && !outage.planned && isLate && isStillGone && touches(period)(outage)
-        ? { number, outage, verb: 'removed', entry }
-        : []
-    })
-}
-
 /** When a change of target took effect, and the target before it. Undefined for any other change of an SLO. */
 function targetChangeIn({ act, at, details }: DecisionRow): { readonly since: Ms; readonly old: string } | undefined {
   const { before, after }: { before?: SloFigures; after?: SloFigures } = act === 'set' ? JSON.parse(details) : {}
@@ -102,60 +77,124 @@ function targetChangeIn({ act, at, details }: DecisionRow): { readonly since: Ms
     : undefined
 }
 
-/** Such as "U1 (280 minutes, 6 May 14:00), which @Kai excluded as planned". */
-function leftOutText({ number, outage, verb, entry, isPlannedWork }: LeftOut, clock: Clock): string {
-  const what = `${number} (${'kind' in outage ? outageText({ ...outage, name: '' }, clock) : incidentText(outage, clock)})`
-  if (isPlannedWork) return `${what}, which was planned`
-  return entry?.person
-    ? `${what}, which ${whoText(entry)} ${verb}${whyText(entry.reason)}`
-    : `${what}, which was ${verb}`
+/** A later target only takes effect unless it's cancelled or replaced before its day. */
+function tookEffect(entry: DecisionRow, entries: readonly DecisionRow[]): boolean {
+  const { since = 0 } = targetChangeIn(entry) ?? {}
+  const scheduledIn = ({ details }: DecisionRow): SloFigures['scheduled'] => JSON.parse(details).after?.scheduled
+  return !entries.some(
+    (each) => each.act === 'set' && each.id > entry.id && each.at < since && scheduledIn(each) !== scheduledIn(entry),
+  )
 }
 
-/** Whether the SLO would have the same result with these outages, and at this target. */
-function hasSameResult(
-  status: SloStatus,
-  pending: readonly PendingImpact[],
-  added: readonly LeftOut[],
-  target = status.target,
-): boolean {
-  const { logged } = assessmentOf(status)
-  const incidents = added.flatMap(({ outage }) => ('kind' in outage ? [] : outage))
-  const others = logged.incidents.filter(({ number }) => incidents.every((each) => each.number !== number))
-  const changed = { ...logged, target, incidents: [...others, ...incidents].sort((a, b) => a.startsAt - b.startsAt) }
-  const whole = logged.measured ? measuredStatus(changed, logged.measured) : { ...changed, ...computeSpending(changed) }
-  const unlogged = added.flatMap(({ outage }) => ('kind' in outage ? outage : []))
-  return resultOf(likelyStatus(whole, [...pending, ...unlogged])) === resultOf(status)
+/** The overrides that were in force at some time of the period, and the entries that ended one in it. */
+function overridesIn({ period }: SloStatus, entries: readonly DecisionRow[]): DecisionRow[] {
+  const all = entries.filter(({ act }) => act.endsWith('override'))
+  return all.filter(({ act, at, details }, nth) => {
+    const until = act === 'override' ? Math.min(JSON.parse(details).until, all[nth + 1]?.at ?? Infinity) : at
+    return at < period.to && (at >= period.from || until > period.from)
+  })
+}
+
+/** A decision as a report words it. */
+interface Named extends Restored {
+  /** Such as "U1 (280 minutes, 6 May 14:00), which @Kai excluded as planned". */
+  readonly words: string
+  /** The outage still counts, and the words are a clause, such as "@Kai changed #1 (2 hours → 20 minutes)". */
+  readonly isChanged?: boolean
+}
+
+function nameLeftOut({ number, outage, entry, isPlannedWork }: LeftOut, clock: Clock): Named {
+  const figures = 'kind' in outage ? outageText({ ...outage, name: '' }, clock) : incidentText(outage, clock)
+  const how = entry?.person ? `${whoText(entry)} excluded${whyText(entry.reason)}` : 'was excluded'
+  return { number, outage, words: `${number} (${figures}), which ${isPlannedWork ? 'was planned' : how}` }
+}
+
+function nameGivenBack({ number, outage, entry }: GivenBack, clock: Clock): Named {
+  const who = !entry.person && entry.reason === FROM_CHAT ? 'chat' : whoText(entry)
+  const old = incidentText(outage, clock)
+  if (entry.act === 'exclude') return nameLeftOut({ number, outage, entry }, clock)
+  const after = versionIn(entry, 'after', clock.zone)
+  const { movedFrom } = changeIn(entry)
+  if (after && !after.planned && !movedFrom)
+    return {
+      number,
+      outage,
+      isChanged: true,
+      words: `${who} changed ${number} (${old} → ${incidentText(after, clock)})`,
+    }
+  const asPlanned = entry.act === 'log' ? 'logged as planned' : 'marked as planned'
+  const verb = movedFrom ? 'moved to another service' : after ? asPlanned : 'removed'
+  return { number, outage, words: `${number} (${old}), which ${who} ${verb}` }
+}
+
+/** "Made it" is only certain if even the least would have missed the target. */
+function outcomeText(result: SloResult, otherwise: SloResult): string {
+  if (result !== 'met') return 'only gets that result'
+  return otherwise === 'missed' ? 'only made it' : 'may have only made it'
+}
+
+/** Leaves out the outages that make no difference, even together, beside those that decide the result alone. */
+function decisiveAmong(all: readonly Named[], decides: (some: readonly Named[]) => boolean): readonly Named[] {
+  const numbers = all.filter((each) => decides([each])).map(({ number }) => number)
+  const { decisive = [], rest = [] } = Object.groupBy(all, ({ number }) =>
+    numbers.includes(number) ? 'decisive' : 'rest',
+  )
+  return decisive.length === 0 || decides(rest) ? all : decisive
 }
 
 /** The sentence for a report's first line, if a decision changed the SLO's result. */
 function admissionText(
   status: SloStatus,
   pending: readonly PendingImpact[],
-  leftOut: readonly LeftOut[],
+  decided: readonly Named[],
   changes: readonly DecisionRow[],
 ): string {
-  const decided = leftOut.filter(({ isPlannedWork }) => !isPlannedWork)
   const [first] = changes
   // A target from the period's first day on is simply its target.
   const { since = 0, old = status.target } = (first && targetChangeIn(first)) ?? {}
   const target = since > status.period.from && Number(old) > Number(status.target) ? old : status.target
-  if ((decided.length === 0 && target === status.target) || hasSameResult(status, pending, decided, target)) return ''
-  const exclusionsDecide = decided.length > 0 && !hasSameResult(status, pending, decided)
-  const targetDecides = target !== status.target && !hasSameResult(status, pending, [], target)
+  if (decided.length === 0 && target === status.target) return ''
+  const result = resultOf(status)
+  const resultWith = (restored: readonly Named[], at?: string): SloResult =>
+    resultOf(statusWith(status, pending, restored, at))
+  if (resultWith(decided, target) === result) return ''
+  const outagesDecide = decided.length > 0 && resultWith(decided) !== result
+  const targetDecides = target !== status.target && resultWith([], target) !== result
+  const latest = [...new Map(decided.map((each) => [each.number, each])).values()]
   // If neither decides alone, it took both.
-  const needsExclusions = exclusionsDecide || !targetDecides
-  const needsTarget = targetDecides || !exclusionsDecide
+  const named = outagesDecide || !targetDecides ? decisiveAmong(latest, (some) => resultWith(some) !== result) : []
+  const needsTarget = targetDecides || !outagesDecide
 
+  const leftOut = named.flatMap(({ isChanged, words }) => (isChanged ? [] : words))
+  const changed = named.flatMap(({ isChanged, words }) => (isChanged ? words : []))
   const reasons = compact([
-    needsExclusions && `without ${fewText(decided.map((each) => leftOutText(each, status.clock)))}`,
+    leftOut.length > 0 && `without ${fewText(leftOut)}`,
+    changed.length > 0 && `because ${fewText(changed)}`,
     needsTarget &&
       `because ${whoText(changes.at(-1) as DecisionRow)} lowered its target from ${target}% to ${status.target}%`,
   ])
-  const outcome = resultOf(status) === 'met' ? 'made it' : 'gets that result'
-  return `But ${status.slo.name} only ${outcome} ${reasons.join(', and ')}.`
+  const otherwise = resultWith(named, needsTarget ? target : undefined)
+  return `But ${status.slo.name} ${outcomeText(result, otherwise)} ${reasons.join(', and ')}.`
 }
 
-const ACTS: readonly Act[] = ['log', 'report', 'remove', 'restore', 'exclude', 'override', 'end-override', 'set']
+async function loadGivenBack(
+  status: SloStatus,
+  pending: readonly PendingImpact[],
+  entries: readonly DecisionRow[],
+  excluded: readonly Restored[],
+  context: Context,
+): Promise<GivenBack[]> {
+  const { slo } = status
+  // Another channel only sees the unconfirmed outages that its own list has.
+  const shown = entriesGivingBack(status, entries).filter((each) => each.incident || maySeeNames(slo, context.asker))
+  const unconfirmed = [...new Set(shown.flatMap(({ outage }) => outage ?? []))]
+  const numbers = await withStore(context, ({ outages }) =>
+    Promise.all(unconfirmed.map((number) => outages.findNumber(slo, number))),
+  )
+  return findGivenBack(status, pending, shown, excluded, compact(numbers))
+}
+
+const ACTS: readonly Act[] = ['log', 'report', 'edit', 'remove', 'settle', 'exclude', 'override', 'end-override', 'set']
 
 async function decisionsOn(
   status: SloStatus,
@@ -163,23 +202,32 @@ async function decisionsOn(
   context: Context,
 ): Promise<ReportDecisions> {
   const { slo, period, clock } = status
-  const entries = (await withStore(context, ({ decisions }) => decisions.ofActs(slo, ACTS)))
-    .filter((each) => (each.slo ?? slo.key) === slo.key)
-    .map((each) => (maySeeNames(slo, context.asker) ? each : { ...each, person: '', reason: '' }))
-  const isWithin = (at: Ms = 0): boolean => period.from <= at && at < period.to
-  // Another channel only sees the unconfirmed outages that its own list has.
-  const removals = entries.filter((each) => each.slo && (each.incident || maySeeNames(slo, context.asker)))
-  const leftOut = [...excludedIn(status, pending, entries), ...removedIn(status, removals)]
-  const changes = entries.filter((each) => isWithin(targetChangeIn(each)?.since))
-  const others = entries.filter(
-    (each) => changes.includes(each) || (each.act.endsWith('override') && isWithin(each.at)),
+  const all = (await withStore(context, ({ decisions }) => decisions.ofActs(slo, ACTS))).map((each) =>
+    maySeeNames(slo, context.asker) ? each : { ...each, person: '', reason: '' },
   )
+  const entries = all.filter((each) => (each.slo ?? slo.key) === slo.key)
+  const isWithin = (at: Ms = 0): boolean => period.from <= at && at < period.to
+  const { planned = [], excluded = [] } = Object.groupBy(excludedIn(status, pending, entries), ({ isPlannedWork }) =>
+    isPlannedWork ? 'planned' : 'excluded',
+  )
+  const givenBack = (await loadGivenBack(status, pending, all, excluded, context)).map((each) =>
+    nameGivenBack(each, clock),
+  )
+  const decided = [...excluded.map((each) => nameLeftOut(each, clock)), ...givenBack]
+  const onlyListed = planned
+    .filter(({ number }) => givenBack.every((each) => each.number !== number))
+    .map((each) => nameLeftOut(each, clock))
+  const changes = entries.filter((each) => isWithin(targetChangeIn(each)?.since) && tookEffect(each, entries))
+  const others = [...changes, ...overridesIn(status, entries)].sort((a, b) => a.id - b.id)
+  const admission = admissionText(status, pending, decided, changes)
   return {
     lines: [
-      ...leftOut.map((each) => `${slo.name} leaves out ${leftOutText(each, clock)}`),
+      ...[...decided, ...onlyListed].map(
+        ({ isChanged, words }) => `${slo.name} ${isChanged ? 'spends less because' : 'leaves out'} ${words}`,
+      ),
       ...others.map((each) => capitalized(entryText(each, [slo], clock))),
     ],
-    admissions: compact([admissionText(status, pending, leftOut, changes)]),
+    admissions: admission ? [{ status, words: admission }] : [],
   }
 }
 

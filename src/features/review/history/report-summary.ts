@@ -31,7 +31,7 @@ export interface ReportDecisions {
   /** One for each decision. */
   readonly lines: readonly string[]
   /** For each SLO that would have another result without one. */
-  readonly admissions: readonly string[]
+  readonly admissions: readonly { readonly status: BudgetStatus; readonly words: string }[]
 }
 
 export interface ReliabilityReport {
@@ -102,7 +102,7 @@ export function headline(report: ReliabilityReport): string {
   const period = periodName(report.figures)
   const opening = isRunning(report) ? `So far in ${period}, ${first}` : `${first} in ${period}`
   const rest = others.map((clause, at) => (at === others.length - 1 ? `, and ${clause}` : `, ${clause}`))
-  return [`${opening}${rest.join('')}.`, ...report.decisions.admissions].join(' ')
+  return [`${opening}${rest.join('')}.`, ...report.decisions.admissions.map(({ words }) => words)].join(' ')
 }
 
 /** Says once where the figures come from, with a space before it. */

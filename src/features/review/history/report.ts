@@ -224,7 +224,16 @@ function questionBlocks({ budgetStatuses }: ReliabilityReport): Block[] {
 function pictureBlocks(report: ReliabilityReport): Block[] {
   const { id, budgetStatuses: statuses, figures, incidents, clock } = report
   const title = `Error budget used in ${periodName(figures)}${isRunning(report) ? ' so far' : ''}`
-  return overviewBlocks({ name: `reliability-${id}`, title, statuses, period: figures.period, incidents, clock })
+  const marked = report.decisions.admissions.map(({ status }) => status)
+  return overviewBlocks({
+    name: `reliability-${id}`,
+    title,
+    statuses,
+    marked,
+    period: figures.period,
+    incidents,
+    clock,
+  })
 }
 
 export const report = subcommand({

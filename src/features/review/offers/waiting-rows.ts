@@ -197,14 +197,14 @@ async function saveRefused(call: Call, context: Context): Promise<string | undef
 }
 
 /** A guest's answer mustn't lift the channel's hold, and a no has to stay for its Undo. */
-const keepsQuestion = async ({ review, isCounted, audience }: StoredOutage, { asker }: Context): Promise<boolean> =>
-  isQuestionKey(review) && (!isCounted || (audience === 'channel' && !(await isMember(asker))))
+const mustStay = async ({ review, isCounted, audience }: StoredOutage, { asker }: Context): Promise<boolean> =>
+  (isQuestionKey(review) && !isCounted) || (audience === 'channel' && !(await isMember(asker)))
 
 /** A row that has become a review since is no longer the question's to close. */
 async function close(keys: readonly string[], context: Context): Promise<void> {
   for (const key of keys) {
     const row = await findRow(key, context)
-    if (row && !hasReview(row) && !(await keepsQuestion(row, context))) await removeRow(key, context)
+    if (row && !hasReview(row) && !(await mustStay(row, context))) await removeRow(key, context)
   }
 }
 

@@ -6,13 +6,14 @@ import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import type { Review } from '../../../declarations/domain/review.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { keyOf, type OutageKey } from '../../../store/outage-writes.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import type { OutageRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { loadSlos } from '../../slo/command-context.ts'
+import { isMember, loadSlos } from '../../slo/command-context.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
-import type { ListingPart } from '../../slo/pending/listing.ts'
+import { type ListingPart, parseReviewListing } from '../../slo/pending/listing.ts'
 import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
+import { unloggedIncidents } from '../record/review.ts'
 import { figuresOf } from './counted.ts'
 import { audienceHere, buildRow, mayList, type OutageWrites } from './rows.ts'
 
@@ -47,7 +48,8 @@ function doubtsAbout(outage: ToldOutage, slos: readonly SloRow[]): PendingImpact
   const others = unplaced.includes('second') ? slos.filter((each) => each.key !== slo?.key).map(hitToo) : []
   if (service && !slo) return others
   if (service && slo && !incident) return [hitToo(slo), ...others]
-  if (hasUncountedPart(outage) || (incident && unplaced.some((slot) => OF_LENGTH.includes(slot))))
+  const mayHaveRelapsed = facts.doubts?.some(({ relapse, end, length }) => relapse && !(end ?? length))
+  if (hasUncountedPart(outage) || (incident && (mayHaveRelapsed || unplaced.some((slot) => OF_LENGTH.includes(slot)))))
     return [{ ...part, slo }, ...others]
   const worst = incidentAtWorst(outage)
   const what = worst?.endsAt === null ? "whether it's still down" : 'how long the outage really was'
@@ -70,19 +72,27 @@ export function toPart(impact: PendingImpact, clock: Clock): ListingPart {
 
 export const doubtsKey = (key: OutageKey): OutageKey => ({ ...keyOf(key), review: `open/${key.review}` })
 
+const partsOf = ({ subject }: Pick<OutageRow, 'subject'>): string => JSON.stringify(JSON.parse(subject).parts)
+
 /** The write that adds, updates or deletes the one row for a review's doubts. */
 export async function planDoubts(review: Review, context: Context): Promise<OutageWrites> {
   const { asker } = context
   const key = doubtsKey(review.key)
+  const [own, old] = await Promise.all([findRow(review.key.review, context), findRow(key.review, context)])
+  const isExcluded = own?.audience === 'channel' && own.state === 'open' && !own.isCounted
+  const spendsNothing = isExcluded || unloggedIncidents(review).some(({ planned }) => planned)
+  const isNewPart = spendsNothing && (old !== undefined || !parseReviewListing(own)?.isPartial)
   // The review's own row says if an unconfirmed outage lacks a part's times.
   const isInOwnRow = ({ slo, incident, during }: PendingImpact): boolean =>
     !review.subject.incidents[0] && slo === review.slo && !incident && !during && hasUncountedPart(toldOutageOf(review))
-  const doubts = (await findDoubts(review, context)).filter((each) => !isInOwnRow(each))
-  if (doubts.length === 0) return (await findRow(key.review, context)) ? { unlisted: [key] } : {}
+  const doubts = (await findDoubts(review, context)).filter((each) => isNewPart || !isInOwnRow(each))
+  const mayEnd = old && (old.audience !== 'channel' || (await isMember(asker)))
+  if (doubts.length === 0) return mayEnd ? { unlisted: [key] } : {}
   if (!(await mayList(context, asker.direct))) return {}
   const columns = { review: key.review, ofReview: review.key.review, audience: audienceHere(asker) }
   const parts = doubts.map((each) => toPart(each, review.clock))
-  return {
-    listed: [await buildRow(columns, { kind: 'doubt', zone: review.clock.zone, parts }, doubts[0]?.slo, context)],
-  }
+  const row = await buildRow(columns, { kind: 'doubt', zone: review.clock.zone, parts }, doubts[0]?.slo, context)
+  // An exclusion covers its review's doubts, so one that comes up afterwards stands by itself.
+  const isNews = isExcluded && (!old?.ofReview || partsOf(old) !== partsOf(row))
+  return { listed: [isNews ? { ...row, ofReview: null } : row] }
 }

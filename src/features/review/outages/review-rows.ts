@@ -158,6 +158,12 @@ function withdrawalOf({ before, after }: Revision, old: Partial<ReviewListing>):
   // A reading may take the thread on to another outage, which has no end yet.
   if (after.incidents[0] || after.facts?.some(({ read }) => read)) return {}
   const [removed] = unloggedIncidents(before)
+  const timesIn = (review: Review): string => {
+    const { start, relapses } = toldOutageOf(review).facts
+    return JSON.stringify([start, relapses])
+  }
+  // New times in its thread are new trouble, even before they make an incident.
+  if (!removed && timesIn(before) !== timesIn(after)) return {}
   return removed || old.isWithdrawn ? { isWithdrawn: true, about: removed?.startsAt ?? old.about } : {}
 }
 

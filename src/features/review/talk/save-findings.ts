@@ -6,6 +6,8 @@ import { actingAs, currentActor } from '../../../store/decisions.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import type { Ms, OutageRow } from '../../../store/schema.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
+import { FROM_CHAT } from '../../slo/decisions/entry-text.ts'
+import { onlyIfGivenBack } from '../../slo/decisions/given-back.ts'
 import { untilWritten } from '../../slo/history.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import {
@@ -164,7 +166,14 @@ export async function saveFindings<T>(
   }
   await reviveExcluded(findings, context)
   // What a model has read is no act of whoever asked. Without findings, the plan is that of their press.
-  const actor = findings.outages.length > 0 ? undefined : currentActor()
+  const reading = {
+    ...placeKey(asker),
+    person: '',
+    at: asker.now.epochMilliseconds,
+    reason: FROM_CHAT,
+    judge: onlyIfGivenBack,
+  }
+  const actor = findings.outages.length > 0 ? reading : currentActor()
   const saved = await inTurn(asker.workspace, () => actingAs(actor, () => untilWritten(attempt)))
   if (saved.reviews.size > 0) await matchBurns(context)
   return saved

@@ -5,6 +5,7 @@ import { compact } from '../../../declarations/reply.ts'
 import { personOf } from '../../../format/mentions.ts'
 import type { Actor } from '../../../store/decisions.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
+import { markGivenBack } from '../../slo/decisions/given-back.ts'
 import { hasRange, rangesOf } from '../../slo/size.ts'
 import { weightedMs } from '../facts/doubts.ts'
 import { type Findings, lengthOf, type ReadReply, type Said, type TalkOutage } from '../talk/findings.ts'
@@ -122,6 +123,7 @@ export const actorOf = ({ person }: Pick<MemberReply, 'person'>, { place, now }:
   person,
   place,
   at: now,
+  judge: markGivenBack,
 })
 
 /** The member whose words have lowered an outage that had exact figures. That may lift a hold, wherever they wrote it. */

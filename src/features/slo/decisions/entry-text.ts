@@ -7,7 +7,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import type { LoggedFigures, SloFigures } from '../../../store/audit-ledger.ts'
-import type { Act, DecisionRow, OutageKind, SloRow } from '../../../store/schema.ts'
+import type { Act, DecisionRow, Ms, OutageKind, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { incidentText } from '../incident.ts'
@@ -17,11 +17,18 @@ import { promiseText } from '../set.ts'
 type Figures = LoggedFigures | readonly Outage[]
 
 /** The outage as an entry has it before or after its change. */
-export function figuresIn(entry: DecisionRow, when: 'before' | 'after', zone: string): Incident | undefined {
-  const figures: Figures | undefined = JSON.parse(entry.details)[when]
+export function figuresIn(
+  entry: Omit<DecisionRow, 'id'>,
+  when: 'before' | 'after',
+  zone: string,
+): Incident | undefined {
+  const { [when]: figures, knownAt = entry.at }: { before?: Figures; after?: Figures; knownAt?: Ms } = JSON.parse(
+    entry.details,
+  )
   if (!figures) return undefined
   if ('startsAt' in figures) return { ...figures, number: entry.incident ?? 0, slo: entry.slo ?? '', note: '' }
-  return incidentsOfOutages(figures, { now: Temporal.Instant.fromEpochMilliseconds(entry.at), zone })[0]
+  // An outage without a day happened when it was told.
+  return incidentsOfOutages(figures, { now: Temporal.Instant.fromEpochMilliseconds(knownAt), zone })[0]
 }
 
 export function numberIn({ incident, outage }: DecisionRow): string {
@@ -124,8 +131,9 @@ export function whyText(reason: string): string {
   return reason && `: ${quoted(reason, reason.length)}`
 }
 
-/** The reason of the only entry that is Nines' own. */
+/** The reasons of the entries that are Nines' own. */
 export const STILL_FAILING = 'chat said that it was still failing'
+export const FROM_CHAT = 'chat said so'
 
 /** The reason that makes an exclusion planned work. */
 export const AS_PLANNED = 'planned'
@@ -135,7 +143,7 @@ export function entryText(entry: DecisionRow, slos: readonly SloRow[], clock: Cl
   const name = slos.find(({ key, place }) => key === entry.slo && place === entry.place)?.name ?? entry.slo ?? ''
   const { isUndo } = JSON.parse(entry.details)
   const what = WORDS[entry.act]({ entry, name, clock })
-  if (!entry.person && entry.reason === STILL_FAILING)
-    return `${timeText(entry.at, clock)}: I ${what}, because ${STILL_FAILING}`
+  if (!entry.person && [STILL_FAILING, FROM_CHAT].includes(entry.reason))
+    return `${timeText(entry.at, clock)}: I ${what}, because ${entry.reason}`
   return `${timeText(entry.at, clock)}: ${whoText(entry)} ${what}${whyText(entry.reason)}${isUndo ? ', with Undo' : ''}`
 }
