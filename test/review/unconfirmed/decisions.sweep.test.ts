@@ -6,7 +6,7 @@ import { commands } from '../../../src/commands.ts'
 import type { Call } from '../../../src/declarations/call.ts'
 import { planText } from '../../../src/replies/values-text.ts'
 import { runsOf } from '../../support/sweeps.ts'
-import { actsOf, entriesOf, HOLDS, LOGGED, OVERRIDE, TOLD, teamAfter } from './decisions.ts'
+import { actsOf, entriesOf, HOLDS, LOGGED, OVERRIDE, TOLD, teamAfter, threadAfter } from './decisions.ts'
 import { firstLine } from './team.ts'
 
 const ACTS = [
@@ -37,10 +37,8 @@ test('whenever an act lifts a hold or turns a missed target into a met one, the 
   const act = fc.oneof(fc.constantFrom(...ACTS), fc.tuple(fc.boolean(), fc.nat(3)))
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...HOLDS), fc.array(act, { minLength: 3, maxLength: 6 }), async (holds, acts) => {
-      const team = await teamAfter()
-      const thread = team.thread()
-      let last = await thread.say('/slo')
-      for (const line of holds) last = await thread.say(line)
+      const { team, thread, reply } = await threadAfter(holds)
+      let last = reply
       async function perform(step: (typeof acts)[number]) {
         if (typeof step === 'string') return thread.say(step)
         const shown = step[0] ? last : await team.aside('/slo deploy')

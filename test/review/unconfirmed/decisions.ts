@@ -13,6 +13,15 @@ export async function teamAfter(...lines: string[]): Promise<Team> {
   return team
 }
 
+/** Says these lines in one thread of a new team. */
+export async function threadAfter(lines: readonly string[]) {
+  const team = await teamAfter()
+  const thread = team.thread()
+  let reply = await thread.say('/slo')
+  for (const line of lines) reply = await thread.say(line)
+  return { team, thread, reply }
+}
+
 export const entriesOf = async (team: Team, which = '') =>
   (
     (await team.aside(`/slo audit ${which}`)).answer as unknown as {

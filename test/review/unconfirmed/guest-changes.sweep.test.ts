@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsOf } from '../../support/sweeps.ts'
-import { entriesOf, HOLDS, LOGGED, TOLD, teamAfter, WITHOUT_SIZE } from './decisions.ts'
+import { entriesOf, HOLDS, LOGGED, TOLD, teamAfter, threadAfter, WITHOUT_SIZE } from './decisions.ts'
 import { GUEST } from './team.ts'
 
 const MINIMUM = '/slo log checkout yesterday 30m || /slo policy min=50'
@@ -103,10 +103,8 @@ test('nothing that a guest says or presses lifts a hold', async () => {
   const act = fc.oneof(fc.constantFrom(...ACTS), fc.tuple(fc.boolean(), fc.nat(2)))
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...HOLDS), fc.array(act, { minLength: 3, maxLength: 6 }), async (holds, acts) => {
-      const team = await teamAfter()
-      const thread = team.thread()
-      let last = await thread.say('/slo')
-      for (const line of holds) last = await thread.say(line)
+      const { team, thread, reply } = await threadAfter(holds)
+      let last = reply
       for (const step of acts) {
         if (typeof step === 'string') last = await thread.guest.say(step)
         else {

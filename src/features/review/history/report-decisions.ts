@@ -123,7 +123,8 @@ function nameGivenBack({ number, outage, entry }: GivenBack, clock: Clock): Name
       words: `${who} changed ${number} (${old} → ${incidentText(after, clock)})`,
     }
   const asPlanned = entry.act === 'log' ? 'logged as planned' : 'marked as planned'
-  const verb = movedFrom ? 'moved to another service' : after ? asPlanned : 'removed'
+  const how = after ? asPlanned : 'removed'
+  const verb = movedFrom ? 'moved to another service' : how
   return { number, outage, words: `${number} (${old}), which ${who} ${verb}` }
 }
 
