@@ -258,6 +258,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
               [
                 block_id,
                 (element as Fields).initial_value ??
+                  (element as Fields).initial_date ??
                   ((element as Fields).initial_option as Fields | undefined)?.value ??
                   '',
               ],

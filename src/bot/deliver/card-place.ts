@@ -11,8 +11,13 @@ import type { TurnResult } from '../turn/turn.ts'
 export const platformThreadId = ({ channel, place, thread = '' }: Asker): string =>
   channel === undefined ? thread : place
 
-/** Whether the asker is in the thread that begins with this card. Such a thread has the card's id. */
-export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.split('/')[1] === platformThreadId(asker)
+/** Whether the asker is in the thread that begins with this card. Such a thread has the card's id, or in the console its reference. */
+export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean =>
+  [ref, ref?.split('/')[1]].includes(platformThreadId(asker))
+
+/** Whether the asker's thread begins with this card, or has it among its messages. */
+export const isInCardThread = (card: ReviewCard, asker: Asker): boolean =>
+  card.room === '' ? isUnder(card, asker) : card.room === platformThreadId(asker)
 
 /**
  * Returns the turn's card, if everybody should see it. A review that is neither logged nor in a thread couldn't be

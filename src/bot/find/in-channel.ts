@@ -17,6 +17,7 @@ import type { Store } from '../../store/store.ts'
 import { readAlert } from '../../values/review/alert-names.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { questionId } from '../deliver/calm.ts'
+import { isInCardThread } from '../deliver/card-place.ts'
 import { isLastChangeBy } from '../deliver/last-change.ts'
 import { callOf } from '../deliver/stale-cards.ts'
 import type { Core } from '../open/core.ts'
@@ -105,7 +106,13 @@ export async function findInChannel(input: Input, asker: Asker, pressed: Call | 
     return { ...unchanged, ...(await stayOrLeave(theirs, input.say, asker, ownThread, core)) }
   }
   if (typed || readAlert(asker.above?.text ?? '')) return unchanged
-  return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, core)) }
+  return { ...unchanged, ...(await chooseAmong(likeliest(current, asker), input.say, asker, ownThread, core)) }
+}
+
+/** In a card's thread, no other review comes into question. */
+function likeliest(cards: readonly ReviewCard[], asker: Asker): readonly ReviewCard[] {
+  const here = cards.filter((card) => isInCardThread(card, asker))
+  return (here[0] ? here : cards).slice(0, MOST_OFFERED)
 }
 
 /** Keeps a message in the review that its author has just worked on, unless it reports another outage. */
@@ -141,6 +148,8 @@ async function chooseAmong(
   const relation = await relationTo(thread, say, asker, ownThread, core)
   // After an incident that was only logged by a command, the next outage is a new one, so there's no need to ask.
   if (relation === 'none' || (relation === 'outage' && card.thread === null)) return undefined
+  if (relation !== 'foreign' && !reviews[1] && isInCardThread(card, asker))
+    return { asker: await join(card, asker, core) }
   const isStillAtIt = isLastChangeBy(card.lastChange, asker) && card.at > asker.now.epochMilliseconds - STILL_AT_IT_MS
   const isClear = relation === 'part' && !asker.conversation?.inChannel?.isInThread && (!reviews[1] || isStillAtIt)
   if (isClear) return { asker: await join(card, asker, core), title }

@@ -54,11 +54,11 @@ type Printed = Where & {
   readonly answer: Reply['answer']
   readonly text: string
 }
-type Handle = { readonly where: Where; readonly form: BlockOf<'form'> | undefined }
+type Handle = { readonly where: Where; readonly ref: string | undefined; readonly form: BlockOf<'form'> | undefined }
 
-function seenOf({ reply, text, place = 'team', thread }: Printed): Seen {
+function seenOf({ reply, text, ref, place = 'team', thread }: Printed): Seen {
   const form = formOf(reply)
-  const handle: Handle = { where: { place, thread }, form }
+  const handle: Handle = { where: { place, thread }, ref, form }
   return { to: 'place', how: form ? 'form' : 'posted', text, buttons: reply.blocks.flatMap(buttonsIn), handle }
 }
 

@@ -1,16 +1,21 @@
 // The scenes from which every control is tried. To cover a new control, add a scene that shows it, and a good value for any new field.
 
 import { MESSAGE_MENU, type MenuItem } from '../../../src/bot/platform/message-menu.ts'
-import { finds } from '../../support/readings.ts'
+import { type FoundLine, finds } from '../../support/readings.ts'
 import type { Channel } from '../channels.ts'
 import type { Seen } from '../contract.ts'
 import type { Door } from './doors.ts'
 
 export interface Scene {
-  /** Resolves to the messages or the form to start from. */
-  play(door: Door): Promise<Seen[]>
-  /** Labels that the scene has to lead to. The sample only presses these, and the long tests press all. */
+  /**
+   * Resolves to the messages or the form to start from.
+   * @param label what the scene's own outage will be called, such as "U1"
+   */
+  play(door: Door, label: string): Promise<Seen[]>
+  /** Labels that the scene has to lead to, with U1 for its own outage. The sample only presses these, and the long tests press all. */
   readonly shows: readonly string[]
+  /** In place of `shows`, if the channel has other unconfirmed outages. */
+  readonly showsAmongOthers?: readonly string[]
   /** Options that are bad values, and so are rightly refused. */
   readonly skips?: readonly string[]
   /** In place of those in `GOOD_VALUES`. */
@@ -36,6 +41,11 @@ export const TWO_PHASES = '10:00..10:30-11:00 5%..50%; 12:00-12:30..13:00 10%..6
 const EXACT = '11:00-12:00 100%'
 const EXACT_TALK = 'checkout was down from 11:00 to 12:00'
 const TIMELINE = '11:00 checkout went down, all requests failing\n11:20 we rolled back\n12:00 checkout recovered'
+const ACTION = 'action: Mia will grow the pool by 2027-05-02'
+export const PROMISE: Talk = {
+  talk: 'checkout is flaky. Mia will grow the pool by 2027-05-02',
+  lines: [{ kind: 'action', text: 'Grow the pool', owner: 'Mia', due: '2027-05-02' }],
+}
 
 export const menuItem = (name: string): MenuItem => MESSAGE_MENU.find((item) => item.name === name) as MenuItem
 
@@ -45,37 +55,58 @@ export async function setUp(door: Door): Promise<void> {
   await door.tickAt('05-01 14:00')
 }
 
+/** Gives the channel two small unconfirmed outages that no scene is about. */
+export async function tellOtherOutages(door: Door): Promise<void> {
+  for (const day of ['2027-04-27', '2027-04-29'])
+    await door.ask('team', `/slo tell when="${day} 09:00-09:01" share=10%`, await door.say('team', 'good morning'))
+}
+
+interface Talk {
+  readonly talk?: string
+  readonly channel?: Channel
+  readonly lines?: readonly FoundLine[]
+}
+
 /** A watch finds an outage in a thread, and posts its card at 15:00. */
-export async function watchFinds(door: Door, phases: string, talk = 'checkout is flaky', channel: Channel = 'team') {
+export async function watchFinds(door: Door, phases: string, given: Talk = {}) {
+  const { talk = 'checkout is flaky', channel = 'team', lines = [] } = given
   const thread = await door.say(channel, 'is something up?')
   await door.tickAt('05-01 14:01')
   await door.ask('team', channel === 'team' ? '/slo watch' : '/slo watch #outages')
   await door.tickAt('05-01 14:02')
   const message = await door.say(channel, talk, thread)
-  door.model.reads(finds({ outages: [{ phases, title: 'Checkout failed' }] }))
+  door.model.reads(finds({ outages: [{ phases, title: 'Checkout failed' }], lines }))
   await door.tickAt('05-01 14:20')
   return { thread, message, card: await door.tickAt('05-01 15:00') }
 }
 
 const cardOf =
-  (phases: string, talk?: string, channel?: Channel): Scene['play'] =>
+  (phases: string, talk?: Talk): Scene['play'] =>
   async (door) =>
-    (await watchFinds(door, phases, talk, channel)).card
+    (await watchFinds(door, phases, talk)).card
 
 const afterFinding =
   (phases: string, play: Scene['play']): Scene['play'] =>
-  async (door) => {
+  async (door, label) => {
     await watchFinds(door, phases)
-    return play(door)
+    return play(door, label)
+  }
+
+/** Shows what is posted by that time. */
+const remindedAt =
+  (time: string, words: RegExp, play: (door: Door, label: string) => Promise<unknown>): Scene['play'] =>
+  async (door, label) => {
+    await play(door, label)
+    return (await door.tickAt(time)).filter(({ how, text }) => how === 'posted' && words.test(text))
   }
 
 /** Says these in one thread, and shows the last reply. */
 const inThread =
   (...lines: readonly string[]): Scene['play'] =>
-  async (door) => {
+  async (door, label) => {
     const thread = await door.say('team', 'good afternoon')
     let seen: Seen[] = []
-    for (const line of lines) seen = await door.ask('team', line, thread)
+    for (const line of lines) seen = await door.ask('team', line.replace('U1', label), thread)
     return seen
   }
 
@@ -98,8 +129,8 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   },
   'a card without an end': { play: cardOf('10:00..11:00-11:30..? 5%..50%'), shows: [] },
   "a running outage's card": { play: cardOf(RUNNING), shows: ["It's back"], values: { start: '13:40', end: '14:10' } },
-  'a card with stated figures': { play: cardOf(EXACT, EXACT_TALK), shows: [] },
-  "a card from another channel's talk": { play: cardOf(VAGUE, undefined, 'incident'), shows: [] },
+  'a card with stated figures': { play: cardOf(EXACT, { talk: EXACT_TALK }), shows: [] },
+  "a card from another channel's talk": { play: cardOf(VAGUE, { channel: 'incident' }), shows: [] },
   'a verdict on a vague outage': {
     play: afterFinding(VAGUE, inThread('/slo deploy')),
     shows: ['Log U1…', 'Go ahead despite U1'],
@@ -118,13 +149,14 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   'a list with a vague outage': {
     play: afterFinding(VAGUE, (door) => door.command('/slo incidents')),
     shows: ['Log U1…'],
+    showsAmongOthers: ['Open U1', 'Log U1…'],
   },
   'the summary of past talk': { play: summaryOfPast, shows: ['Log U1…'] },
   'the end of a watch': { play: afterFinding(VAGUE, inThread('/slo watch off')), shows: [] },
   'an offer to update': {
     async play(door) {
       await door.command('/slo log name:checkout when:11:00-11:10')
-      return cardOf(EXACT, EXACT_TALK)(door)
+      return (await watchFinds(door, EXACT, { talk: EXACT_TALK })).card
     },
     shows: [],
   },
@@ -141,6 +173,26 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   'a logged incident': { play: inThread('/slo log checkout 11:00-12:00', 'action: grow the pool'), shows: [] },
   'a No': { play: inThread('/slo log checkout 10:00-12:00', '/slo deploy'), shows: ['Override…'] },
   'an exclusion': { play: afterFinding(VAGUE, inThread('/slo exclude U1')), shows: ['Other…'] },
+  'the reminder of an action that a watch has found': {
+    play: remindedAt('05-02 09:30', /is due today/, (door) => watchFinds(door, VAGUE, PROMISE)),
+    shows: ['Done', 'Another week'],
+  },
+  'the reminder of an action that was told': {
+    play: remindedAt('05-02 09:30', /is due today/, inThread('/slo tell when=11:00-12:00 share=40%', ACTION)),
+    shows: [],
+  },
+  "the reminder of a logged incident's action": {
+    play: remindedAt('05-02 09:30', /is due today/, inThread('/slo log checkout 11:00-12:00', ACTION)),
+    shows: [],
+  },
+  'the reminder to log an outage': {
+    play: remindedAt('05-03 15:00', /Should I log.*1 May 11:00/, (door) => door.ask('team', '/slo tell when=11:00-12:00 share=40%')),
+    shows: [],
+  },
+  'the notice that a review expires': {
+    play: remindedAt('05-29 15:00', /the pool ran dry/, inThread('/slo note cause: the pool ran dry')),
+    shows: [],
+  },
   'a new name': { play: inThread('/slo rename checkout payments'), shows: [] },
   help: {
     play: (door) => door.command('/nines help'),

@@ -18,7 +18,7 @@ async function addCause(door: Door, message: string): Promise<Seen[]> {
 
 /** Discord first asks which part to change. */
 async function openChange(door: Door, phases: string, talk?: string) {
-  const [opened] = await door.press((await watchFinds(door, phases, talk)).card[0], 'Change')
+  const [opened] = await door.press((await watchFinds(door, phases, talk ? { talk } : {})).card[0], 'Change')
   const [form] = opened?.how === 'form' ? [opened] : await door.press(opened, 'Title, times and share')
   const fields = formOf(door.lastReply())?.fields ?? []
   return { form, values: Object.fromEntries(fields.map(({ name, value = '' }) => [name, value])) }
@@ -50,7 +50,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
   test('Add to review keeps its line in a channel that another team watches', async () => {
     await using door = await open()
-    const seen = await addCause(door, (await watchFinds(door, VAGUE, undefined, 'incident')).message)
+    const seen = await addCause(door, (await watchFinds(door, VAGUE, { channel: 'incident' })).message)
 
     expect(textOf(seen)).toContain('the pool ran dry')
   })

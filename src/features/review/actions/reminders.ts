@@ -19,6 +19,7 @@ import type { Store } from '../../../store/store.ts'
 import { dueText, partlyReadDeadline } from '../../../values/due-day.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withStore } from '../../slo/command-context.ts'
+import { referenceTo } from '../../slo/pending/impact.ts'
 import type { lineFields, linesAnswer } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
 import { lineValues } from '../record/overwritten.ts'
@@ -47,12 +48,13 @@ async function remind(
   // only in a direct message, where a mention invites nobody.
   const isAway = isWanted && person !== undefined && (await poster.isIn?.(workspace, home, person)) === false
   async function button(label: string, raw: Raw) {
-    // A review that isn't logged is found through its thread.
+    // The thread of a watch's card points at no review, so the button names it.
     const { review, name, incident } = (JSON.parse(card.call ?? '') as Call).raw
+    const which = review ? { incident: referenceTo(action) } : { name, incident }
     const press = {
       act: 'call',
       digest: digestOf([lineValues(action)]),
-      call: sloCall('line', { ...(!review && { name, incident }), line: `id${id}`, ...raw }),
+      call: sloCall('line', { ...which, line: `id${id}`, ...raw }),
     } as const
     return { label, token: await tokenFor(press, workspace, store, now.epochMilliseconds) }
   }

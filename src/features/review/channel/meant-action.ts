@@ -57,6 +57,19 @@ async function targetOf(action: ReviewLine, isOwn: boolean, given: Call, context
   return { call, context: { ...context, thread, mayReport: false, subjectWrite: () => undefined }, elsewhere: action }
 }
 
+/**
+ * The action of a button that names its review, or of one in a thread without a review. Up to 1.12, reminders only had the action's id.
+ */
+async function findPressedTarget(call: Call, context: Context): Promise<ActionTarget | undefined> {
+  const { line = '', incident } = call.raw
+  const key = referredKey(incident)
+  const id = call.form === 'line' && /^id(\d+)$/.exec(line)?.[1]
+  if (!id || (!key && (incident !== undefined || hasOwnReview(context)))) return undefined
+  const { actions, areOwn } = await findActions(idOf({ id: Number(id) }), context)
+  const action = actions.find(({ review }) => review === (key ?? review))
+  return action && targetOf(action, areOwn, call, context)
+}
+
 /** The incidents that an action may go to, logged or not, each as the call that names it. The latest comes first. */
 const loadIncidents = (call: Call, context: Context) =>
   loadChoices(withArguments(call, { incident: 'last' }), undefined, context)
@@ -91,7 +104,7 @@ async function isLeftToReview(
  * Throws a Refusal that offers the actions if it isn't clear which.
  */
 export async function findTarget(call: Call, context: Context): Promise<ActionTarget | undefined> {
-  if (!isAboutAction(call)) return undefined
+  if (!isAboutAction(call)) return findPressedTarget(call, context)
   const { line = '', to, incident, name: slo } = call.raw
   const name = readActionName(line)
   if (name.isByPlace || (name.numbers[1] && !name.incident)) return undefined
