@@ -148,11 +148,41 @@ function withoutExcludedCost(turn: Turn, at: number, turns: readonly Turn[]): Tu
   return { ...turn, answer }
 }
 
+/** In 1.12, a typed end left the outage's range open if it was the very time that stood in for that range. */
+const TYPED_END = ['open-vague: press Change', 'open-vague-two: press Change']
+
+/** Corrects the figures of unconfirmed outages, in an answer or in its budget. */
+const withCorrected = (turn: Turn, correct: (unconfirmed: Record<string, unknown>) => object): Turn => {
+  const inAnswer = (answer: object): object =>
+    'unconfirmed' in answer ? { ...answer, unconfirmed: correct(answer.unconfirmed as Record<string, unknown>) } : answer
+  const budget = 'budget' in turn.answer && { budget: inAnswer(turn.answer.budget as object) }
+  return { ...turn, answer: { ...inAnswer(turn.answer), ...budget } as Answer }
+}
+
+const withoutRange = (unconfirmed: Record<string, unknown>): object => ({
+  ...unconfirmed,
+  bestRemainingSeconds: unconfirmed.worstRemainingSeconds,
+  estimatedRemainingSeconds: unconfirmed.worstRemainingSeconds,
+})
+
+/** 1.12 estimated a vague outage from the middle of its start to that of its end. Its least and its most still have to hold. */
+function withoutMidpoints(unconfirmed: Record<string, unknown>): object {
+  const { bestRemainingSeconds: best, estimatedRemainingSeconds: estimate, worstRemainingSeconds: worst } = unconfirmed
+  if (typeof estimate !== 'number' || best === worst) return unconfirmed
+  return { ...unconfirmed, estimatedRemainingSeconds: expect.toBeOneOf([expect.any(Number), null]) }
+}
+
+function corrected(release: string, name: string, turns: readonly Turn[]): Turn[] {
+  if (name === LONG_QUIET) return turns.map(withRange)
+  if (release !== '1.12.0') return turns.map(withoutExcludedCost)
+  return turns.map((turn) => withCorrected(turn, TYPED_END.includes(name) ? withoutRange : withoutMidpoints))
+}
+
 describe.each(WITH_THREADS)('a thread that %s left open keeps its meaning', (release) => {
   const cases = readRecording<{ name: string; turns: Turn[] }>(`${release}-threads`)
 
   test.each(cases.map(({ name, turns }) => [name, turns] as const))('%s', (name, turns) =>
-    expectSameAnswers(release, name === LONG_QUIET ? turns.map(withRange) : turns.map(withoutExcludedCost)),
+    expectSameAnswers(release, corrected(release, name, turns)),
   )
 })
 
