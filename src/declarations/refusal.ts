@@ -22,6 +22,8 @@ export class Refusal extends Error {
   readonly choices: readonly Choice[] = []
   /** What was understood so far. The asker's answer is added to it. */
   readonly understood: { readonly call: Call; readonly question?: Question } | undefined = undefined
+  /** The address of the message that makes it ask. */
+  readonly link: string | undefined = undefined
 
   /**
    * @param code stable slug, for machines
@@ -51,8 +53,13 @@ export class Refusal extends Error {
 
   /** The same refusal with whole calls to choose from. */
   offering(choices: readonly Choice[], understood?: Refusal['understood']): Refusal {
-    const { code, message, example, likely, option } = this
-    return Object.assign(new Refusal(code, message, example, likely, option), { choices, understood })
+    const { code, message, example, likely, option, link } = this
+    return Object.assign(new Refusal(code, message, example, likely, option), { choices, understood, link })
+  }
+
+  /** The same refusal with a link to the message that it's about. */
+  citing(link: string | undefined): Refusal {
+    return Object.assign(this.offering(this.choices, this.understood), { link })
   }
 }
 

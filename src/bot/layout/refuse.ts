@@ -7,7 +7,15 @@ import { type Commands, findSubcommand, isCalculation } from '../../declarations
 import type { Context } from '../../declarations/context.ts'
 import { note, question, withParts } from '../../declarations/parts.ts'
 import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import { type Button, buttons as buttonRow, code, type Maybe, type Reply, text } from '../../declarations/reply.ts'
+import {
+  type Button,
+  buttons as buttonRow,
+  code,
+  link,
+  type Maybe,
+  type Reply,
+  text,
+} from '../../declarations/reply.ts'
 import { pinSome } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { readTyped } from '../../english/typed-line.ts'
@@ -172,7 +180,8 @@ export async function refuse(
     hasCall && !['no-data', 'not-now'].includes(error.code) && request.usage,
     context,
   )
-  const reply = await withNoteWarning(shown, error.choices, turn)
+  const cited = error.link ? withParts(shown, note(link('The message', error.link))) : shown
+  const reply = await withNoteWarning(cited, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
   const { question, calculation } = changes
   return {

@@ -29,6 +29,7 @@ import {
 import { hasOwnReview, RECENT_DAYS } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { hasSeveralServices } from '../record/review.ts'
+import { loadWatchedHere } from './added-message.ts'
 
 const QUESTIONS = ['review', 'postmortem', 'write', 'ask', 'recall', 'measure', 'what-if', 'actions']
 const MOST_CHOICES = 4
@@ -67,19 +68,28 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
   return [...logged.toReversed(), ...unlogged].sort((a, b) => b.startsAt - a.startsAt)
 }
 
+/** The outage that a thread without a review has just shown, or else for a change the only one that a watch has found there. */
+async function impliedByThread(call: Call, context: Context): Promise<string | undefined> {
+  if (call.raw.name !== undefined) return undefined
+  const shown = context.thread.shown?.incident
+  if (referredKey(shown) && context.isInWords) return shown
+  const [found, other] = asksAboutReview(call) ? [] : onePerReview(await loadWatchedHere(context))
+  return found && !other ? referenceTo(found) : undefined
+}
+
 /**
  * Puts the incident that a day or "last" means into a call, going by the channel's whole history. Throws a Refusal that asks which if
  * several fit. A typed command keeps meaning a logged incident if there is one.
  */
 export async function withMeantIncident(call: Call, context: Context): Promise<Call> {
-  const { incident, name } = call.raw
+  const { incident } = call.raw
   const { thread, asker, isInWords } = context
   // A random key may look like a period, as in "…-Q3".
   if (referredKey(incident)) return call
   if (incident === undefined) {
     if (hasOwnReview(context)) return call
-    const shown = thread.shown?.incident
-    if (referredKey(shown) && name === undefined && isInWords) return withArguments(call, { incident: shown })
+    const implied = await impliedByThread(call, context)
+    if (implied) return withArguments(call, { incident: implied })
     // A direct chat has left its earlier reviews on purpose.
     if (asker.direct || !needsIncident(call, context) || thread.waiting?.[0]?.proposal) return call
   }

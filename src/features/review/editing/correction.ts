@@ -25,12 +25,13 @@ import { impact, when } from '../../slo/options.ts'
 import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
-import { addLine, applyEdits, type Edit, type PhaseChange } from '../record/edits.ts'
+import { addLine, applyEdits, type Edit, type PhaseChange, withTimesTold } from '../record/edits.ts'
 import { givenFields, INCIDENT_FIELDS } from '../record/fields.ts'
 import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import { planEdits } from '../record/planner.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
+import { ALL_TIMES, type ToldTimes } from '../record/told-times.ts'
 
 const momentAskedBy = (question: string): ValueKind<string> => ({ ...freeText, question })
 
@@ -280,8 +281,10 @@ function movedDetection(
     const isPast = at + shift <= review.clock.now.epochMilliseconds
     return isWhole && next.clocked && isMoved && isPast ? { detected: at + shift } : {}
   }
-  // If only the start has moved, it may well have gone unnoticed for that long.
-  if (Math.abs(next.endsAt - old.endsAt - shift) >= DAY_MS / 2) return {}
+  // Unless the end has moved to another day too, the outage may well have gone unnoticed for that long.
+  const endShift = next.endsAt - old.endsAt
+  const staysOnDay = Math.abs(endShift) < DAY_MS / 2 || Math.abs(endShift - shift) >= DAY_MS / 2
+  if (staysOnDay) return {}
   // Move it by whole days, so that it keeps its time of day even if the start's time was corrected too.
   const detected = localOf(at, review.clock.zone).add({ days: Math.round(shift / DAY_MS) }).epochMilliseconds
   return { detected: distanceTo(old, at) === 0 && distanceTo(next, detected) > 0 ? at + shift : detected }
@@ -303,6 +306,25 @@ function refusePlannedPhase({ phase, planned }: NewValues, incident: Incident, c
   ])
 }
 
+/** Which times the values give outright. One that only moves by so much is no better known than it was. */
+function toldTimes(values: NewValues, incident: Incident, clock: Clock): ToldTimes | undefined {
+  const { when = '', length = '', phase, phases } = values
+  if (phases || when.includes(';')) return ALL_TIMES
+  if (phase !== undefined && !namesPhase(phase) && phase !== ALL) return undefined
+  const { start, end, at, seconds } = { ...readCorrection(when, clock), ...readNewLength(length, clock) }
+  const isRange = valuesIn(start ?? at ?? '').some(({ kind }) => kind === 'range')
+  // Such a range is a stretch with a share of its own.
+  if (isRange && incident.phases && values.share !== undefined) return undefined
+  const told = {
+    start: Boolean(values.start ?? start ?? at),
+    end: isRange || Boolean(end ?? (values.end && !meansRunning(values.end))),
+    length: seconds !== undefined,
+  }
+  const index = phase === undefined || phase === ALL ? undefined : phaseIndex(phase, incident)
+  const whole = told.length && index === undefined ? 'each' : index
+  return Object.values(told).some(Boolean) ? { ...told, phase: whole } : undefined
+}
+
 /** Decodes all values for one incident, and has the planner turn them into edits. Throws a Refusal for values that the incident can't have. */
 export function correctionEdits(
   values: NewValues,
@@ -315,7 +337,8 @@ export function correctionEdits(
   const { detected, planned, note } = values
   refusePlannedPhase(values, incident, call)
   const update = { existing: [incident], phases: decodePhases(values, incident, clock, call) }
-  const after = applyEdits(review, planEdits(review, update))
+  const told = update.phases && isUnlogged(incident) ? toldTimes(values, incident, clock) : undefined
+  const after = applyEdits(review, withTimesTold(planEdits(review, update), told, id))
   const next = after.incidents.find((each) => each.id === id) as ReviewedIncident
   const hasShare = [values.share, values.phases].some(Boolean) || !isFullOutage(next)
   const fields = {
@@ -328,5 +351,5 @@ export function correctionEdits(
   }
   // A thread's state never stores people's text, so the note of an unlogged incident is saved as a line of the review.
   const lines = note && number === 0 ? [addLine({ kind: 'note', text: note })] : []
-  return [...planEdits(review, { ...update, fields }), ...lines]
+  return [...withTimesTold(planEdits(review, { ...update, fields }), told, id), ...lines]
 }

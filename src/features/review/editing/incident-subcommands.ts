@@ -9,12 +9,17 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { readArgs, subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import { valuesText } from '../../../replies/values-text.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
+import { lengthText, readRange } from '../../../values/time.ts'
+import { valuesIn } from '../../../values/values.ts'
 import { loadSlos, requireChannelSlo, sloMeant } from '../../slo/command-context.ts'
 import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
+import { isoText } from '../../slo/incident-time.ts'
 import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
+import { hasVagueStart } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { saveEdits } from '../outages/save-edits.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
@@ -34,6 +39,7 @@ import {
   type ReviewFields,
 } from '../record/review.ts'
 import { type ReviewedService, serviceNamed, whichService } from '../record/services.ts'
+import { rangesIn } from '../record/told-times.ts'
 import { correctionEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './correction.ts'
 import { describeEffect, describeOverwrite, editReply, linesGoingWith } from './save-and-reply.ts'
 import { clockForOptions } from './zones.ts'
@@ -162,9 +168,28 @@ function moveStartCall(plan: Plan): Call | undefined {
   const setsTimesOrPhases = start || end || phase || phases || length.includes(';')
   if (setsTimesOrPhases || !old?.clocked || !old.endsAt || !next?.endsAt) return undefined
   const isOnlyLength = Object.keys(readChange(length, review.clock)).join() === 'seconds'
-  if (!isOnlyLength || next.endsAt === old.endsAt) return undefined
+  // A length doesn't move the end of an outage whose start is open.
+  if (!isOnlyLength || next.endsAt === old.endsAt || hasVagueStart(old)) return undefined
   const times = { start: utcText(old.startsAt - (next.endsAt - old.endsAt)), end: utcText(old.endsAt) }
   return withArguments(call, { when: undefined, length: undefined, ...times })
+}
+
+const SLOT_NAMES = ['when', 'start', 'end', 'length', 'share', 'detected', 'failed', 'severity', 'name']
+
+/** A reading's outage that lacks a start or an end makes no incident to correct, so its values go into the review's facts. */
+async function callForFacts(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Call | undefined> {
+  if (!context.thread.subject?.review || !Object.keys(raw).every((name) => SLOT_NAMES.includes(name))) return undefined
+  const { review } = await findOutage(args, context)
+  if (review.incidents[0] || !rangesIn(review, undefined)) return undefined
+  const { when = '', ...slots } = raw
+  const { start, at, end, day, seconds, percent, ...others } = when ? readChange(when, review.clock) : {}
+  if (Object.keys(others).some((name) => name !== 'of')) return undefined
+  const [range] = valuesIn(start ?? '').filter(({ kind }) => kind === 'range')
+  const hints = { day: day ?? review.facts?.[0]?.day }
+  const { from, to } = range ? readRange(range.parts ?? {}, review.clock, hints) : {}
+  const times = from && to ? { start: isoText(from), end: isoText(to) } : { day, start: start ?? at, end }
+  const told = { ...times, length: seconds ? lengthText(seconds) : undefined }
+  return sloCall('facts', { ...told, share: percent === undefined ? undefined : `${percent}%`, ...slots })
 }
 
 /** Moves an incident to another SLO of the channel. */
@@ -207,6 +232,8 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   example: '/slo edit last 57m',
   async effect(args, context, raw): Promise<Effect | undefined> {
     if (args.move !== undefined) return { question: `Should I move the incident to ${args.move}?`, isSummary: true }
+    const facts = await callForFacts(args, context, raw)
+    if (facts) return { question: `Should I set ${valuesText(facts.raw)}?`, isSummary: true }
     const plan = await planEdit(args, context, raw)
     const effect = describeEffect(plan.review, plan.edits, plan.call)
     if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
@@ -226,6 +253,8 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
         await editIncident.call(defined({ ...raw, move: '' }), context)
       return moveIncident(args, args.move, context)
     }
+    const facts = await callForFacts(args, context, raw)
+    if (facts) return delegateTo(facts, context)
     const plan = await planEdit(args, context, raw)
     const { review, edits, remark = '' } = plan
     const moveStart = moveStartCall(plan)
@@ -235,6 +264,7 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
     if (wouldEndInFuture && !plan.incident?.planned) return editIncident.call(moveStart.raw, context)
     return editReply(review, edits, context, {
       remark,
+      call: plan.call,
       instead: moveStart && { label: 'Move the start instead', call: moveStart },
     })
   },

@@ -37,6 +37,7 @@ import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo-call.ts'
 import { balancesAndButtons, type ReplyWithBalances } from './balances.ts'
 import { linesLeftBehind } from './left-behind.ts'
+import { isLessThanShown, weighToldLength } from './told-length.ts'
 
 /** Picks the verb that tells the SLO's channel what happened to its logged incidents. */
 function leadVerb({ before, review, changes }: SavedReview): string {
@@ -48,6 +49,8 @@ function leadVerb({ before, review, changes }: SavedReview): string {
 interface Extras extends Pick<Receipt, 'lead'> {
   /** A sentence about something that the record doesn't show, such as how a time was read. */
   readonly remark?: string
+  /** The call that makes these edits, if they may give an outage its times. A question about those repeats it. */
+  readonly call?: Call
   /** A button that offers another reading of the same words, or a next step. */
   readonly instead?: Choice | undefined
   /** Gets the review as it's stored now, and throws a Refusal if the edits mustn't be applied to it. */
@@ -65,10 +68,12 @@ const GAINED = "The new time wasn't excluded or planned, so it counts as an outa
 /** Saves edits to a review, and replies with what changed, the budget if that changed too, and Undo. */
 export async function editReply(
   review: Review,
-  edits: readonly Edit[],
+  given: readonly Edit[],
   context: Context,
-  extras: Extras = {},
+  { call, ...more }: Extras = {},
 ): Promise<Reply> {
+  const { edits = given, remark } = call ? await weighToldLength(review, given, call, context) : {}
+  const extras = remark ? { ...more, remark: compact([more.remark, remark]).join(' ') } : more
   const saved = await saveEdits(review, edits, context, { check: extras.check })
   const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
@@ -301,6 +306,8 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   // A new start or end may cut a whole phase off.
   const losesPhase = old.phases && splitIntoPhases(next).length < old.phases.length && splitIntoPhases(old).some(isGone)
   if (losesPhase) return { question, call, removes: true }
+  // That gets a question of its own, and one is enough.
+  if (isLessThanShown(before, edits)) return { question, call }
   // The length of a running incident isn't final, so it can't show how drastic the change is.
   const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
   const extent = (each: Incident) => ({

@@ -29,6 +29,7 @@ import { readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { checkTimes } from '../record/save.ts'
+import { ALL_TIMES } from '../record/told-times.ts'
 import { timelineEvents } from '../timeline/events.ts'
 import { correctionEdits } from './correction.ts'
 import { lineEdits, splitLabel, timeAndText } from './edit-line.ts'
@@ -83,7 +84,12 @@ function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const share = sent('share') || undefined
   return blameField(
     (option) => (option === 'share' ? option : phases ? 'phases' : 'end'),
-    () => readIncidents(times, true, { share }, clock).map((incident) => ({ op: 'add-incident', incident })),
+    () =>
+      readIncidents(times, true, { share }, clock).map((incident) => ({
+        op: 'add-incident',
+        incident,
+        told: ALL_TIMES,
+      })),
   )
 }
 
@@ -208,6 +214,6 @@ export const recorded: Subcommand<typeof RECORDED_OPTIONS> = {
     }
     if (edits.length === 0)
       return { private: true, blocks: [text('Nothing changed.')], answer: { type: 'review-form' } }
-    return editReply(found, edits, reviewContext, { check })
+    return editReply(found, edits, reviewContext, { check, call: sloCall('recorded', { ...pointer, shown, ...sent }) })
   },
 }

@@ -16,6 +16,7 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { capitalized } from '../../../format/text.ts'
 import { zoneLabel } from '../../../format/zone.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
@@ -27,15 +28,16 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSamePhases, isShareOpen } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
+import { hasVagueStart } from '../../slo/size.ts'
 import { costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
 import { sharesText, uncountedText, windowText } from '../cost/cost-text.ts'
 import { checkCount, eventsOfSum, saveTrafficChoice, untimedCostText } from '../cost/event-budget.ts'
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
 import { changeTexts, failedBeforeText, slotQuestion } from '../facts/facts-text.ts'
-import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
+import { RUNNING, SLOT_OPTIONS, UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import type { ToldOutage } from '../facts/told-outage.ts'
 import { editsForFacts, otherService, pendingFacts, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
-import { changedSince, type Edit } from '../record/edits.ts'
+import { changedSince, type Edit, withTimesTold } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
 import { dateOf, missingSlots, placeFacts, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
@@ -45,6 +47,7 @@ import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
 import { affectedService, loggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
+import { rangesIn } from '../record/told-times.ts'
 import { askIfLogged } from './logged-facts.ts'
 import { checkWindow } from './own-window.ts'
 import { editReply } from './save-and-reply.ts'
@@ -191,6 +194,7 @@ function receiptText(
   return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
 }
 
+const LENGTH_OPTIONS = ['length', 'share', 'name', 'nth', 'rough', 'review', 'ask']
 const TIME_OPTIONS = ['start', 'end', 'detected', 'relapse', 'since']
 
 /** The writer's clock or the review's. Times that may be logged are never read in a zone that's only assumed. */
@@ -208,8 +212,24 @@ function withHowToAnswer(question: string, { asker, thread }: Context): { questi
   return { question: `${question} Mention me in your answer.`, thread: { knowsToMention: true } }
 }
 
-async function saveFacts(values: Values, call: Call, context: Context): Promise<Reply> {
-  const outage = await findToldOutage(values, call, context)
+/** Marks the times that somebody has stated, which settle a vague outage even if they're the ones that stood in for it. */
+function withToldSlots(edits: readonly Edit[], { review, incident }: ToldOutage, values: Values): Edit[] {
+  const isStated = (slot: 'start' | 'end' | 'length'): boolean =>
+    ![undefined, RUNNING, UNKNOWN_TIME].includes(values[slot]) && !values.assumed?.includes(slot)
+  const told = { start: isStated('start'), end: isStated('end'), length: isStated('length') }
+  if (values.relapse || !Object.values(told).some(Boolean)) return [...edits]
+  const marker: Edit[] =
+    incident && rangesIn(review, incident) ? [{ op: 'change-incident', id: incident.id, set: {} }] : []
+  return withTimesTold([...edits, ...marker], told, incident?.id)
+}
+
+/** A length alone says neither when a vague outage began nor when it ended, but facts would count it from the start. */
+function isLengthOfVague({ incident }: ToldOutage, raw: Raw): boolean {
+  const isOnlyLength = 'length' in raw && Object.keys(raw).every((name) => LENGTH_OPTIONS.includes(name))
+  return isOnlyLength && incident !== undefined && !incident.phases && hasVagueStart(incident)
+}
+
+async function saveFacts(outage: ToldOutage, values: Values, call: Call, context: Context): Promise<Reply> {
   const { review } = outage
   const slos = await loadSlos(context)
   const { clock, remark } = await clockForSlots(review, slos.length > 0, call, context)
@@ -227,7 +247,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       ? missing
       : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
-  const edits = [...editsForFacts(outage, facts), ...settleOthers(outage, values, slos)]
+  const edits = [...withToldSlots(editsForFacts(outage, facts), outage, values), ...settleOthers(outage, values, slos)]
   // A further service's target is stored with its incident.
   if (values.target && outage.service?.target && !placeFacts(facts))
     throw badWhen(`When was ${outage.service.name} down?`)
@@ -240,6 +260,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const instead = saveTrafficChoice(outage, values.traffic)
   const reply = await editReply(review, edits, context, {
     check,
+    call,
     instead,
     remark: compact([remark, instead && "The saved SLO doesn't count by that traffic yet."]).join(' '),
     ...(placeFacts(facts) && !outage.incident?.number && { oldObjective }),
@@ -291,9 +312,13 @@ export const setFacts = subcommand({
     return { question: news ? `Should I put this into the review: ${news}?` : 'Should I start a review?' }
   },
   async run(values, context, raw): Promise<Reply> {
+    const call = sloCall('facts', raw)
+    const { length, share, name, nth } = raw
     for (;;) {
+      const outage = await findToldOutage(values, call, context)
+      if (isLengthOfVague(outage, raw)) return delegateTo(sloCall('edit', { length, share, name, nth }), context)
       try {
-        return await saveFacts(values, sloCall('facts', raw), context)
+        return await saveFacts(outage, values, call, context)
       } catch (error) {
         if (!(error instanceof Overtaken)) throw error
       }

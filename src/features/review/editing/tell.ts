@@ -31,12 +31,13 @@ import { targetToPercent } from '../../slo/set.ts'
 import { vagueSizeOf, withSize } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { changesBetween } from '../record/changes.ts'
-import { applyEdits, type Edit } from '../record/edits.ts'
+import { applyEdits, type Edit, withTimesTold } from '../record/edits.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { loadReview } from '../record/load.ts'
 import { planEdits } from '../record/planner.ts'
 import { affectedService, byService, hasOutage, NO_SUBJECT, type Review } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
+import { ALL_TIMES } from '../record/told-times.ts'
 import { balancesAndButtons } from './balances.ts'
 import { correctionEdits, NEW_VALUES } from './correction.ts'
 import { editIncident } from './incident-subcommands.ts'
@@ -106,7 +107,8 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
       const { openShare } =
         withAssumptions(incident.reported, context, affectedService(review, oneOfSeveral).slo?.name)[0] ?? {}
       const outage = { ...incident, service: oneOfSeveral?.service }
-      return planEdits(review, { outage: openShare ? withReportedValues(outage, { openShare }) : outage })
+      const added = planEdits(review, { outage: openShare ? withReportedValues(outage, { openShare }) : outage })
+      return withTimesTold(added, incident.clocked ? ALL_TIMES : undefined)
     }
     if (reported.length > 1 || !incident.clocked) return []
     // Reporting an outage again with another end, share or phases corrects it. A repeat without a share keeps the old share.
@@ -148,7 +150,7 @@ export const tell = subcommand({
     const plan = await planTell(args, context, raw)
     if ('correction' in plan) return editIncident.call(plan.correction, context)
     const { review, edits, remark, isOfSeveral } = plan
-    if (isOfSeveral) return editReply(review, edits, context, { remark })
+    if (isOfSeveral) return editReply(review, edits, context, { remark, call: sloCall('tell', raw) })
     return onlyServiceReply(review, edits, args, remark, raw, context)
   },
 })
@@ -168,7 +170,7 @@ async function onlyServiceReply(
   const { subject } = context.thread
   const oldObjective = { service: subject?.service ?? subject?.slo, target: subject?.target?.toString() }
   const isChanged = changesBetween(named, applyEdits(named, edits)).length > 0
-  if (isChanged) return editReply(named, edits, context, { remark, oldObjective })
+  if (isChanged) return editReply(named, edits, context, { remark, oldObjective, call: sloCall('tell', raw) })
   // Details about an incident that the review already has are a correction.
   const [only, other] = review.incidents
   const hasDetails = Object.keys(details).length > 0

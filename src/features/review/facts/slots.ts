@@ -9,10 +9,10 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { meansNow } from '../../../values/review/words.ts'
 import { chatValuesIn, pastDayOf } from '../../../values/scan/chat.ts'
-import { HOUR_MS, localOf } from '../../../values/time.ts'
+import { HOUR_MS, LONGEST_NIGHT, localOf } from '../../../values/time.ts'
 import { impact } from '../../slo/options.ts'
 import type { Facts, Moment, PlacedSpell, Share, Slot, Spell } from '../record/facts.ts'
-import { dateOf, inHalfNear, isExact, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
+import { dateOf, inHalfNear, isExact, placeMoment, placeNear, placeSpells, SLOTS } from '../record/facts.ts'
 import { freeText } from '../record/options.ts'
 
 export const SLOT_OPTIONS = {
@@ -117,6 +117,34 @@ function withDay(facts: Facts, text: string, clock: Clock): Facts {
   return isOver
     ? { ...moved, isRunning: false, ...(facts.origins?.start === 'assumed' && { start: undefined }) }
     : moved
+}
+
+/**
+ * The facts with a start on the other side of midnight, if that's what a corrected start means. A new day usually moves everything, but
+ * here the end and the detection stay where they are.
+ */
+function withOvernightStart(facts: Facts, { day, start, end, length }: SlotTexts, clock: Clock): Facts | undefined {
+  const [{ from, to }] = placeSpells(facts)
+  if (!start || end || length || !from || !to || facts.origins?.start === 'assumed') return undefined
+  const moment = correctedStart(facts, start, clock)
+  if (!moment || !('minutes' in moment)) return undefined
+  const alone = { toldAt: clock.now.epochMilliseconds, zone: facts.zone }
+  const at = day ? placeMoment(moment, withDay(alone, day, clock)) : placeNear(from, moment, facts.zone)
+  const date = at && dateOf(at, facts.zone)
+  if (!date || date.equals(dateOf(from, facts.zone)) || at >= to || to - at > LONGEST_NIGHT * HOUR_MS) return undefined
+  const detected = facts.detected && placeMoment(facts.detected, facts)
+  const times = { start: { at }, end: { at: to }, seconds: undefined, detected: detected ? { at: detected } : undefined }
+  return { ...facts, ...times, day: (day ?? facts.day) && `${date}`, part: undefined }
+}
+
+/** Sets the day and the start, which decide each other. */
+function withDayAndStart(before: Facts, texts: SlotTexts, clock: Clock): Facts {
+  const { day, start } = texts
+  const overnight = withOvernightStart(before, texts, clock)
+  if (overnight) return overnight
+  const facts = day ? withDay(before, day, clock) : before
+  if (!start) return facts
+  return { ...facts, start: correctedStart(facts, start, clock), seconds: facts.end ? undefined : facts.seconds }
 }
 
 const spellsOf = (facts: Facts): readonly Spell[] => [facts, ...(facts.relapses ?? [])]
@@ -256,15 +284,13 @@ function withOverBy(before: Facts, after: Facts, now: Ms): Facts {
 /** The facts with these slots set. Throws a Refusal for a text that can't be read. */
 export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts {
   const texts = strongEnough(given, before)
-  const { day, start, end, length, detected, relapse, since = texts.share && relapse } = texts
+  const { start, end, length, detected, relapse, since = texts.share && relapse } = texts
   const now = clock.now.epochMilliseconds
   const moment = (text: string, old?: Ms): Moment | undefined => momentAmong(facts, text, old, clock)
   const hasTime = (before.start ?? before.end ?? before.seconds) !== undefined
   let facts: Facts = hasTime ? before : { ...before, toldAt: now, zone: clock.zone }
   let nth: number | undefined
-  if (day) facts = withDay(facts, day, clock)
-  if (start)
-    facts = { ...facts, start: correctedStart(facts, start, clock), seconds: facts.end ? undefined : facts.seconds }
+  facts = withDayAndStart(facts, texts, clock)
   if (relapse) [facts, nth] = withRelapse(facts, moment(relapse))
   if (length) facts = withLength(facts, length, nth ?? spellsOf(facts).length - 1)
   if (end) facts = withEnd(facts, end, nth, clock)

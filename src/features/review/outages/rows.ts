@@ -12,7 +12,14 @@ import type { Ms, OutageRow, SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { isMember, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
-import { type Listing, type ListingWithout, listingColumns, parseListing } from '../../slo/pending/listing.ts'
+import {
+  type Listing,
+  type ListingWithout,
+  listingColumns,
+  parseListing,
+  parseReviewListing,
+  type ReviewListing,
+} from '../../slo/pending/listing.ts'
 import { figuresKey } from '../../slo/phases.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
@@ -167,4 +174,12 @@ export async function settleUpdates(before: Snapshot, after: Snapshot, context: 
       await withStore(context, ({ outages }) =>
         outages.count({ ...placeKey(context.asker), review: key }, false, context.asker.now.epochMilliseconds),
       )
+}
+
+/** Notes something in a review's row that is no part of its figures. */
+export async function rememberInListing(key: string, values: Partial<ReviewListing>, context: Context): Promise<void> {
+  const row = await findRow(key, context)
+  const listing = parseReviewListing(row)
+  if (row && listing)
+    await withStore(context, ({ outages }) => outages.amend(row, listingColumns({ ...listing, ...values }).subject))
 }

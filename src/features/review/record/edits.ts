@@ -19,7 +19,7 @@ import { FIRST_REVISION } from '../../slo/history.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { incidentToOutages, outageToIncident, withReportedValues } from '../../slo/incident-time.ts'
 import { haveSameCost, isShareOpen, overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
-import { rangesOf, withUntouchedRanges } from '../../slo/size.ts'
+import { toldPhasesOf } from '../../slo/size.ts'
 import { placeFacts } from './facts.ts'
 import { NOTE_EXAMPLE } from './options.ts'
 import type { ServiceFacts } from './review.ts'
@@ -33,6 +33,7 @@ import {
   type ReviewFields,
   unloggedIncidents,
 } from './review.ts'
+import { rangesIn, type ToldTimes, withRemainingRanges } from './told-times.ts'
 
 export const LONGEST_LINE = 1000
 export const MOST_LINES = 500
@@ -64,12 +65,18 @@ export type Edit =
   | { readonly op: 'set-facts'; readonly facts: ServiceFacts }
   | { readonly op: 'drop-facts'; readonly service: string }
   /** Unless it `hasShare`, the review's facts and timeline decide that. */
-  | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'>; readonly hasShare?: true }
+  | {
+      readonly op: 'add-incident'
+      readonly incident: Omit<ReviewedIncident, 'id'>
+      readonly hasShare?: true
+      readonly told?: ToldTimes | undefined
+    }
   | {
       readonly op: 'change-incident'
       readonly id: number
       readonly set: IncidentChange
       readonly phases?: PhaseChange | undefined
+      readonly told?: ToldTimes | undefined
     }
   | { readonly op: 'drop-incident'; readonly id: number }
   | { readonly op: 'join-incidents'; readonly ids: readonly number[] }
@@ -81,6 +88,13 @@ export type Edit =
 /** Returns the edit that adds a line. A line labelled as a title sets the title, because a review has only one. */
 export const addLine = (line: LineDraft): Edit =>
   line.kind === 'title' ? { op: 'set', set: { title: line.text } } : { op: 'add-line', line }
+
+/** Marks the edits of an incident's times as a person's word. Without an incident, that's the edit that adds one. */
+export const withTimesTold = (edits: readonly Edit[], told: ToldTimes | undefined, id?: number): Edit[] =>
+  edits.map((edit) => {
+    const isMeant = id === undefined ? edit.op === 'add-incident' : edit.op === 'change-incident' && edit.id === id
+    return told && isMeant ? { ...edit, told } : edit
+  })
 
 export const changedSince = (): Refusal =>
   new Refusal('changed-since', "I can't do that, because the review has changed since.", '/slo review')
@@ -101,7 +115,7 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
         ? incident
         : withKnownShare(incident, before, after),
     )
-    .map((incident) => (before.incidents.includes(incident) ? incident : normalizeIncident(incident, before)))
+    .map((incident) => (before.incidents.includes(incident) ? incident : normalizeIncident(incident, before, edits)))
     .sort((a, b) => a.startsAt - b.startsAt)
   const first = { incidents: incidents.filter(({ service }) => !service) }
   const dropped = loggedIncidents(before).filter(
@@ -304,15 +318,24 @@ function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
  * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `reported`, the list of outages that
  * the incident is stored as.
  */
-function normalizeIncident(edited: ReviewedIncident, { incidents, facts, clock }: Review): ReviewedIncident {
+function normalizeIncident(edited: ReviewedIncident, before: Review, edits: readonly Edit[]): ReviewedIncident {
+  const { incidents, clock } = before
   const ordered = withPhases(edited, splitIntoPhases(edited))
   const old = incidents.find(({ id }) => id === edited.id)
+  const ranges = rangesIn(before, old)
+  const told = edits.flatMap(
+    (edit) => ('told' in edit && ('id' in edit ? edit.id === edited.id : !old) && edit.told) || [],
+  )[0]
   // A reading gives each of its changes a new mark, so this is a person's.
-  const isTakenOver =
-    old?.read && old.read === edited.read && !(haveSameCost(old, ordered) && isShareOpen(old) === isShareOpen(ordered))
+  const isUntouched =
+    old && haveSameCost(old, ordered) && isShareOpen(old) === isShareOpen(ordered) && !(told && ranges)
+  const isTakenOver = old?.read && old.read === edited.read && !isUntouched
   const marked = isTakenOver ? { ...ordered, read: undefined } : ordered
-  const ranges = incidents.length > 0 ? rangesOf(old) : facts?.[0]?.read?.ranges
-  const incident = ranges && !marked.read ? withUntouchedRanges(marked, ranges, clock.now.epochMilliseconds) : marked
+  const now = clock.now.epochMilliseconds
+  const hasRanges = (ranges ?? told?.disputed) && !marked.read
+  const incident = hasRanges
+    ? withRemainingRanges(marked, ranges ?? toldPhasesOf(old ?? marked, now), told ?? {}, now)
+    : marked
   const isLogged = incident.number > 0
   const broughtItsOutages = !old && incident.reported && !incident.service && incident === marked
   if (isLogged || broughtItsOutages) return incident

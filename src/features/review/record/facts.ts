@@ -61,9 +61,13 @@ const nearest = (instants: readonly Ms[], to: Ms): Ms =>
 /** Whether a time leaves no doubt about its half of the day. */
 export const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in moment && !moment.mayBePm)
 
+/** Of the instants that a time may mean, the nearest to this one. */
+export const placeNear = (at: Ms, moment: ClockMoment, zone: string): Ms =>
+  nearest(instantsOf(moment, daysAround(at, zone), zone), at)
+
 /** The same time, in the half of the day that brings it nearest to an instant. */
 export function inHalfNear(at: Ms, moment: ClockMoment, zone: string): ClockMoment {
-  const { hour, minute } = localOf(nearest(instantsOf(moment, daysAround(at, zone), zone), at), moment.zone ?? zone)
+  const { hour, minute } = localOf(placeNear(at, moment, zone), moment.zone ?? zone)
   return moment.mayBePm ? { ...moment, minutes: 60 * hour + minute, mayBePm: false } : moment
 }
 

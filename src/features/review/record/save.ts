@@ -155,6 +155,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): UnloggedIncid
     const isSame =
       outagesFingerprint(row.outages) === outagesFingerprint(next.outages) &&
       isDeepStrictEqual(row.outages[0]?.read, next.outages[0]?.read) &&
+      JSON.stringify(row.outages[0]?.ranges) === JSON.stringify(next.outages[0]?.ranges) &&
       row.service === next.service &&
       row.target === next.target
     return isSame ? row : revisedUnlogged(row, next)

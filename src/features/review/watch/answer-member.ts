@@ -14,9 +14,9 @@ import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { AS_PLANNED, whyText } from '../../slo/decisions/entry-text.ts'
-import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { listingColumns, parseReviewListing, type ReviewListing } from '../../slo/pending/listing.ts'
+import type { ReviewListing } from '../../slo/pending/listing.ts'
 import { loadPendingImpacts } from '../../slo/pending/load.ts'
 import { standingText } from '../../slo/pending/text.ts'
 import { assessBudget, decideVerdict } from '../../slo/pending/verdict.ts'
@@ -24,6 +24,7 @@ import { postInThread, tokenFor } from '../actions/post.ts'
 import { isHeld, NOTHING_FAILED } from '../channel/exclude.ts'
 import { logFormCall } from '../channel/log-form.ts'
 import { goAheadCall } from '../channel/verdict-buttons.ts'
+import { rememberInListing } from '../outages/rows.ts'
 import { dismissCall, heldCostChoices } from '../record/channel.ts'
 import { loadSaved } from '../record/save.ts'
 import { undoCall } from '../record/undo-call.ts'
@@ -46,12 +47,8 @@ interface Answering extends MemberReply {
 
 const LONGEST_REASON = 150
 
-async function remember(values: Partial<ReviewListing>, { outage, context }: Answering): Promise<void> {
-  const row = await findRow(outage.key, context)
-  const listing = parseReviewListing(row)
-  if (row && listing)
-    await withStore(context, ({ outages }) => outages.amend(row, listingColumns({ ...listing, ...values }).subject))
-}
+const remember = (values: Partial<ReviewListing>, { outage, context }: Answering): Promise<void> =>
+  rememberInListing(outage.key, values, context)
 
 function reasonOf(says: string | undefined, { words, outage }: Answering): string {
   if (says === 'planned') return AS_PLANNED

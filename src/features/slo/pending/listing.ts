@@ -102,6 +102,10 @@ const review = common.extend({
    * given different lengths.
    */
   answered: maybe(z.enum(['noted', 'unknown', 'disputed'])),
+  /** The length that each member has given it since it was vague, by a digest of that member and the review. */
+  toldLengths: maybe(z.record(z.string(), z.number())),
+  /** Somebody has been asked whether it was really this short. */
+  doubtedLength: maybe(z.number()),
   /** A member's reply has asked to exclude it, and that waits for a yes. `at` is the time of that message, whose words aren't kept. */
   toExclude: maybe(z.object({ says: z.string(), at: instant })),
   /** Only from 1.10: for each SLO whose outage has no end, that outage up to its last sign of trouble. */
@@ -160,5 +164,6 @@ export const listingColumns = ({ kind, ...fields }: Listing): Columns => ({ kind
 /** What a review's row has gathered besides its figures, and keeps when those change. */
 export function gatheredIn(old: Partial<ReviewListing>): Partial<ReviewListing> {
   const { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo } = old
-  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo }
+  const lengths = { toldLengths: old.toldLengths, doubtedLength: old.doubtedLength }
+  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo, ...lengths }
 }
