@@ -154,7 +154,9 @@ const TYPED_END = ['open-vague: press Change', 'open-vague-two: press Change']
 /** Corrects the figures of unconfirmed outages, in an answer or in its budget. */
 const withCorrected = (turn: Turn, correct: (unconfirmed: Record<string, unknown>) => object): Turn => {
   const inAnswer = (answer: object): object =>
-    'unconfirmed' in answer ? { ...answer, unconfirmed: correct(answer.unconfirmed as Record<string, unknown>) } : answer
+    'unconfirmed' in answer
+      ? { ...answer, unconfirmed: correct(answer.unconfirmed as Record<string, unknown>) }
+      : answer
   const budget = 'budget' in turn.answer && { budget: inAnswer(turn.answer.budget as object) }
   return { ...turn, answer: { ...inAnswer(turn.answer), ...budget } as Answer }
 }

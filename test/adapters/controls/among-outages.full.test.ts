@@ -50,7 +50,7 @@ test("Done works on a reminder of 1.12, which only had the action's id", async (
   expect(await openActions(door)).toEqual([])
 })
 
-test("times that are told below a card are for its outage, although other reviews are going on", async () => {
+test('times that are told below a card are for its outage, although other reviews are going on', async () => {
   await using door = await openAmongOthers()
   await door.ask('team', '/slo watch')
   await door.tickAt('05-01 14:02')

@@ -144,7 +144,9 @@ function isWorthPressing(
 
 function settingsOf([name, scene]: [string, Scene]): Setting[] {
   const both = [true, false].map((hasOthers) => {
-    const shows = ((hasOthers && scene.showsAmongOthers) || scene.shows).map((label) => label.replace('U1', ownLabel({ hasOthers })))
+    const shows = ((hasOthers && scene.showsAmongOthers) || scene.shows).map((label) =>
+      label.replace('U1', ownLabel({ hasOthers })),
+    )
     return { ...scene, name, hasOthers, shows }
   })
   // More can go wrong among other outages, so the usual sample plays that one.

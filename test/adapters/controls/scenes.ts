@@ -186,7 +186,9 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     shows: [],
   },
   'the reminder to log an outage': {
-    play: remindedAt('05-03 15:00', /Should I log.*1 May 11:00/, (door) => door.ask('team', '/slo tell when=11:00-12:00 share=40%')),
+    play: remindedAt('05-03 15:00', /Should I log.*1 May 11:00/, (door) =>
+      door.ask('team', '/slo tell when=11:00-12:00 share=40%'),
+    ),
     shows: [],
   },
   'the notice that a review expires': {

@@ -60,10 +60,15 @@ test.each([
   ['today from 08:14 to 10:31', '08:20', 'actually it started yesterday at 23:30', '11-19T23:30', '11-20T10:31'],
   ['today from 04:14 to 05:31', '04:20', 'actually it started at 23:30', '11-19T23:30', '11-20T05:31'],
   ['yesterday from 23:30 to 02:00', '01:20', 'actually it started at 00:30', '11-20T00:30', '11-20T02:00'],
-])('a start across midnight leaves the end and the detection alone: %s, %s, %s', async (when, noticed, said, from, to) => {
-  const chat = openChat({ now: Temporal.Instant.from('2026-11-20T15:10Z'), zone: async () => 'UTC' })
-  const { answer } = await chat.say(`api was down ${when} || we noticed at ${noticed} || ${said} || /slo review summary`)
+])(
+  'a start across midnight leaves the end and the detection alone: %s, %s, %s',
+  async (when, noticed, said, from, to) => {
+    const chat = openChat({ now: Temporal.Instant.from('2026-11-20T15:10Z'), zone: async () => 'UTC' })
+    const { answer } = await chat.say(
+      `api was down ${when} || we noticed at ${noticed} || ${said} || /slo review summary`,
+    )
 
-  expect(answer).toMatchObject({ incidents: [{ from: `2026-${from}:00Z`, to: `2026-${to}:00Z` }] })
-  expect(JSON.stringify(answer)).toContain(`2026-11-20T${noticed}`)
-})
+    expect(answer).toMatchObject({ incidents: [{ from: `2026-${from}:00Z`, to: `2026-${to}:00Z` }] })
+    expect(JSON.stringify(answer)).toContain(`2026-11-20T${noticed}`)
+  },
+)

@@ -70,14 +70,13 @@ export async function editReply(
   review: Review,
   given: readonly Edit[],
   context: Context,
-  { call, ...more }: Extras = {},
+  { call, ...extras }: Extras = {},
 ): Promise<Reply> {
-  const { edits = given, remark } = call ? await weighToldLength(review, given, call, context) : {}
-  const extras = remark ? { ...more, remark: compact([more.remark, remark]).join(' ') } : more
+  const { edits = given, remark: dispute } = call ? await weighToldLength(review, given, call, context) : {}
   const saved = await saveEdits(review, edits, context, { check: extras.check })
   const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
-  const remark = compact([extras.remark, saved.hasGains && GAINED]).join(' ')
+  const remark = compact([extras.remark, dispute, saved.hasGains && GAINED]).join(' ')
   const receipt = { ...extras, remark, before, after: saved.review }
   const reply = withChanged(withReceipt(figures, receipt, context), saved, context)
   const next = extras.instead ?? moveLinesChoice(saved)

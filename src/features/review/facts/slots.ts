@@ -133,7 +133,12 @@ function withOvernightStart(facts: Facts, { day, start, end, length }: SlotTexts
   const date = at && dateOf(at, facts.zone)
   if (!date || date.equals(dateOf(from, facts.zone)) || at >= to || to - at > LONGEST_NIGHT * HOUR_MS) return undefined
   const detected = facts.detected && placeMoment(facts.detected, facts)
-  const times = { start: { at }, end: { at: to }, seconds: undefined, detected: detected ? { at: detected } : undefined }
+  const times = {
+    start: { at },
+    end: { at: to },
+    seconds: undefined,
+    detected: detected ? { at: detected } : undefined,
+  }
   return { ...facts, ...times, day: (day ?? facts.day) && `${date}`, part: undefined }
 }
 
