@@ -200,23 +200,6 @@ export function toldPhasesOf(incident: Incident, lastSign: Ms): ToldPhase[] {
   })
 }
 
-/** What is still vague of an outage that a person has changed. Giving its share mustn't make its start exact. */
-export function withUntouchedRanges<T extends Incident>(changed: T, before: readonly ToldPhase[], now: Ms): T {
-  const phases = toldPhasesOf(changed, now).map((phase, at, all): ToldPhase => {
-    const { from, to, seconds, percent } = phase
-    const same = all.length === before.length ? before[at] : undefined
-    return {
-      ...phase,
-      earliest: from && before.find((each) => each.from === from)?.earliest,
-      lastSign: before.find((each) => each.to === to && !seconds)?.lastSign ?? phase.lastSign,
-      began: from ? before.find((each) => each.from === from)?.began : undefined,
-      shortest: seconds === same?.seconds ? same?.shortest : undefined,
-      ...(same && percent === same.percent && { shares: same.shares, isEstimate: same.isEstimate }),
-    }
-  })
-  return withRanges(changed, phases)
-}
-
 /** Gives an incident its size if a reading has given it ranges. Any other is returned as it is. */
 export function withSize(incident: Incident, now: Ms): Incident {
   const ranges = incident.size ? undefined : rangesOf(incident)

@@ -6,7 +6,7 @@ import type { Reply } from '../../../src/declarations/reply.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
-import { at, openTeam } from './team.ts'
+import { at, openTeam, textOf } from './team.ts'
 
 /** Seen for 27 minutes. The least is 12, and the most 77. */
 const VAGUE = '08:20..09:10-09:22..09:37 100%'
@@ -112,7 +112,8 @@ describe('a length or times settle the least and the most', () => {
     const team = await withOutage()
     const reply = await team.send('/slo edit U1 35m')
 
-    expect(plainReply(reply)).toMatch(/^It lasted 35 minutes.*between.*08:47 and 09:02/)
+    expect(plainReply(reply)).toMatch(/^It lasted 35 minutes, at 100%\. /)
+    expect(textOf(team.card)).not.toMatch(/\d\d:\d\d/)
     await team.press(reply, 'Undo')
     expect(await team.costs()).toEqual([12, 77])
   })
@@ -123,6 +124,34 @@ describe('a length or times settle the least and the most', () => {
     await team.send('/slo edit 35m', TALK)
 
     expect(await team.costs()).toEqual([36, 36])
+  })
+})
+
+describe('times that only the model has guessed', () => {
+  const GUESSED = '07:00..07:45-09:37 100%'
+
+  test.each([
+    ['share=50%', /07:45/],
+    ['30m', /07:45|09:07|08:15/],
+  ])('stay unsaid after %s', async (values, guesses) => {
+    const team = await withOutage(GUESSED)
+    await team.send(`/slo edit U1 ${values}`)
+
+    expect(textOf(team.card)).not.toMatch(guesses)
+  })
+
+  test('are shown once a member gives them', async () => {
+    const team = await withOutage(GUESSED)
+    await team.send('/slo edit U1 start=07:45')
+
+    expect(textOf(team.card)).toContain('07:45')
+  })
+
+  test('give way to a shorter length without a question', async () => {
+    const team = await withOutage(GUESSED)
+    await team.send('/slo edit U1 30m')
+
+    expect(await team.costs()).toEqual([30, 30])
   })
 })
 

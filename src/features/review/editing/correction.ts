@@ -319,6 +319,7 @@ function toldTimes(values: NewValues, incident: Incident, clock: Clock): ToldTim
     start: Boolean(values.start ?? start ?? at),
     end: isRange || Boolean(end ?? (values.end && !meansRunning(values.end))),
     length: seconds !== undefined,
+    share: values.share !== undefined,
   }
   const index = phase === undefined || phase === ALL ? undefined : phaseIndex(phase, incident)
   const whole = told.length && index === undefined ? 'each' : index

@@ -214,9 +214,14 @@ function withHowToAnswer(question: string, { asker, thread }: Context): { questi
 
 /** Marks the times that somebody has stated, which settle a vague outage even if they're the ones that stood in for it. */
 function withToldSlots(edits: readonly Edit[], { review, incident }: ToldOutage, values: Values): Edit[] {
-  const isStated = (slot: 'start' | 'end' | 'length'): boolean =>
+  const isStated = (slot: 'start' | 'end' | 'length' | 'share'): boolean =>
     ![undefined, RUNNING, UNKNOWN_TIME].includes(values[slot]) && !values.assumed?.includes(slot)
-  const told = { start: isStated('start'), end: isStated('end'), length: isStated('length') }
+  const told = {
+    start: isStated('start'),
+    end: isStated('end'),
+    length: isStated('length'),
+    share: isStated('share') && !values.since,
+  }
   if (values.relapse || !Object.values(told).some(Boolean)) return [...edits]
   const marker: Edit[] =
     incident && rangesIn(review, incident) ? [{ op: 'change-incident', id: incident.id, set: {} }] : []

@@ -10,6 +10,7 @@ import { clockText } from '../../slo/incident-time.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import { referenceTo } from '../../slo/pending/impact.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
+import { seenPhase } from '../../slo/seen.ts'
 import { timeSpread, toldPhasesOf } from '../../slo/size.ts'
 import { lengthRangeText } from '../../slo/size-text.ts'
 import { rememberInListing } from '../outages/rows.ts'
@@ -22,6 +23,8 @@ type Lengths = Readonly<Record<string, Ms>>
 /** An unlogged outage that somebody gives times or a length. It has no `old` incident if it lacked a start or an end. */
 interface Telling {
   readonly old: ReviewedIncident | undefined
+  /** Its times came from a reading that left them open, or had to guess them. */
+  readonly isVague: boolean
   readonly before: readonly ToldPhase[]
   readonly after: readonly ToldPhase[]
 }
@@ -38,25 +41,34 @@ function totalMs(phases: readonly ToldPhase[], bound: 'least' | 'most'): Ms {
   return lengths.reduce((sum, each) => sum + each, 0)
 }
 
+const hasOpenTimes = (phase: ToldPhase): boolean =>
+  timeSpread(phase) > 0 || phase.guessed?.some((value) => value !== 'percent') === true
+
 function findTelling(review: Review, edits: readonly Edit[]): Telling | undefined {
-  const edit = edits.find((each) => 'told' in each && each.told)
+  const edit = edits.find((each) => 'told' in each && (each.told?.start || each.told?.end || each.told?.length))
   if (!edit) return undefined
   const now = review.clock.now.epochMilliseconds
   const old = review.incidents.find(({ id }) => 'id' in edit && id === edit.id)
   const after = applyEdits(review, edits)
   const next = after.incidents.find(({ id }) => id === (old?.id ?? id))
   if (!next?.endsAt || next.number > 0) return undefined
+  const ranges = rangesIn(review, old)
   return {
     old,
-    before: rangesIn(review, old) ?? (old ? toldPhasesOf(old, now) : []),
+    isVague: ranges?.some(hasOpenTimes) === true,
+    before: ranges ?? (old ? toldPhasesOf(old, now) : []),
     after: rangesIn(after, next) ?? toldPhasesOf(next, now),
   }
 }
 
-const isVague = ({ before }: Telling): boolean => before.some((phase) => timeSpread(phase) > 0)
+/** The phases whose least length doesn't rest on the model's guess. */
+const shownPhases = ({ before }: Telling): ToldPhase[] =>
+  before.filter(
+    (phase) => seenPhase(phase).length && !phase.guessed?.some((it) => it === 'lastSign' || it === 'shortest'),
+  )
 
 const isBelowMessages = (telling: Telling): boolean =>
-  isVague(telling) && totalMs(telling.after, 'most') < totalMs(telling.before, 'least') - LEEWAY_MS
+  telling.isVague && totalMs(telling.after, 'most') < totalMs(shownPhases(telling), 'least') - LEEWAY_MS
 
 /** Whether `weighToldLength` may ask about these edits, so that nothing else has to. */
 export function isLessThanShown(review: Review, edits: readonly Edit[]): boolean {
@@ -64,7 +76,9 @@ export function isLessThanShown(review: Review, edits: readonly Edit[]): boolean
   return telling !== undefined && isBelowMessages(telling)
 }
 
-function lessThanShown({ old, before, after }: Telling, review: Review, call: Call): Refusal {
+function lessThanShown(telling: Telling, review: Review, call: Call): Refusal {
+  const { old, after } = telling
+  const before = shownPhases(telling)
   const { zone } = review.clock
   const [shown, told] = [totalMs(before, 'least'), totalMs(after, 'most')].map((ms) => lengthRangeText(ms, ms))
   const [from, until] = [before[0]?.from, before.at(-1)?.lastSign ?? before.at(-1)?.to]
@@ -107,7 +121,7 @@ export async function weighToldLength(
 
   const [only, other] = telling.after
   const isWhole = only && !other && !review.incidents[1] && !only.earliest && !only.lastSign
-  if (!isWhole || !(isSettled || isVague(telling))) return asTold
+  if (!isWhole || !(isSettled || telling.isVague)) return asTold
   const member = hash('sha256', `${review.key.review} ${context.asker.person}`, 'base64url').slice(0, 8)
   const toldLengths = { ...earlier, [member]: length }
   await rememberInListing(review.key.review, { toldLengths }, context)

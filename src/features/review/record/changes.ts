@@ -25,12 +25,11 @@ import {
   shareAsRatio,
   splitIntoPhases,
 } from '../../slo/phases.ts'
-import { rangesOf, sizeOutage, toldPhasesOf } from '../../slo/size.ts'
-import { sizeLengthText, timeRangesText } from '../../slo/size-text.ts'
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { timeBeside } from './instants.ts'
 import { affectedService, hasSeveralServices, type ReviewedIncident, type Snapshot } from './review.ts'
+import { settledText } from './settled-text.ts'
 import { countedAmounts, lengthAmounts, sinceStartText } from './time-text.ts'
 
 export interface ReviewChange {
@@ -231,27 +230,9 @@ const lengthsText = (old: readonly Amount[], next: readonly Amount[]): string =>
 /** Says how an incident's times, shares or count of failed events have changed. Returns '' if none of them has. */
 export function differenceText(before: Incident, after: Incident, clock: Clock): string {
   const [count] = fieldChanges({ failed: INCIDENT_FIELDS.failed }, before, after)
-  return compact([
-    rangesDifference(before, after, clock) || timesDifference(before, after, clock),
-    count?.sentence,
-  ]).join(' ')
-}
-
-/** Says what a vague outage has become, if the times that stand in for its ranges wouldn't show that, or would look like known ones. */
-function rangesDifference(before: Incident, after: Incident, clock: Clock): string {
-  const describe = (each: Incident): string => {
-    const { size } = sizeOutage(rangesOf(each) ?? toldPhasesOf(each, 0), each, clock.now.epochMilliseconds)
-    const times = timeRangesText(size.phases, clock.zone)
-    return `${sizeLengthText(size)}${times && ` (${times})`}`
-  }
-  const [first] = rangesOf(after) ?? []
-  const isLength =
-    first?.began ?? first?.shortest ?? (first?.lastSign && first.lastSign !== rangesOf(before)?.[0]?.lastSign)
-  const isHidden = isLength || haveSamePhases(before, after)
-  const isOfPeople = isUnlogged(after) && !after.read && after.endsAt !== null && (rangesOf(before) ?? first)
-  if (!isOfPeople || !isHidden || describe(before) === describe(after)) return ''
-  const share = impactText(before) === impactText(after) ? '' : ` Share ${impactText(after)}.`
-  return `It lasted ${describe(after)}.${share}`
+  return compact([settledText(before, after, clock) || timesDifference(before, after, clock), count?.sentence]).join(
+    ' ',
+  )
 }
 
 /**

@@ -1,7 +1,9 @@
 // Narrows a vague outage's ranges by what a person has told. A time or a length that somebody gives settles it, but never its share.
 
+import { compact } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident, ToldPhase } from '../../../store/slos.ts'
+import { withoutGuesses } from '../../slo/seen.ts'
 import { rangesOf, toldPhasesOf, withRanges } from '../../slo/size.ts'
 import type { Review } from './review.ts'
 
@@ -10,6 +12,8 @@ export interface ToldTimes {
   readonly start?: boolean | undefined
   readonly end?: boolean | undefined
   readonly length?: boolean | undefined
+  /** It only confirms a share that the model had assumed. */
+  readonly share?: boolean | undefined
   /** The index of the phase that they're of. By default the start is the first one's, and the end the last one's. */
   readonly phase?: number | 'each' | undefined
   /** The shortest and the longest length that members have given, if they disagree. */
@@ -24,18 +28,24 @@ export const rangesIn = ({ incidents, facts }: Pick<Review, 'incidents' | 'facts
 
 const hasOpenStart = ({ earliest, began }: ToldPhase): boolean => (earliest ?? began) !== undefined
 
-/** Any two of a start, an end and a length give the third, and a length alone leaves nothing open but where it lies. */
-function withoutToldRanges(phases: readonly ToldPhase[], { start, end, length, phase }: ToldTimes): ToldPhase[] {
-  return phases.map((each, at) => {
-    const isMeant = (usual: number): boolean => phase === 'each' || at === (phase ?? usual)
-    return {
-      ...each,
-      ...((start || length) && isMeant(0) && { earliest: undefined, began: undefined }),
-      ...((end || length) && isMeant(phases.length - 1) && { lastSign: undefined }),
-      ...((length || (start && end)) && { shortest: undefined }),
-    }
-  })
+/** What of it is about one of an outage's phases. */
+function toldOfPhase({ start, end, length, share, phase }: ToldTimes, at: number, count: number): ToldTimes {
+  const isMeant = (usual: number): boolean => phase === 'each' || at === (phase ?? usual)
+  return {
+    start: start && isMeant(0),
+    end: end && isMeant(count - 1),
+    length: length && isMeant(at),
+    share: share && isMeant(at),
+  }
 }
+
+/** Any two of a start, an end and a length give the third, and a length alone leaves nothing open but where it lies. */
+const withoutToldRanges = (phase: ToldPhase, { start, end, length }: ToldTimes): ToldPhase => ({
+  ...phase,
+  ...((start || length) && { earliest: undefined, began: undefined }),
+  ...((end || length) && { lastSign: undefined }),
+  ...((length || (start && end)) && { shortest: undefined }),
+})
 
 /** The range of starts with which a length agrees best with what is known of a phase. An edge that is exact stays where it is. */
 function startsFor(length: Ms, phase: ToldPhase & { readonly from: Ms }, now: Ms): [Ms, Ms] {
@@ -61,6 +71,7 @@ function withUntouchedRanges(phases: readonly ToldPhase[], before: readonly Told
       earliest: sameStart?.earliest,
       lastSign: before.find((each) => each.to === to && !seconds)?.lastSign ?? phase.lastSign,
       began: sameStart?.began,
+      isDisputed: sameStart?.to === to && sameStart?.lastSign ? sameStart.isDisputed : undefined,
       shortest: seconds === same?.seconds ? same?.shortest : undefined,
       ...(same && percent === same.percent && { shares: same.shares, isEstimate: same.isEstimate }),
     }
@@ -87,12 +98,30 @@ function withLengthPlaced<T extends Incident>(changed: T, old: ToldPhase | undef
   if (endsAt === null || phases) return { incident: changed }
   const [shortest, length] = told.disputed ?? [endsAt - startsAt, endsAt - startsAt]
   const [from, last] = startsOf(changed, old, told, now)
-  const dispute = clocked ? { lastSign: from + shortest } : { shortest: shortest / 1000 }
+  const dispute = clocked ? { lastSign: from + shortest, isDisputed: true as const } : { shortest: shortest / 1000 }
   const ranges: ToldPhase = { ...(from < last && { began: [from, last] }), ...(shortest < length && dispute) }
   return { incident: { ...changed, startsAt: from, endsAt: from + length }, ranges }
 }
 
-/** Returns an outage that a person has changed, with the ranges that are left of those that it had. */
+/** Keeps the model's guesses marked, but for the values that a person has given or changed. */
+function withRemainingGuesses(phase: ToldPhase, old: ToldPhase | undefined, told: ToldTimes): ToldPhase {
+  if (!old?.guessed) return phase
+  const { guessed, reportedAt, overBy } = old
+  // A length alone moves the stand-ins, and only gives the end if the start was seen.
+  const isOnlyLength = told.length && !told.start && !told.end
+  const hasStart = !isOnlyLength && (told.start || phase.from !== old.from)
+  const hasEnd = isOnlyLength ? !guessed.includes('from') && !hasOpenStart(old) : told.end || phase.to !== old.to
+  const given = compact([
+    hasStart && 'from',
+    hasEnd && 'to',
+    (hasEnd || told.length) && 'lastSign',
+    ...(told.length || phase.seconds !== old.seconds ? (['shortest', 'seconds'] as const) : []),
+    (told.share || phase.percent !== old.percent) && 'percent',
+  ] as const)
+  return withoutGuesses({ ...phase, guessed, reportedAt, overBy }, given)
+}
+
+/** Returns an outage that a person has changed, with the ranges and the guesses that are left of those that it had. */
 export function withRemainingRanges<T extends Incident>(
   changed: T,
   before: readonly ToldPhase[],
@@ -100,9 +129,10 @@ export function withRemainingRanges<T extends Incident>(
   now: Ms,
 ): T {
   const { incident, ranges } = withLengthPlaced(changed, before[1] ? undefined : before[0], told, now)
-  const phases = withUntouchedRanges(toldPhasesOf(incident, now), withoutToldRanges(before, told))
-  return withRanges(
-    incident,
-    phases.map((phase) => ({ ...phase, ...ranges })),
-  )
+  const open = before.map((phase, at) => withoutToldRanges(phase, toldOfPhase(told, at, before.length)))
+  const phases = withUntouchedRanges(toldPhasesOf(incident, now), open).map((phase, at, all) => {
+    const old = all.length === before.length ? before[at] : before.find(({ from }) => from === phase.from)
+    return withRemainingGuesses({ ...phase, ...ranges }, old, toldOfPhase(told, at, all.length))
+  })
+  return withRanges(incident, phases)
 }
