@@ -142,9 +142,17 @@ test("another member's shorter length makes a range", async () => {
   await team.reply('09:00 to 09:50, 100% failed', '', { phases: '09:00-09:50 100%' })
   const [answer] = await team.reply('nah, 15 tops', '', { phases: '09:00-09:15 100%' }, { by: 'U7' })
   expect([textOf(answer), labelsOf(answer?.reply)]).toEqual([
-    expect.stringMatching(/until you agree.*50 minutes/),
+    expect.stringMatching(/until you agree.*15 to 50 minutes/),
     ['Log…'],
   ])
+  expect((await team.gate()).verdict).toBe('depends')
+})
+
+test("another member's longer length makes a range too", async () => {
+  const team = await withCard()
+  await team.reply('09:00 to 09:40, 100% failed', '', { phases: '09:00-09:40 100%' })
+  const [answer] = await team.reply('it was 70 minutes', '', { phases: '08:30-09:40 100%' }, { by: 'U7' })
+  expect(textOf(answer)).toMatch(/until you agree.*40 to 70 minutes/)
   expect((await team.gate()).verdict).toBe('depends')
 })
 

@@ -31,7 +31,7 @@ import { loadUnplannedIncidents } from '../record/load.ts'
 import { hasSeveralServices } from '../record/review.ts'
 import { loadWatchedHere } from './added-message.ts'
 
-const QUESTIONS = ['review', 'postmortem', 'write', 'ask', 'recall', 'measure', 'what-if', 'actions']
+const QUESTIONS = ['review', 'postmortem', 'graph', 'write', 'ask', 'recall', 'measure', 'what-if', 'actions']
 const MOST_CHOICES = 4
 
 export const asksAboutReview = ({ command, form, raw }: Call): boolean =>

@@ -8,7 +8,14 @@ import { outageNumberIn } from '../../../values/pointer.ts'
 import { markGivenBack } from '../../slo/decisions/given-back.ts'
 import { hasRange, rangesOf } from '../../slo/size.ts'
 import { weightedMs } from '../facts/doubts.ts'
-import { type Findings, lengthOf, type ReadReply, type Said, type TalkOutage } from '../talk/findings.ts'
+import {
+  type Findings,
+  lengthOf,
+  type ReadReply,
+  type Said,
+  type TalkOutage,
+  type TalkPhase,
+} from '../talk/findings.ts'
 import type { Draft, Plan } from '../talk/plan.ts'
 import type { RecordOutage } from '../talk/record.ts'
 import type { Team } from './channels.ts'
@@ -24,7 +31,7 @@ export interface MemberReply extends AskedThread {
   readonly finding: TalkOutage | undefined
   /** The words that would be the reason of an exclusion. After a yes, they're those of the message that asked for it. */
   readonly words: string
-  /** It gives a shorter length than another member has, so `finding` spans both. */
+  /** It gives another length than another member has, so `finding` spans both. */
   readonly isDisputed: boolean
 }
 
@@ -36,16 +43,19 @@ function saidByState(finding: TalkOutage | undefined, known: RecordOutage): Read
   return finding?.isPlanned && !known.isPlanned ? 'planned' : undefined
 }
 
-/** The outage from its new length to its old one. Undefined unless each is one exact length, and the new one is shorter. */
+/** The outage from the shorter of two lengths to the longer. Undefined unless each is one exact length, and they differ. */
 function spanningBoth(finding: TalkOutage, known: RecordOutage): TalkOutage | undefined {
-  const [old, ...oldRest] = known.phases
-  const [next, ...nextRest] = finding.phases
-  if (!old || !next || oldRest.length + nextRest.length > 0 || (old.earliest ?? old.lastSign ?? old.shortest))
-    return undefined
-  const shorter = lengthOf(next)
-  if (!(shorter < lengthOf(old))) return undefined
-  const range = old.from === undefined ? { shortest: shorter } : { lastSign: old.from + 1000 * shorter }
-  return { ...finding, phases: [{ ...old, ...range }] }
+  const both = [...known.phases, ...finding.phases]
+  const [shorter, longer] = both.toSorted((a, b) => lengthOf(a) - lengthOf(b))
+  if (!shorter || !longer || known.phases.length !== 1 || finding.phases.length !== 1) return undefined
+  const isExact = ({ earliest, lastSign, shortest }: TalkPhase): boolean => !(earliest ?? lastSign ?? shortest)
+  const least = lengthOf(shorter)
+  if (!known.phases.every(isExact) || !isExact(longer) || !(least < lengthOf(longer))) return undefined
+  const range =
+    longer.from === undefined
+      ? { shortest: least }
+      : { lastSign: longer.from + 1000 * least, isDisputed: true as const }
+  return { ...finding, phases: [{ ...longer, ...range }] }
 }
 
 /** What counts if a reply contradicts another member's figures. Saying it twice doesn't settle that. */
