@@ -185,6 +185,16 @@ describe('less than the messages showed', () => {
     expect(await team.costs()).toEqual([20, 20])
   })
 
+  test('leaves no correction waiting if it is said again in another thread', async () => {
+    const team = await withOutage(LONG)
+    team.model.says(calls('slo edit incident=U1 length=30m<30 minutes>'))
+    await team.send('U1 lasted 30 minutes', { thread: 't2' })
+    await team.send('/slo edit U1 30m', { thread: 't3' })
+    await team.send('/slo edit U1 40m', { thread: 't3' })
+
+    expect(await team.ask('/slo deploy')).not.toContain('correction')
+  })
+
   test('is asked about after a form too', async () => {
     const team = await withOutage(LONG)
     const form = await team.press(team.card?.reply, 'Change', TALK)

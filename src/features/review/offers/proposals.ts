@@ -39,6 +39,7 @@ import { haveSamePhases } from '../../slo/phases.ts'
 import { outagesText, readIncidents } from '../../slo/read-incidents.ts'
 import { planEnd } from '../editing/end.ts'
 import { editIncident, planCorrection } from '../editing/incident-subcommands.ts'
+import { isLessThanShown } from '../editing/told-length.ts'
 import { applyEdits } from '../record/edits.ts'
 import { utcText } from '../record/instants.ts'
 import { loggedAround } from '../record/load.ts'
@@ -62,6 +63,8 @@ interface Correction {
 async function correctionBy({ form, raw }: Call, context: Context): Promise<Correction | undefined> {
   if (form !== 'end' && !(form === 'edit' && CORRECTING.some((option) => option in raw))) return undefined
   const { review, edits } = await (form === 'end' ? planEnd : planCorrection)(raw, context)
+  // That question may be answered in any thread, and until then the outage counts as the messages show it.
+  if (isLessThanShown(review, edits)) return undefined
   const after = applyEdits(review, edits)
   const [old, other] = review.incidents.filter((each) => !after.incidents.includes(each))
   const next = after.incidents.find(({ id }) => id === old?.id)
