@@ -46,6 +46,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     const { benchPrometheus, SERIES } = await import('./prometheus.ts')
     return whole ? smaller(await benchPrometheus(SERIES / 10), `${SERIES} series`) : benchPrometheus()
   },
+  graph: async () => (await import('./graph.ts')).benchGraph(process.argv.includes('--picture')),
   messages: async () => (await import('./messages.ts')).benchMessages(),
   model: async () => (await import('./model.ts')).benchModel(),
   start: async () => (await import('./start.ts')).benchStart(),

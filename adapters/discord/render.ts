@@ -12,12 +12,10 @@ import type {
 } from 'discord.js'
 import type { MessageEdit } from '../../src/bot/deliver/calm.ts'
 import type { Suggestion } from '../../src/declarations/option.ts'
-import type { Overview } from '../../src/declarations/overview.ts'
 import {
   type BlockOf,
   type Button,
   bold,
-  type ChartData,
   type Field,
   type Look,
   plain,
@@ -31,6 +29,7 @@ import {
 } from '../../src/declarations/reply.ts'
 import { personOf } from '../../src/format/mentions.ts'
 import { cut } from '../../src/format/text.ts'
+import type { Drawable } from '../../src/replies/chart-png.ts'
 import { withLinks } from '../../src/replies/links.ts'
 import {
   alignedTable,
@@ -72,7 +71,7 @@ const ROW_IDS = 200
 export interface DiscordMessage {
   readonly components: APIMessageTopLevelComponent[]
   /** Pictures that the components refer to by name. */
-  readonly charts: readonly { readonly name: string; readonly chart: ChartData | Overview }[]
+  readonly charts: readonly { readonly name: string; readonly chart: Drawable }[]
   readonly files?: readonly BlockOf<'file'>[]
   /** The people who are notified. */
   readonly pings?: readonly string[]
@@ -155,7 +154,7 @@ function menuOf(label: string, buttons: readonly Button[], id: string): Part {
   return { component: { type: ROW, components: [select] } }
 }
 
-function gallery(name: string, chart: ChartData | Overview, alt: string): Part {
+function gallery(name: string, chart: Drawable, alt: string): Part {
   const items = [{ media: { url: `attachment://${name}` }, description: cut(alt, LIMITS.mediaDescription) }]
   return { component: { type: GALLERY, items }, chart: { name, chart } }
 }

@@ -87,6 +87,7 @@ export interface KnownCalls {
     include: Words<'incident name'>
     'exclude-form': Words<'incident name'>
     'undo-exclusion': Words<'incident name counts'>
+    graph: Words<'incident name'>
     'go-back': Words<'review subject'>
     import: 'text'
     'import-documents': 'request'
@@ -285,7 +286,7 @@ export type AnswerType = CalculatorName | OtherAnswerType
 type OtherAnswerType = Words<
   | 'actions alert-policy availability bug burn burn-rate burns calculators cannot catch-up choice comparison'
   | 'composition concept conversion dependencies document-list documents downtime error-budget form help incident'
-  | 'incident-form incident-list model-words mttr numbers-form paged postmortem quiet quiz-board quiz-help'
+  | 'incident-form incident-list model-words mttr numbers-form outage-graph paged postmortem quiet quiz-board quiz-help'
   | 'quiz-mark quiz-no-mistakes quiz-paused quiz-person quiz-posted quiz-privacy quiz-question quiz-reveal quiz-schedule'
   | 'quiz-topics quiz-why quotes redundancy refusal reminder reminders repair report reports reports-weekly'
   | 'retracted review review-card review-form review-lines review-measure review-offer runway similar-incidents'

@@ -8,6 +8,7 @@ import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
 import type { BudgetStatus, SloStatus } from './domain/budget.ts'
 import type { Snapshot } from './domain/review.ts'
+import type { OutageGraph } from './outage-graph.ts'
 import type { Overview } from './overview.ts'
 import type { QuestionBack } from './question-back.ts'
 import type { Thread } from './thread.ts'
@@ -131,8 +132,8 @@ interface Blocks {
   file: { readonly name: string; readonly text: string; readonly instead?: readonly Block[] }
   /** `alt` states the finding in a sentence. */
   chart: { readonly chart: ChartData; readonly alt: string }
-  /** A PNG of this name. `alt` says the same in words, for a screen reader and for where no picture can be shown. */
-  picture: { readonly name: string; readonly overview: Overview; readonly alt: string }
+  /** A PNG of this name, of a period or of an outage. `alt` says the same in words, for a screen reader and for where no picture can be shown. */
+  picture: { readonly name: string; readonly overview: Overview | OutageGraph; readonly alt: string }
   /** With `menu`, the buttons are shown as a drop-down list with that label. */
   buttons: { readonly buttons: readonly Button[]; readonly menu?: string }
   /**

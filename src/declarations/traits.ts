@@ -86,6 +86,8 @@ type AnswerTrait =
   | 'findsSimilar'
   // It reports on a period, mostly as a file.
   | 'reportsPeriod'
+  // Its picture is what was asked for, so its reply isn't shortened.
+  | 'draws'
   // It only says that Nines doesn't know, or gives a term's general signs and cures.
   | 'isGeneric'
   // A language model answers in its own words.

@@ -5,11 +5,15 @@
 import { extname } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { MessageChannel, Worker } from 'node:worker_threads'
+import type { OutageGraph } from '../declarations/outage-graph.ts'
 import type { Overview } from '../declarations/overview.ts'
 import type { ChartData } from '../declarations/reply.ts'
 import { chartSvg } from './chart-svg.ts'
 import type { Drawing, Drawn } from './chart-worker.ts'
+import { graphSvg } from './graph-svg.ts'
 import { overviewSvg } from './overview-svg.ts'
+
+export type Drawable = ChartData | Overview | OutageGraph
 
 /** A message can still be sent without its picture. */
 export class DrawingError extends Error {}
@@ -32,8 +36,8 @@ function startWorker(): Worker {
 }
 
 /** The first call starts the thread, and so does the next one after it has failed. */
-export function chartPng(chart: ChartData | Overview): Promise<Buffer> {
-  const svg = 'days' in chart ? overviewSvg(chart) : chartSvg(chart)
+export function chartPng(chart: Drawable): Promise<Buffer> {
+  const svg = 'days' in chart ? overviewSvg(chart) : 'spells' in chart ? graphSvg(chart) : chartSvg(chart)
   const { port1, port2: port } = new MessageChannel()
   worker ??= startWorker()
   worker.postMessage({ svg, port } satisfies Drawing, [port])

@@ -136,7 +136,7 @@ function legend(names: readonly string[]): string[] {
 }
 
 /** Three to six round numbers that hold both ends; whole ones if what is counted is `whole`. */
-function niceTicks(low: number, high: number, whole: boolean): number[] {
+export function niceTicks(low: number, high: number, whole: boolean): number[] {
   const span = high - low || 1
   const rough = Math.max(span / 4, whole ? 1 : 0)
   const power = 10 ** Math.floor(Math.log10(rough))

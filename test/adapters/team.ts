@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest'
 import { createPoster, type Route } from '../../src/declarations/adapter.ts'
+import type { Prometheus } from '../../src/declarations/domain/prometheus.ts'
 import type { WithModel } from '../../src/declarations/model.ts'
 import type { Folder } from '../../src/features/documents/folder.ts'
 import type { Store } from '../../src/store/store.ts'
@@ -78,10 +79,15 @@ function rewriteIn(history: Json[], field: string, old: string, text: string | u
   history.splice(at, 1, ...(text === undefined ? [] : [{ ...history[at], [field]: text, ...edited }]))
 }
 
-async function botAndParts(readsThreads: boolean, withModel: WithModel | undefined, folder?: Folder) {
+async function botAndParts(
+  readsThreads: boolean,
+  withModel: WithModel | undefined,
+  folder?: Folder,
+  measures?: Prometheus,
+) {
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes)
-  const parts = remembering({ poster, folder })
+  const parts = { ...remembering({ poster, folder }), ...(measures && { prometheus: () => measures }) }
   await parts.store()
   return {
     routes,
@@ -94,8 +100,9 @@ export async function onSlack(
   readsThreads = true,
   withModel?: WithModel,
   folder?: Folder,
+  measures?: Prometheus,
 ): Promise<Team & { readonly running: Running }> {
-  const { routes, parts, bot } = await botAndParts(readsThreads, withModel, folder)
+  const { routes, parts, bot } = await botAndParts(readsThreads, withModel, folder, measures)
   const running = await run('socket', async () => bot, parts.store)
   routes.slack = running.adapter()
   const { slack } = running
@@ -192,8 +199,13 @@ interface OnDiscord extends Team, Pick<Discord, 'fail' | 'heal' | 'history'> {
   store(): Promise<Store>
 }
 
-export async function onDiscord(readsThreads = true, withModel?: WithModel, folder?: Folder): Promise<OnDiscord> {
-  const { routes, parts, bot } = await botAndParts(readsThreads, withModel, folder)
+export async function onDiscord(
+  readsThreads = true,
+  withModel?: WithModel,
+  folder?: Folder,
+  measures?: Prometheus,
+): Promise<OnDiscord> {
+  const { routes, parts, bot } = await botAndParts(readsThreads, withModel, folder, measures)
   const program = await running({ bot, store: parts.store })
   const { discord, adapter } = program
   routes.discord = adapter

@@ -51,7 +51,7 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { act, call, message, wantsWorking } = request
   const { input, context, buttons } = turn
-  if (reply.receipts?.length || wantsWorking) return reply
+  if (reply.receipts?.length || wantsWorking || hasTrait(context.commands, call, 'draws')) return reply
   // If the figure rests on a guess at an outage's times, the asker gets a way to correct those.
   const countsGuessedOutage =
     hasTrait(context.commands, call, 'supposesOutage') && call.raw.unsure && 'without' in reply.answer

@@ -1,9 +1,12 @@
 // The plain forms for looking around the saved SLOs: which there are, what spent a budget, its chart, and the policy.
 
-import { homeCall, sloCall } from '../../declarations/call.ts'
+import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
+import { words } from '../../values/scan/words.ts'
+import { findName } from '../../values/slo-names.ts'
 import type { Intent } from '../intent.ts'
 import { matchWhole } from '../templates/template.ts'
 import { isSameSlo, sloOf } from '../topic/subject.ts'
@@ -22,6 +25,15 @@ function wholeBudget(service: string | undefined, readerContext: ReaderContext):
   return name ? { call: isShown ? verdict : budget, wantsWorking: true } : undefined
 }
 
+/** Undefined unless Prometheus can show an outage, and neither the words nor the last answer point to the budget instead. */
+function outageGraph(service: string | undefined, { text }: Message, readerContext: ReaderContext): Call | undefined {
+  const { slos, thread } = readerContext
+  const slo = findName(sloOf(service, readerContext)?.name ?? '', slos)
+  const isMeasured = slo ? slo.indicator : slos.some(({ indicator }) => indicator)
+  const isOfOutage = isReview(thread) || thread.shown?.incident || !(thread.verdict ?? service)
+  return isMeasured && isOfOutage && !words(text).includes('budget') ? sloCall('graph', { name: service }) : undefined
+}
+
 export const BUDGET_FORMS: readonly PlainForm[] = [
   {
     does: 'Lists the budgets',
@@ -31,12 +43,14 @@ export const BUDGET_FORMS: readonly PlainForm[] = [
     read: (_, __, { slos, thread }) => (slos[0] && !isReview(thread) ? sloCall('show') : undefined),
   },
   {
-    does: "Draws a budget's chart",
-    templates: [`[<show>|<give>|draw|is there] [a] (chart|graph|plot) [[of|for] ${BUDGET}] [?]`],
+    does: "Draws an outage's graph, or a budget's chart",
+    templates: [`[<show>|<give>|draw|is there] [a|the] (chart|graph|plot) [[of|for] ${BUDGET}] [?]`],
     examples: ['show me a chart'],
     after: LOGGED,
-    read: ({ service }, _, readerContext) =>
-      wholeBudget(service, readerContext) ?? homeCall('help-entry', { ids: 'chart' }),
+    read: ({ service }, message, readerContext) =>
+      outageGraph(service, message, readerContext) ??
+      wholeBudget(service, readerContext) ??
+      homeCall('help-entry', { ids: 'chart' }),
   },
   {
     does: 'Shows what spent the budget that was just shown',

@@ -37,6 +37,7 @@ const REQUESTS: readonly (readonly [template: string, call: ToCall])[] = [
   ['how long (was [it] [down] {term}|did {term} (last|take))', () => sloCall('measure', { what: 'length' })],
   ['(what|how much [budget]) did {term} cost [us]', () => sloCall('measure', { what: 'cost' })],
   [`(write|draft) [the|a] postmortem ${OF}`, () => sloCall('postmortem')],
+  [`[show [me]|draw] [a|the] (graph|chart|plot) (of|for) {term}`, () => sloCall('graph')],
   ['how (do|can|could) we (prevent|avoid) {term}', () => sloCall('prevent')],
   ['when (was {term}|did {term} happen)', (question) => sloCall('recall', { what: 'day', question })],
   [

@@ -104,6 +104,7 @@ import { sameOutage } from './talk/same-outage.ts'
 import { timesAnswer } from './timeline/times.ts'
 import { openingOf, readSloLine } from './typed.ts'
 import { card, withCard } from './views/card.ts'
+import { graph, graphAnswer } from './views/graph.ts'
 import { draft, draftAnswer } from './views/log-message.ts'
 import { postmortem, postmortemAnswer } from './views/postmortem.ts'
 import { postmortemOf } from './views/postmortem-of.ts'
@@ -200,6 +201,7 @@ export const sloWithReviews = command({
     'read-transcript': readHeldTranscript,
     similar: searchSubcommand,
     postmortem,
+    graph,
     write: writeSubcommand,
     'write-period': writePeriod,
     working: workingSubcommand,
@@ -289,6 +291,7 @@ export const sloWithReviews = command({
     measureAnswer,
     searchAnswer,
     postmortemAnswer,
+    graphAnswer,
     quotesAnswer,
     offerAnswer,
     addAnswer,

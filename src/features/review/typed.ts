@@ -62,6 +62,7 @@ const READERS: Readers = {
     const [incident, share] = firstWord(text)
     return sloCall('confirm', { incident, share })
   },
+  graph: (words) => sloCall('graph', whichIncident(words)),
   similar: ({ text }) => sloCall('similar', { text }),
   // "U1," would pass for a name.
   join: (words) => sloCall('join', /^#?u\d+,/i.test(words.text) ? { incident: words.text } : whichIncident(words)),

@@ -1,6 +1,7 @@
 // A report on vague outages: its first line, table, picture and questions, and drafts from it. May's budget is 44.6 minutes.
 
 import { describe, expect, test } from 'vitest'
+import type { Overview } from '../../../src/declarations/overview.ts'
 import type { BlockOf, Reply } from '../../../src/declarations/reply.ts'
 import { chartPng } from '../../../src/replies/chart-png.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
@@ -73,7 +74,7 @@ test('the picture takes any name, and keeps the worst of many SLOs', async () =>
   team.setClock('05-05 10:00')
   for (const name of ['zone', 'r&d', '決済']) await team.send(`/slo log ${name} 2027-05-02 23:50-00:10`)
   const reply = await team.send(MAY)
-  const { overview } = pictureOf(reply)
+  const overview = pictureOf(reply).overview as Overview
 
   expect(overview.rows).toHaveLength(12)
   expect(overview.rows[0]).toMatchObject({ name: 'zone', result: 'Missed' })

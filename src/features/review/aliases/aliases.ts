@@ -52,7 +52,11 @@ export const JOBS = [
   },
   { title: 'Follow up', names: ['action', 'actions', 'reminders'], example: '/slo action add Test the failover' },
   { title: 'Look back', names: ['incidents', 'report', 'weekly', 'export'], example: '/slo report last month' },
-  { title: 'Measure with Prometheus', names: ['discover', 'connect', 'burns', 'disconnect'], example: '/slo discover' },
+  {
+    title: 'Measure with Prometheus',
+    names: ['discover', 'connect', 'burns', 'graph', 'disconnect'],
+    example: '/slo discover',
+  },
 ]
 
 export const USAGE = [
@@ -149,7 +153,7 @@ const SLOS: readonly Alias[] = [
   alias([SHOW, VIEW], (name) => `/slo ${name}`),
   alias([VIEW, unlessSlo(wordOf([...SHOW, ...ADD])), maybe(SLO)], (view, _, name) => `/slo ${view} ${name}`),
   alias(
-    [SLO, wordOf(['actions', 'incidents', 'report', 'postmortem', 'deploy']), REST],
+    [SLO, wordOf(['actions', 'incidents', 'report', 'postmortem', 'graph', 'deploy']), REST],
     (name, view, rest) => `/slo ${view} ${name} ${rest}`,
   ),
   alias([SLO, wordOf(['log', 'end']), REST], (name, verb, rest) => ({ confirm: `/slo ${verb} ${name} ${rest}` })),

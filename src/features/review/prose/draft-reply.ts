@@ -19,6 +19,7 @@ import { NO_OUTAGE, pointerTo, type Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POSTMORTEM } from '../views/draft-calls.ts'
+import { postmortemGraph } from '../views/graph.ts'
 import { loadPostmortem } from '../views/postmortem.ts'
 import { documentText, fileName } from '../views/postmortem-parts.ts'
 import { withheldText } from '../views/postmortem-withheld.ts'
@@ -194,7 +195,7 @@ export async function draftReply(written: Written, order: Order, context: Contex
   ])
   const reply: Reply = {
     ...(isPrivate && { private: true }),
-    blocks: [...blocks, ...row],
+    blocks: [...blocks, ...(name === POSTMORTEM ? await postmortemGraph(record, context) : []), ...row],
     parts: compact([...parts, note(...sourcesText(written))]),
     answer,
     again: repeatCall(words),

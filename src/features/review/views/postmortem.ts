@@ -3,13 +3,10 @@
 import { z } from 'zod'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { bold, buttons, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
-import { detailsOf } from '../../../store/schema.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
@@ -26,10 +23,12 @@ import { assumedText, hiddenText, waitingText } from '../wording/caveats.ts'
 import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { draftButton, draftCall, POSTMORTEM } from './draft-calls.ts'
+import { postmortemGraph } from './graph.ts'
 import { buildDocument, missingParts } from './postmortem-document.ts'
 import { fileName, type Postmortem } from './postmortem-parts.ts'
 import { withheldText } from './postmortem-withheld.ts'
 import { fillButton } from './summary.ts'
+import { withNames } from './with-names.ts'
 
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
@@ -53,22 +52,6 @@ function gapsText(review: Review, withheld: string): string {
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
   // What seems to be missing may be among the withheld lines.
   return [withheld || gaps, waitingText(review)].filter(Boolean).join(' ')
-}
-
-/** Replaces mentions by people's names. That has to happen before the text is escaped. */
-async function withNames(review: Review, { asker }: Context): Promise<Review> {
-  const named = await loadMentionReplacer(asker, [JSON.stringify([review.lines, review.title, review.incidents])])
-  const shown = (line: ReviewLine): ReviewLine => ({
-    ...line,
-    text: named(line.text),
-    owner: line.owner && named(line.owner),
-    author: line.author && named(line.author),
-  })
-  const incidents = review.incidents.map((incident) => ({
-    ...incident,
-    ...Object.fromEntries(Object.entries(detailsOf(incident)).map(([name, value]) => [name, named(value)])),
-  }))
-  return { ...review, lines: review.lines.map(shown), title: review.title && named(review.title), incidents }
 }
 
 /**
@@ -139,6 +122,7 @@ export const postmortem = subcommand({
         ...assumedText(review, { incident }, context),
         text(bold(numbers ? `Postmortem for ${numbers}.` : "Here's the postmortem."), gaps && ` ${gaps}`),
         { kind: 'file', name: fileName(review, 'postmortem'), text: answer.markdown },
+        ...(await postmortemGraph(review, context)),
         ...buttons([
           draftButton(POSTMORTEM, optionsToFindReview(review), context),
           answer.missing.length > 0 && fillButton(review, context),

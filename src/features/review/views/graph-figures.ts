@@ -1,0 +1,139 @@
+// Reads from Prometheus what an outage's graph shows: the steps around it, its gaps, its peak and its counts.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { Counts, Step, TimeSpan } from '../../../declarations/domain/prometheus.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { floorTo } from '../../../prometheus/chunks.ts'
+import { STEP_MS } from '../../../prometheus/indicator.ts'
+import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import type { Period } from '../../../values/period.ts'
+import { localOf } from '../../../values/time.ts'
+import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
+import { toldSpan } from '../../slo/burn-match.ts'
+import { timeText } from '../../slo/incident-time.ts'
+import { findDataGaps, incidentSpan, isMeasured, type MeasuredStatus, measuredImpact } from '../../slo/measured.ts'
+import { sortedPhases } from '../../slo/phases.ts'
+import { rangesOf } from '../../slo/size.ts'
+import { hasVagueTimes } from '../../slo/size-text.ts'
+
+export interface GraphFigures {
+  readonly status: MeasuredStatus
+  /** From the outage's start to its end, and each of its times without a recovery. */
+  readonly outage: TimeSpan
+  readonly spells: readonly TimeSpan[]
+  /** Its start or its end is only known as a range, so `outage` is all the time in which it may have run. */
+  readonly isVague: boolean
+  readonly isRunning: boolean
+  /** The time in the picture, with the steps and the gaps in it. */
+  readonly shown: TimeSpan
+  readonly steps: readonly Step[]
+  readonly gaps: readonly TimeSpan[]
+  /** How much of the outage lies in gaps, and the errors that counters which ran on through those have counted. */
+  readonly blindMs: Ms
+  readonly badInGaps: number
+  /** The worst step, and what was counted outside the gaps. Undefined if the outage has no data at all. */
+  readonly seen: (Counts & { readonly peak: Step }) | undefined
+}
+
+/** How much calm time is shown on each side, at least. */
+const MARGIN_MS = 30 * 60_000
+
+export const shareOfStep = ({ bad, total }: Counts): number => Math.min(1, Math.max(0, bad / total))
+
+const addUp = (all: readonly number[]): number => all.reduce((sum, each) => sum + each, 0)
+
+/** Chat may only say how long it lasted, and between which times it began. */
+export const hasTimesOfDay = (incident: Incident): boolean =>
+  Boolean(incident.clocked || rangesOf(incident)?.[0]?.began)
+
+/** Undefined if both its ends are known. A vague share doesn't matter here, since Prometheus has that. */
+function possibleSpan(incident: Incident, { now, zone }: Clock): TimeSpan | undefined {
+  const phases = rangesOf(incident) ?? []
+  if (incident.clocked && !hasVagueTimes(phases)) return undefined
+  const day = localOf(incident.startsAt, zone).toPlainDate().toString()
+  return toldSpan(
+    phases.map((phase) => ({ ...phase, day })),
+    zone,
+    now.epochMilliseconds,
+  )
+}
+
+/** Joins the spans that touch. They're in the order of their starts. */
+function joinSpans(spans: readonly TimeSpan[]): TimeSpan[] {
+  const joined: TimeSpan[] = []
+  for (const span of spans) {
+    const last = joined.at(-1)
+    if (last && span.from <= last.to) joined[joined.length - 1] = { from: last.from, to: Math.max(last.to, span.to) }
+    else joined.push(span)
+  }
+  return joined
+}
+
+/** Counted as in every other reply. With much of a spell in a gap, it's the sum of the steps that are there. */
+function countsDuring(spell: TimeSpan, steps: readonly Step[], of: Incident, status: MeasuredStatus): Counts {
+  const impact = measuredImpact(status, { ...of, startsAt: spell.from, endsAt: spell.to, clocked: 1, phases: null })
+  const { bad, total } = impact
+    ? { bad: impact.badEvents, total: impact.totalEvents }
+    : sumOf(steps.filter((step) => overlapOf(step, spell) > 0))
+  return { bad: Math.max(0, Math.round(bad)), total: Math.round(total) }
+}
+
+/**
+ * Resolves to a sentence that says why, if Prometheus gives nothing for that time.
+ * @param incidents have times of day, and are on that SLO
+ * @param waitMs limits the wait for Prometheus
+ */
+export async function loadGraphFigures(
+  slo: SloRow,
+  incidents: readonly [Incident, ...Incident[]],
+  clock: Clock,
+  context: Context,
+  waitMs?: number,
+): Promise<GraphFigures | string> {
+  const now = clock.now.epochMilliseconds
+  const spans = incidents.flatMap(
+    (each) => possibleSpan(each, clock) ?? sortedPhases([each]).map((phase) => incidentSpan(phase, now)),
+  )
+  const spells = joinSpans(spans.sort((a, b) => a.from - b.from))
+  const outage = { from: spells[0]?.from ?? now, to: Math.min(now, spells.at(-1)?.to ?? now) }
+  if (outage.from > now) return "That hasn't begun yet."
+  const margin = Math.max(MARGIN_MS, (outage.to - outage.from) / 4)
+  const shown = {
+    from: floorTo(outage.from - margin, STEP_MS),
+    to: Math.min(now, floorTo(outage.to + margin, STEP_MS) + STEP_MS),
+  }
+  const period: Period = { ...shown, kind: 'rolling', text: `around ${timeText(outage.from, clock)}` }
+  const status = await loadBudgetStatusForPeriod(slo, context, clock, period, waitMs)
+  if (!isMeasured(status)) return 'problem' in status ? status.problem : ''
+
+  // A step with `since` holds all that happened in the gap before it, so it has no share of its own. Nor has one without requests.
+  const steps = status.measured.steps.filter(({ since, total }) => since === undefined && total > 0)
+  const gaps = findDataGaps(steps, shown)
+  const during = (span: TimeSpan): Ms => addUp(spells.map((spell) => overlapOf(span, spell)))
+  // The step that has only begun may lack a scrape's errors, so its share would look like a recovery or a new peak.
+  const whole = steps.filter(({ from, to }) => to - from === STEP_MS)
+  const drawn = whole.some((step) => during(step) > 0) ? whole : steps
+  const touched = drawn.filter((step) => during(step) > 0)
+  const peak = touched.reduce(
+    (worst, step) => (worst && shareOfStep(worst) >= shareOfStep(step) ? worst : step),
+    touched[0],
+  )
+  const resumed = status.measured.steps.filter(
+    ({ since, to }) => since !== undefined && during({ from: since, to }) > 0,
+  )
+  return {
+    status,
+    outage,
+    spells,
+    isVague: incidents.some((each) => possibleSpan(each, clock)),
+    isRunning: incidents.some(({ endsAt }) => endsAt === null),
+    shown,
+    steps: drawn,
+    gaps,
+    blindMs: addUp(gaps.map(during)),
+    badInGaps: Math.round(sumOf(resumed).bad),
+    seen: peak && { ...sumOf(spells.map((spell) => countsDuring(spell, steps, incidents[0], status))), peak },
+  }
+}
