@@ -3,19 +3,25 @@
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { words } from '../../../values/scan/words.ts'
 import { isSubject } from '../../documents/query.ts'
 import { hasAnyOf, termsOf } from '../../documents/terms.ts'
 import { isForCustomers } from '../views/draft-calls.ts'
 
 export const namesIncident = hasAnyOf('incident, outage, downtime, down, failure, happened, apology')
 
+const namesTheOutage = hasAnyOf('the outage, the incident, the downtime')
+const namesTheText = hasAnyOf('outage report, incident report, downtime report')
+
 /** "The outage" fits whichever one there was, but "the incident report" only names the text. */
-export const pointsAtOutage = (message: string): boolean =>
-  /\bthe (?:outage|incident|downtime)\b(?! report)/i.test(message)
+export const pointsAtOutage = (message: string): boolean => namesTheOutage(message) && !namesTheText(message)
 
 /** "Tell customers that we move" has its facts, and "explain split brain" has the library's, so neither needs an outage. */
-export const bringsItsFacts = (message: string, { library }: Context): boolean =>
-  /\btell\b.{0,40}\bthat\b/i.test(message) || (/\bexplain\b/i.test(message) && library.namesIn(message).length > 0)
+export function bringsItsFacts(message: string, { library }: Context): boolean {
+  const said = words(message)
+  if (said.includes('tell') && said.includes('that', said.indexOf('tell'))) return true
+  return said.includes('explain') && library.namesIn(message).length > 0
+}
 
 const ORDERING = `write draft give make need send tell explain summary summarize summarise update status page note notice text message
   email short brief two three line sentence paragraph report postmortem writing something want client incident outage downtime apology`

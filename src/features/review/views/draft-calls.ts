@@ -25,8 +25,17 @@ const JOINING = new Set(
 )
 /** "Customer support" and "our payments team" are inside, though "customer" and "payments" may not be. */
 const DEPARTMENT = /\b[Cc]ustomer[ -](?:[Ss]upport|[Ss]uccess|[Ss]ervice|[Cc]are)\b|^(?:our|my) [a-z-]+ team$/g
-/** So is "the managing director", whatever they direct, unless that's another company. */
-const DIRECTOR = /\b(?!customer|client|vendor|supplier|partner|their)(?<!['’-])[a-z-]+ director\b/g
+const OTHER_COMPANY = ['customer', 'client', 'vendor', 'supplier', 'partner', 'their']
+
+/** So is "the managing director", whatever they direct, unless that's another company. A capital or an apostrophe may name one. */
+function withPlainDirector(reader: string): string {
+  const directsInside = (word: string): boolean =>
+    /^[a-z-]+$/.test(word) && !OTHER_COMPANY.some((company) => word.startsWith(company))
+  return reader
+    .split(' ')
+    .filter((word, at, all) => !(/^[a-z]+/.exec(all[at + 1] ?? '')?.[0] === 'director' && directsInside(word)))
+    .join(' ')
+}
 
 const isForSupport = (reader: string): boolean =>
   ['support', 'service', 'helpdesk'].some((desk) => reader.toLowerCase().includes(`${desk} ticket`))
@@ -34,9 +43,7 @@ const isForSupport = (reader: string): boolean =>
 /** Whether the reader may be outside the company. Anybody who isn't known to be inside is, such as "Acme Corp". */
 export function isForCustomers(reader: string): boolean {
   // A name with a capital, as in "our Acme team", may be a customer's.
-  const words = reader
-    .replace(DEPARTMENT, 'team')
-    .replace(DIRECTOR, 'director')
+  const words = withPlainDirector(reader.replace(DEPARTMENT, 'team'))
     .toLowerCase()
     .split(/[\s,&/()]+/)
   const named = words.filter((word) => word !== '' && !JOINING.has(word))
