@@ -171,6 +171,11 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   // The menu for its start has every line, even the last.
   'a pasted timeline': { play: inThread(`/slo note ${TIMELINE}`), shows: [], skips: ['12:00 checkout recovered'] },
   'a logged incident': { play: inThread('/slo log checkout 11:00-12:00', 'action: grow the pool'), shows: [] },
+  'a guessed outage': { play: inThread('checkout is acting up'), shows: ['Yes', 'No'] },
+  'a verdict on a guessed outage': {
+    play: inThread('checkout is acting up', '/slo deploy'),
+    shows: ["It's failing now", "It's not failing"],
+  },
   'a No': { play: inThread('/slo log checkout 10:00-12:00', '/slo deploy'), shows: ['Override…'] },
   'an exclusion': { play: afterFinding(VAGUE, inThread('/slo exclude U1')), shows: ['Other…'] },
   'the reminder of an action that a watch has found': {
