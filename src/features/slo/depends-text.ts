@@ -67,7 +67,7 @@ export function knownAndAsked(verdict: Verdict, size: Size, name: string): { kno
   }
   const result = isAtBudget ? 'is within budget' : 'has enough budget to deploy'
   const part = phases.every(lacksShare) ? '' : " in the part whose share I don't know"
-  const lead = hasVagueTimes(phases) || !seenLengthText(size) ? 'Even in the worst case, ' : 'So '
+  const lead = hasVagueTimes(phases) || !seenLengthText(size) ? "At the longest that I'd guess, " : 'So '
   const known = `${lastedText(size)} ${lead}${name} ${result} if under ${share}% of requests failed${part}.`
   return { known, question: 'Do you know the share?' }
 }

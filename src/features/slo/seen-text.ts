@@ -71,11 +71,23 @@ function endClause({ overBy }: SeenPhase, { ending }: Size, time: (at: Ms) => st
   return ending === 'running' ? 'not over yet, going by chat' : 'there was no sign of an end'
 }
 
+/** Phases that touch and have no stated share only differ by the model's estimate. */
+function joinedSpans(phases: readonly SeenPhase[]): SeenPhase[] {
+  const spans: SeenPhase[] = []
+  for (const phase of phases) {
+    const last = spans.at(-1)
+    const goesOn = last?.length && phase.length && last.end === phase.start && !last.share && !phase.share
+    if (goesOn) spans[spans.length - 1] = { ...last, end: phase.end }
+    else spans.push(phase)
+  }
+  return spans
+}
+
 /** For an outage whose start people saw, phase by phase. */
 function spansText(size: Size, time: (at: Ms) => string): string {
   const phases = phasesOf(size)
   const last = phases.at(-1) as SeenPhase
-  const spans = phases.map((phase) => {
+  const spans = joinedSpans(phases).map((phase) => {
     const { start, end, length, reportedAt } = phase
     const share = phases.length > 1 && phase.share && !isAssumedFull(size) ? ` at ${seenShareText(phase)}` : ''
     if (start && end && length) return `from ${time(start)} to ${time(end)}${share}`
@@ -89,7 +101,8 @@ function spansText(size: Size, time: (at: Ms) => string): string {
   const earlier = mayBeEarlier(size)
   if (!last.isPartial && last.length) return `${seen}${earlier ? `, and ${EARLIER}` : ''}.`
   const lastSeen = last.length && last.end && last.overBy ? `. Last seen at ${time(last.end)}` : ''
-  return `${seen}${lastSeen}, and ${endClause(last, size, time)}.${earlier ? ' It may have begun earlier.' : ''}`
+  const unknown = lastSeen && " Its end isn't known."
+  return `${seen}${lastSeen}, and ${endClause(last, size, time)}.${unknown}${earlier ? ' It may have begun earlier.' : ''}`
 }
 
 /** For an outage whose start nobody saw. */

@@ -25,6 +25,7 @@ import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdi
 import type { Policy } from './policy.ts'
 import { roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
+import { firstSeenAt } from './seen-text.ts'
 import { sizeQuestion } from './size-text.ts'
 
 export interface VerdictStyle {
@@ -139,7 +140,9 @@ function sizeWords(
 ): WordedVerdict {
   const { likely } = verdict.assessment
   const { incident, slo, link: address } = outage
-  const which = outageName(isForGate ? { startsAt: outage.startsAt } : outage, likely.clock)
+  // A guessed start may lie on the day before the first report.
+  const startsAt = incident?.size ? firstSeenAt(incident.size) : outage.startsAt
+  const which = outageName(isForGate ? { startsAt } : { ...outage, startsAt }, likely.clock)
   const lead = spans(
     bold(`That depends on ${which}`),
     ...(address && !isForGate ? [' (', link('thread', address), ')'] : []),
@@ -147,12 +150,16 @@ function sizeWords(
   // A command outside a thread has nothing to reply below.
   const how = context.asker.conversation ? howToAnswer(hearsReplies(context)) : ''
   const isAsked = !(isForGate || context.asker.readOnly || outage.answered === 'unknown')
-  /** @param known what the question needs to make sense */
+  /** @param known what the question needs to make sense. A model's answer has that already. */
   function asking(reason: string, question: string, known?: string): WordedVerdict {
-    const hold = spans(...lead, `${reason}.`)
-    const rest = compact([known, isAsked && `${question}${how}`]).join(' ')
-    const words = spans(...hold, rest && ` ${rest}`)
-    return { words, hasBalance: true, ...(isAsked && { parted: { hold, question: rest } }) }
+    const asked = `${question}${how}`
+    const rest = compact([known, isAsked && asked]).join(' ')
+    const words = spans(...lead, `${reason}.`, rest && ` ${rest}`)
+    const hold = spans(
+      bold("I can't clear a deploy yet"),
+      `, because ${outage.label ? 'outage ' : ''}${which} may have cost too much.`,
+    )
+    return { words, hasBalance: true, ...(isAsked && { parted: { hold, question: asked } }) }
   }
   const name = nameOf(likely)
   if (!slo)

@@ -260,6 +260,8 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
 const NO_RESULT = '(no figure)'
 /** A model may write the unit behind a sum whose format prints it already. */
 const UNIT_TWICE = /(?<=%) ?%|(?<=\b(minute|hour|second)s?) (?:\1|hour)s?\b|(?<=\d seconds?) minutes?\b/g
+/** Or the weekday in front of a date. */
+const WEEKDAY_TWICE = /\b(\p{Lu}\p{Ll}+),? (?=\1 \d)/gu
 
 /** The text with each sum's result in its place. */
 export function withSums(
@@ -278,5 +280,5 @@ export function withSums(
     const result = sums.at(-1)?.result ?? NO_RESULT
     return result.endsWith('times') ? result : result + of
   })
-  return { text: sums.length > 0 ? filled.replace(UNIT_TWICE, '') : filled, sums }
+  return { text: sums.length > 0 ? filled.replace(UNIT_TWICE, '').replace(WEEKDAY_TWICE, '') : filled, sums }
 }

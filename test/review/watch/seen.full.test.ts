@@ -65,7 +65,7 @@ describe('the card', () => {
       'a share that the model has estimated',
       '13:10..14:04-14:30..14:54 5%..45%',
       SEEN,
-      'Nobody has said what share failed. Each 10% costs 5 minutes, so the 43.2 minutes that were left are gone above 86%, or less if it began earlier.',
+      'Nobody has said what share failed. Each 10% costs 5 minutes, so the 43.2 minutes that were left are gone above about 86%, or less if it began earlier.',
     ],
     [
       'one share that the model has made up',
@@ -89,7 +89,7 @@ describe('the card', () => {
       'an all-clear that comes hours later',
       '08:00-08:20..21:00 40%',
       { '08:00': '40% of requests fail', '08:20': 'still failing', '21:00': 'that is fine now btw' },
-      'Last seen at 08:20, and over by 21:00.\nTook at least 19% of the budget (8 of 43.2 minutes). At most 35.2 minutes left after it.',
+      "Last seen at 08:20, and over by 21:00. Its end isn't known.\nTook at least 19% of the budget (8 of 43.2 minutes). At most 35.2 minutes left after it.",
     ],
     [
       'times that the model has guessed',
@@ -205,4 +205,13 @@ test.each([
   })
 
   expect(await team.ask(line, HOME)).toContain(`I can't tell without knowing ${missing}.`)
+})
+
+test("a hold before a model's answer makes sense by itself, and has no figure that rests on a guess", async () => {
+  const team = await told('06:00..09:30-11:00..11:30 5%..45%', { '09:30': 'errors', '11:00': 'more', '11:30': 'fine' })
+  team.model.says(calls('slo deploy'), wrote("I'd wait for the replica."))
+
+  expect(await team.ask('so is it ok to put the parser back out', HOME)).toMatch(
+    /^I can't clear a deploy yet, because outage U1.* may have cost too much\.\s+I'd wait for the replica\.\s+Do you know the share\?/,
+  )
 })

@@ -133,7 +133,7 @@ function leftAfterText(cost: Cost, precision: Precision): string {
 }
 
 /** Whether nothing at all is known of a cost, because its outages lack a seen length, a stated share or a burn. */
-export function isCostUnknown(cost: Cost): boolean {
+function isCostUnknown(cost: Cost): boolean {
   const shown = vagueCostOf(cost)
   return lacksBurn(cost) || (shown !== undefined && isUnknown(shown))
 }

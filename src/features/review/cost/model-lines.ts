@@ -33,6 +33,7 @@ import {
 import { isShareOpen, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { roundedLeft } from '../../slo/range.ts'
 import { chatSizeOf } from '../../slo/seen.ts'
+import { firstSeenAt } from '../../slo/seen-text.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
@@ -81,7 +82,8 @@ export function youngRecordFrom(status: SloStatus): Ms | undefined {
 export function youngRecordText(status: SloStatus): string {
   const from = youngRecordFrom(status)
   if (from === undefined) return ''
-  return ` Its record only begins on ${dateText(from, status.clock.zone)}, so what's left assumes no earlier outage, and nobody can tell its uptime or whether it's met.`
+  const unknown = status.met ? "its uptime or whether it's met" : 'its uptime'
+  return ` Its record only begins on ${dateText(from, status.clock.zone)}, so what's left assumes no earlier outage, and nobody can tell ${unknown}.`
 }
 
 function seenBalanceLine(shown: ShownCase): string {
@@ -99,10 +101,13 @@ export function standingLines(status: SloStatus): string[] {
   const listed = counted.slice(-MOST_LISTED).map((incident) => {
     const exact = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
     const cost = shownCost([incident], status)
+    const size = chatSizeOf(incident, clock.now.epochMilliseconds)
     const took = cost
       ? `${shownSpentText(cost)}${conditionOf(cost)}`
       : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
-    const what = cost ? `an outage of ${dateText(incident.startsAt, clock.zone)}` : incidentText(incident, clock)
+    const what = cost
+      ? `an outage of ${dateText(size ? firstSeenAt(size) : incident.startsAt, clock.zone)}`
+      : incidentText(incident, clock)
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
     return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
   })

@@ -2,7 +2,19 @@
 
 import { compact } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
-import { compare, div, floor, mul, ONE, type Ratio, ratio, sign, sub, toNumber } from '../../../math/rational.ts'
+import {
+  compare,
+  decimal,
+  div,
+  equal,
+  mul,
+  ONE,
+  type Ratio,
+  ratio,
+  sign,
+  sub,
+  toPrecision,
+} from '../../../math/rational.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { seenAmountText } from '../../slo/estimate-text.ts'
 import { roundedLeft } from '../../slo/range.ts'
@@ -16,10 +28,11 @@ const ownOutages = ({ incidents, end }: Cost): ChatOutage[] =>
 const phasesOf = (outages: readonly ChatOutage[]): SeenPhase[] =>
   outages.flatMap(({ size }) => size.phases.map(seenPhase))
 
-/** In percent, rounded down to two digits. */
+/** Such as "36%" or "about 30%". */
 function tippingText(share: Ratio): string {
-  const perMille = Number(floor(mul(share, ratio(1000))))
-  return `${perMille < 100 ? perMille / 10 : Math.floor(toNumber(mul(share, ratio(100))))}%`
+  const percent = mul(share, ratio(100))
+  const shown = toPrecision(percent, 2)
+  return `${equal(decimal(shown), percent) ? '' : 'about '}${shown}%`
 }
 
 /** Why the outage may have cost more than what people saw of it. Empty if it can't have. */
@@ -43,7 +56,8 @@ function stepText(cost: Cost): string {
   const step = `Each 10% costs ${longer === 'it lasted longer' ? 'at least ' : ''}${seenAmountText(div(full, ratio(10)), end)}`
   const others = seenBudget({ ...end, incidents: end.incidents.filter((each) => !cost.incidents.includes(each)) })
   const tipping = div(low.left, full)
-  if (sign(low.left) <= 0 || !others.isWhole) return `${step}.`
+  // With an unknown end as well, a share at which it tips would only confuse.
+  if (sign(low.left) <= 0 || !others.isWhole || longer === 'it lasted longer') return `${step}.`
   const left = seenAmountText(end.traffic ? low.left : roundedLeft(low), end)
   if (compare(tipping, ONE) < 0)
     return `${step}, so the ${left} that were left are gone above ${tippingText(tipping)}${longer && `, or less if ${longer}`}.`
