@@ -42,6 +42,7 @@ describe('a sum', () => {
     ['{= 43.21 / 43.2 as percent}', '100.02%'],
     ['{= 43.2 - 43.19 as minutes}', '0.6 seconds'],
     ['{= 14:02:50 - 14:02:10 as minutes} minutes', '40 seconds'],
+    ['by Thursday {= 2027-02-04 as date}', 'by Thursday 4 February'],
     ['{= 40s as hours}', '40 seconds'],
     ['{= 3 * 40s as seconds}', '120 seconds'],
     ['{= 9:05 as time in New York time}', '03:05'],
