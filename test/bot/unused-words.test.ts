@@ -13,6 +13,8 @@ describe('a word that no call uses', () => {
     ['lower api to 99.5 until Monday', '“Monday”'],
     ['remember: web is 99.5 over 30 days, private', '“private”'],
     ['exclude #1 from 14:10', '“14:10”'],
+    ['/slo exclude 1 from 14:10 the CDN', '“14:10”'],
+    ['/slo override api 2h from 18:00 the fix', '“18:00”'],
     ['/slo log api every Sunday 02:00-04:00 planned', '“every Sunday”'],
     ['/slo log api weekly 20m', '“weekly”'],
   ])('is asked about, and nothing changes: %s', async (said, word) => {
@@ -37,6 +39,12 @@ describe('a word that no call uses', () => {
 
     expect(text).toContain("I haven't used “yesterday”.")
     expect(text).toContain("isn't counted yet")
+  })
+
+  test("isn't used by a start that was only assumed", async () => {
+    const { reply } = await played(`${SAVED} || ^api is down because of a bad deploy since 16:30`)
+
+    expect(reply.text).toContain('16:30')
   })
 
   test("is asked about if it's a model that dropped it", async () => {

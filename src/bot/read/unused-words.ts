@@ -65,9 +65,15 @@ const phraseOf = (text: string): string =>
 const isQuoted = (said: string, raws: readonly Raw[]): boolean =>
   raws.flatMap(Object.values).some((value) => phraseOf(value).includes(phraseOf(said)))
 
+/** In "override 2h from 18:00 the fix", the time has only slipped into the reason. */
+const opensReason = (said: string, raws: readonly Raw[]): boolean =>
+  raws.some(({ reason = '' }) => phraseOf(reason).startsWith(phraseOf(said)))
+
 /** Readers respell dates and times, so any of the same kind counts. Their own checks tell two such values apart. */
 function isValueUsed(value: ScannedValue, cue: string, raws: readonly Raw[]): boolean {
-  const held = raws.flatMap(Object.values).flatMap((text) => valuesIn(text))
+  // A start that was only assumed isn't the one that follows "since".
+  const told = raws.map((raw) => (cue === 'since' && raw.assumed?.includes('start') ? { ...raw, start: '' } : raw))
+  const held = told.flatMap(Object.values).flatMap((text) => valuesIn(text))
   const mayPoint = !LIMITS.has(cue) && hasOption(raws, ...POINTERS)
   const isPresent = words(value.text).every((word) => PRESENT.has(word))
   return mayPoint || isPresent || held.some(hasClock(value) ? hasClock : hasDate)
@@ -82,6 +88,7 @@ function unusedValues(text: string, raws: readonly Raw[], isOutage: boolean): st
       const repeated = isOutage && REPEATS.has(cue) && `${cue} ${value.text.split(' ')[0]}`
       if (repeated && !isQuoted(repeated, raws)) return repeated
       const said = text.slice(value.from, value.to)
+      if (LIMITS.has(cue) && opensReason(`${cue} ${said}`, raws)) return said
       return isQuoted(said, raws) || isValueUsed(value, cue, raws) ? [] : said
     })
 }
@@ -97,7 +104,8 @@ function unusedOptionWords(text: string, raws: readonly Raw[], known: readonly O
 
 /** What a message states. Pastes and files have checks of their own, and a question's words belong to its answer. */
 function statedIn(input: Input, { message }: CallRequest): string {
-  const text = 'say' in input ? input.say : 'command' in input ? input.command : ''
+  if (!('say' in input || 'command' in input)) return ''
+  const text = 'say' in input ? input.say : input.command
   if (text.includes('\n') || input.files?.[0]) return ''
   return withoutDenied(message?.asks ? message.clauses.map((clause) => clause.text).join(' ') : text)
 }
