@@ -2,7 +2,7 @@
 
 import { allOf, type Call, partsOf, sloCall, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import type { ReaderContext } from '../declarations/context.ts'
+import type { Asker, ReaderContext } from '../declarations/context.ts'
 import { type Message, NAME } from '../declarations/message.ts'
 import { confirmation } from '../declarations/refusal.ts'
 import { compact } from '../declarations/reply.ts'
@@ -49,10 +49,10 @@ const opensRunning = ({ form, raw }: Call): boolean =>
   form === 'facts' && raw.end === RUNNING && raw.assumed?.includes('start') === true
 
 /** More talk of an outage that holds deploys already opens no new one. */
-async function isKnownToFail(slo: SloRow, readerContext: ReaderContext): Promise<boolean> {
+export async function isKnownToFail(slo: SloRow, readerContext: ReaderContext): Promise<boolean> {
   const listed = await loadUnloggedOutages(readerContext.context)
   const isCounted = listed.some((each) => isOnSlo(each, slo) && each.incident?.endsAt === null && !each.isDismissed)
-  return isCounted || hasRunningIncident(slo.name, readerContext)
+  return isCounted || hasRunningIncident(slo.name, readerContext, { mustCover: true })
 }
 
 /** The SLOs on which these calls would open an outage that nobody has told of yet. */
@@ -70,9 +70,22 @@ async function slosGuessed(calls: readonly Call[], readerContext: ReaderContext)
 }
 
 /** A verdict that waits for the answer has to work after a no too, which leaves the thread without a review. */
-function withoutReview(request: Candidate, name: string | undefined): Candidate {
+export function withoutReview(request: Candidate, name: string | undefined): Candidate {
   const form = verdictAsked(request.call)
   return form ? { call: sloCall(form, { name: request.call.raw.name ?? name }) } : request
+}
+
+/** @param call what a yes does */
+export function failingQuestion(slos: readonly SloRow[], call: Call, asker: Asker): Candidate {
+  const slo = slos[1] ? undefined : slos[0]?.name
+  const no = { label: 'No', call: sloCall('count-listed', { review: questionKey(slo, asker), counts: 'no' }) }
+  const names = slos.map(({ name }) => name || 'the service')
+  const what = slos.length > MOST_NAMED ? 'something' : listText(names, 'or')
+  return {
+    call,
+    ask: confirmation(`Is ${what} failing right now?`, call, [no]),
+    askedAbout: { opensReview: true, leavesOut: true, mayBeFailing: { slo } },
+  }
 }
 
 /** Undefined unless the reading opens a running outage on an SLO, without a time, a length, a share or plain words for it. */
@@ -96,20 +109,8 @@ export async function askIfGuessedOutage(
   // The thread's earlier sum mustn't enter the new review, and only a yes may put it aside.
   const movesOn = read.next?.subject && hasOutage(thread.subject) && sloCall('move-on', { guessed: 'yes' })
   const call = allOf(compact([movesOn, ...writes.map((each) => withArguments(each, { ask: '' }))]))
-  const slo = guessed[1] ? undefined : guessed[0].name
-  const no = { label: 'No', call: sloCall('count-listed', { review: questionKey(slo, asker), counts: 'no' }) }
-  const names =
-    guessed.length > MOST_NAMED
-      ? 'something'
-      : listText(
-          guessed.map(({ name }) => name || 'the service'),
-          'or',
-        )
+  const question = failingQuestion(guessed, call, asker)
+  const slo = question.askedAbout?.mayBeFailing?.slo
   const following = all.filter((each) => !each.ask && !isMade(each)).map((each) => withoutReview(each, slo))
-  return {
-    call,
-    ask: confirmation(`Is ${names} failing right now?`, call, [no]),
-    askedAbout: { opensReview: true, leavesOut: true, mayBeFailing: { slo } },
-    ...(following[0] && { following }),
-  }
+  return { ...question, ...(following[0] && { following }) }
 }

@@ -29,7 +29,7 @@ export interface ReportBeside {
 }
 
 /** These go on to say when, where or for whom it fails. */
-const DETAILS = wordSet(
+export const DETAILS = wordSet(
   'again now right atm today yesterday since from between at for in on after with and but because due hard completely',
 )
 

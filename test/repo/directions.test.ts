@@ -192,6 +192,7 @@ describe('inside the reader', () => {
       'without-aside.ts',
       'report-beside.ts',
       'guessed-outage.ts',
+      'missed-outage.ts',
       'about-action.ts',
       'explain.ts',
     ],

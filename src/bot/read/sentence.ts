@@ -10,6 +10,7 @@ import { askAboutAction } from '../../english/about-action.ts'
 import { analyse } from '../../english/analyse.ts'
 import { askIfGuessedOutage } from '../../english/guessed-outage.ts'
 import { isWrite } from '../../english/is-write.ts'
+import { askIfMissedOutage } from '../../english/missed-outage.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
 import { findReportBeside } from '../../english/report-beside.ts'
@@ -109,6 +110,10 @@ async function withReportFirst(
   return { ...first, following: [...others, answer, ...following] }
 }
 
+/** A yes has the calls of the question that it answers, which mustn't be asked again. */
+const askIfFailing: typeof askIfGuessedOutage = async (read, ...rest) =>
+  read.isAnswer ? undefined : ((await askIfGuessedOutage(read, ...rest)) ?? askIfMissedOutage(read, ...rest))
+
 export async function readSentence(
   line: string,
   { hasGaps, isCommand, isPasted }: Origin,
@@ -134,7 +139,7 @@ export async function readSentence(
   const chosen = isMadeAsItIs ? candidate : await withChosenSource(reading, message, readerContext)
   const isBuiltIn = !('translation' in candidate)
   const both = isBuiltIn && !isPasted && !reading.lacksStore && (await withReportFirst(chosen, message, readerContext))
-  const guessed = isBuiltIn && !reading.lacksStore && (await askIfGuessedOutage(both || chosen, message, readerContext))
+  const guessed = isBuiltIn && !reading.lacksStore && (await askIfFailing(both || chosen, message, readerContext))
   if (guessed) return { ...guessed, message, readerContext, modelFailure }
   if (both) return { ...both, message, readerContext, modelFailure }
   const alone = isBuiltIn && !modelFailure && (await readWithoutAside(chosen, message, readerContext))

@@ -184,7 +184,9 @@ async function readStatement(
   const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
   // "Search isn't back yet" is about the incident that is logged as running.
   const isBareNews = message.names[0] && !message.values[0] && isLive(parts, message.text)
-  if (isBareNews && (await hasRunningIncident(message.names[0], readerContext))) return undefined
+  // Other news may be of new trouble, which an exclusion doesn't cover.
+  const mustCover = !NOT_OVER.test(message.masked)
+  if (isBareNews && (await hasRunningIncident(message.names[0], readerContext, { mustCover }))) return undefined
   // The words of a stranger, or of somebody who may not write here, need a real yes.
   const asked = openQuestions(context).find(
     (each) => each.opensReview && !each.isOfModel && !each.isReadOnly && !isExpired(each, context.asker.now),

@@ -8,6 +8,7 @@ import { words } from '../../values/scan/words.ts'
 const LEADS = wordSet('the our and but because so ok hey hi fyi btw also now looks like i think')
 const HEADS = wordSet(NAME, 'and service')
 const DENIALS = wordSet('not will')
+const PRESENT = wordSet('is are keeps')
 
 /** These stand for whichever service the channel has. */
 export const OURS = wordSet('we it prod production site everything')
@@ -17,6 +18,8 @@ export interface StatedFailure {
   readonly subject: string
   /** The words after those for failing. */
   readonly rest: readonly string[]
+  /** It's said to go on, unlike in "checkout was down" or "checkout crashed". */
+  readonly isPresent: boolean
 }
 
 /** Undefined for "next time checkout is down", "checkout is not down" and "checkout is ready". */
@@ -28,5 +31,6 @@ export function failureStatedIn(masked: string): StatedFailure | undefined {
     [isSaidToBeDown, isSaidToFail].some((test) => test({ before: [], after: after.slice(0, at + 1) })),
   )
   const isDenied = after.slice(0, last).some((word) => DENIALS.has(word))
-  return last < 0 || isDenied ? undefined : { subject, rest: after.slice(last + 1) }
+  const isPresent = PRESENT.has(after[0] ?? '')
+  return last < 0 || isDenied ? undefined : { subject, rest: after.slice(last + 1), isPresent }
 }

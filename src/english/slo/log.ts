@@ -9,6 +9,7 @@ import { isReview } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/calls.ts'
 import { logCall } from '../../features/slo/calls.ts'
 import { withStore } from '../../features/slo/command-context.ts'
+import { isLeftRunning } from '../../features/slo/gained-time.ts'
 import type { Incident } from '../../store/slos.ts'
 import { applyChange } from '../../values/outage/change.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
@@ -118,8 +119,15 @@ export const LOG: Intent = {
   },
 }
 
-/** Whether that SLO has an incident without an end, in the ledger or in the thread. Without a name, any SLO may. */
-export async function hasRunningIncident(name: string | undefined, readerContext: ReaderContext): Promise<boolean> {
+/**
+ * Whether that SLO has an incident without an end, in the ledger or in the thread. Without a name, any SLO may.
+ * With `mustCover`, an excluded or long planned one is left out, since new trouble counts beside it.
+ */
+export async function hasRunningIncident(
+  name: string | undefined,
+  readerContext: ReaderContext,
+  { mustCover = false } = {},
+): Promise<boolean> {
   const { slos, context, clock } = readerContext
   if (toldOutages(name, readerContext).some(({ running }) => running)) return true
   const now = clock.now.epochMilliseconds
@@ -127,7 +135,7 @@ export async function hasRunningIncident(name: string | undefined, readerContext
   const rows = await withStore(context, (store) =>
     Promise.all(meant.map(({ workspace, place, key }) => store.slos.incidents(workspace, place, key, now, now + 1))),
   )
-  return rows.flat().some(({ endsAt }) => endsAt === null)
+  return rows.flat().some((row) => row.endsAt === null && !(mustCover && isLeftRunning(row, now)))
 }
 
 /** "It went down at 13:55" is about the review's outage if that began around then, on whichever day. */

@@ -13,6 +13,7 @@ import { words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { matchCall } from '../numbers/match-call.ts'
+import { agreesThatItFails } from '../plain-forms/failing-answer.ts'
 import { windowText } from '../slo/save.ts'
 import { matchWhole } from '../templates/template.ts'
 import { withoutGuess } from '../topic/question.ts'
@@ -113,15 +114,22 @@ function notAllowed(
   throw new Refusal('not-yours', `${why}, so I've changed nothing. Use its buttons, or tell me again.`, '/nines help')
 }
 
+/** "It is" only stands for a yes after "Is checkout failing right now?". */
+function asAnswerTo({ mayBeFailing }: OpenQuestion, message: Message, readerContext: ReaderContext): Message {
+  const agrees = mayBeFailing && agreesThatItFails(mayBeFailing.slo, message, readerContext)
+  return agrees === undefined ? message : { ...message, agrees, text: agrees ? 'yes' : 'no' }
+}
+
 export const ANSWER: Intent = {
   name: 'the answer to a question back',
   stage: 'plain',
   catches: 'our SLO for checkout is 99.9 || sure',
   leaves: 'our SLO for checkout is 99.9 || no || sure',
-  propose(message, readerContext) {
+  propose(said, readerContext) {
     const { asker, commands } = readerContext.context
     const asked = openQuestion(readerContext.context)
     if (!asked) return undefined
+    const message = asAnswerTo(asked, said, readerContext)
     const isTheirs = asked.waitsFor === asker.person
     const call = callFromAnswer(asked, message, readerContext)
     if (!call) return message.agrees === false && isTheirs ? declineReading(readerContext.thread) : undefined

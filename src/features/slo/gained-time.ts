@@ -1,11 +1,27 @@
 // Splits a changed incident into the time that was excluded or planned, and the downtime that it has gained since.
 
 import type { Clock } from '../../declarations/values.ts'
-import type { Phase } from '../../store/schema.ts'
+import type { Ms, Phase } from '../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../store/slos.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import { incidentLength } from './ledger.ts'
 import { sortedPhases } from './phases.ts'
 import { FULLY_COVERED, overlap, uncoveredPart } from './same-outage.ts'
+
+/** After this long, Nines asks whether a running incident is over. */
+export const LONG_RUNNING_MS = 4 * HOUR_MS
+
+/**
+ * An incident that spends nothing and that nobody has ended mustn't hide trouble that begins at this time. Planned work covers its
+ * first hours, since people say the same of the work itself.
+ */
+export function isLeftRunning(
+  { planned, startsAt, endsAt }: Pick<Incident, 'planned' | 'startsAt' | 'endsAt'>,
+  troubleAt: Ms,
+): boolean {
+  if (!planned || endsAt !== null) return false
+  return planned === EXCLUDED || troubleAt >= startsAt + LONG_RUNNING_MS
+}
 
 /** The phases of an exclusion as incidents. One that was still running is excluded up to its end. */
 export function excludedTimes(phases: readonly Phase[], incidents: readonly Incident[]): Incident[] {

@@ -1,7 +1,7 @@
 // Without a model, Nines gives no plain yes to words that it hasn't understood, and asks before it believes a guessed outage.
 
 import { describe, expect, test } from 'vitest'
-import { actsOf, LOGGED, OVERRIDE, teamAfter, WITHOUT_SIZE } from './decisions.ts'
+import { actsOf, LOGGED, OVERRIDE, teamAfter, threadAfter, WITHOUT_SIZE } from './decisions.ts'
 
 const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
 const GUESS = 'checkout is ready'
@@ -164,14 +164,26 @@ describe('a running outage without figures', () => {
     })
   })
 
-  test.each(['no', 'false alarm'])('a typed “%s” settles it', async (words) => {
-    const team = await teamAfter()
-    const thread = team.thread()
-    await thread.say(GUESS)
-    await thread.say(words)
+  test.each(['yep', 'sure', 'it is', 'yep it is', "yes, it's failing", "it's failing now", 'yes checkout is down'])(
+    'a typed “%s” opens the outage',
+    async (words) => {
+      const { team } = await threadAfter([GUESS, words])
 
-    expect(await team.gate()).toBe('enough')
-  })
+      expect((await team.aside('/slo deploy')).text).toMatch(/^No, unless it's the fix/)
+    },
+  )
+
+  test.each(['no', 'false alarm', "it's not failing", "nope, it isn't", 'checkout is not failing'])(
+    'a typed “%s” settles it',
+    async (words) => {
+      const team = await teamAfter()
+      const thread = team.thread()
+      await thread.say(GUESS)
+      await thread.say(words)
+
+      expect(await team.gate()).toBe('enough')
+    },
+  )
 
   test.each(['Yes', 'No'])("a guest's %s doesn't lift the hold", async (label) => {
     const team = await teamAfter()
@@ -211,5 +223,90 @@ describe('a running outage without figures', () => {
     expect(await team.gate()).toBe('enough')
     await team.wait(1.1)
     expect((await chat.say('/slo deploy')).text).toMatch(/^Yes/)
+  })
+})
+
+test('“still down” revives an excluded incident, and is no news of planned work', async () => {
+  const excluded = await teamAfter('/slo log checkout since 16:50', '/slo exclude 1 CDN', 'checkout is still down')
+  const planned = await teamAfter('/slo log checkout since 16:50 planned', 'checkout is still down')
+
+  expect(await excluded.logged()).toBe(10)
+  expect(await planned.gate()).toBe('enough')
+})
+
+test('planned work covers trouble that begins in its first four hours', async () => {
+  const team = await teamAfter('/slo log checkout since 16:50 planned')
+  await team.wait(3)
+  await team.aside('checkout is throwing 500s')
+  await team.wait(2)
+
+  expect(await team.gate()).toBe('enough')
+})
+
+describe('a clause that says that a service is failing', () => {
+  const SEARCH = '/slo set search 99.9 30d'
+
+  test.each([
+    'checkout is down because of a bad deploy',
+    'checkout is down due to a db failover',
+    'checkout is still down because of a bad deploy',
+    'checkout is down because of a bad deploy, can we deploy?',
+    'search is down, checkout is down',
+    'search is slow. checkout is throwing 502s',
+  ])('is asked about if the reading has left it out: %s', async (words) => {
+    const { team, thread, reply } = await threadAfter([SEARCH, words])
+    expect(reply.text).toContain('Is checkout failing right now?')
+    expect(await team.gate()).toBe('unconfirmed')
+    await thread.press(reply, 'Yes')
+
+    expect((await team.aside('/slo deploy checkout')).text).toMatch(/^No, unless it's the fix/)
+  })
+
+  test("“we” stands for the channel's service", async () => {
+    const { team, reply } = await threadAfter(["we're down because of a bad deploy"])
+
+    expect(reply.text).toMatch(/^Is checkout failing right now\?/)
+    expect(await team.gate()).toBe('unconfirmed')
+  })
+
+  test("is only a line's text after a label", async () => {
+    const { reply } = await threadAfter([SEARCH, 'action: page Mia, checkout is down'])
+
+    expect(reply.text).not.toContain('failing right now')
+  })
+
+  test.each(['Yes', 'No'])("leaves the other service's outage as it is after a %s", async (label) => {
+    const { team, thread, reply } = await threadAfter([SEARCH, 'search is down, checkout is down'])
+    await thread.press(reply, label)
+
+    expect((await team.aside('/slo deploy search')).text).toMatch(/^No, unless it's the fix/)
+  })
+
+  test.each([
+    'checkout is down in staging',
+    'checkout is down?',
+    'if checkout is down, can we deploy?',
+    'checkout was broken',
+    'what do we do when search is slow and checkout is down?',
+    '/slo override checkout 1h checkout is down',
+  ])('is not found in “%s”', async (words) => {
+    expect(await (await teamAfter(SEARCH, words)).gate()).toBe('enough')
+  })
+
+  describe.each([
+    [['/slo log checkout since 16:50 planned']],
+    [['/slo log checkout since 16:50', '/slo exclude 1 CDN']],
+  ])('after %j', (before) => {
+    test.each(['checkout is throwing 500s', 'checkout is on fire', 'checkout is throwing 500s, can we deploy?'])(
+      '“%s” holds deploys',
+      async (words) => {
+        const team = await teamAfter(...before)
+        await team.wait(5)
+        await team.aside(words)
+        await team.wait(0.1)
+
+        expect(await team.gate()).not.toBe('enough')
+      },
+    )
   })
 })

@@ -13,11 +13,11 @@ import { EXCLUDED } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
+import { LONG_RUNNING_MS } from '../../slo/gained-time.ts'
 import { incidentText, tookText } from '../../slo/incident.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { freeText } from '../record/options.ts'
 
-const ASK_AFTER_MS = 4 * 3_600_000
 const BATCH = 20
 
 /**
@@ -26,7 +26,7 @@ const BATCH = 20
  */
 export async function askStillDown(store: Store, poster: Poster, instant: Temporal.Instant): Promise<void> {
   const now = instant.epochMilliseconds
-  for (const row of await store.slos.claimRunning(now - ASK_AFTER_MS, now, BATCH)) {
+  for (const row of await store.slos.claimRunning(now - LONG_RUNNING_MS, now, BATCH)) {
     const { workspace, place, number, startsAt } = row
     const slo = (await store.slos.list(workspace, place)).find((each) => each.place === place && each.key === row.slo)
     if (!slo || slo.removed || row.planned === EXCLUDED) continue

@@ -5,9 +5,9 @@ import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { sign } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { EXCLUDED, type Incident } from '../../../store/slos.ts'
-import { DAY_MS } from '../../../values/time.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { waitsInThread } from '../assumptions.ts'
+import { isLeftRunning } from '../gained-time.ts'
 import { isLogged, isSavedSlo, isUnlogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { FULLY_COVERED, isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
@@ -153,12 +153,6 @@ function placeImpact(
   return [mayBeDuplicate(impact, rivals, clock) ? 'duplicates' : 'counted', { ...impact, incident }]
 }
 
-/** An incident that spends nothing and that nobody has ended mustn't hide all later trouble. Planned work covers a day. */
-function isLeftRunning({ planned, startsAt, endsAt }: Incident, told: Incident): boolean {
-  if (!planned || endsAt !== null) return false
-  return planned === EXCLUDED || told.startsAt >= startsAt + DAY_MS
-}
-
 /** Ranks reports of one outage, and the highest counts. Times of day beat a rough length, and then people's words beat a model's count. */
 const rankOf = ({ incident, kind }: PendingImpact): number => (incident?.clocked ?? -1) - (kind === 'counted' ? 0.5 : 0)
 
@@ -176,7 +170,7 @@ export function groupImpacts(
   const apart = new Set(isApart ? known.filter(isUnlogged) : [])
 
   function isRival(other: Incident, impact: PendingImpact, told: SizedIncident): boolean {
-    if (isLeftRunning(other, told)) return false
+    if (isLeftRunning(other, told.startsAt)) return false
     if (!other.clocked || !told.clocked) return !impact.isApart && !apart.has(other)
     // A vague outage may not have covered the time that it seems to. So both count, and the ledger takes the worse at each instant.
     const isEitherVague = told.size.isVague || other.size?.isVague
