@@ -5,13 +5,14 @@ import { compact } from '../../declarations/reply.ts'
 import { type Facts, parseMoment, placeMoment, RUNNING } from '../../features/review/reading.ts'
 import { todayOf } from '../../values/day.ts'
 import { saysAllFailed, withoutNames } from '../../values/outage/extent.ts'
+import { saysFullyDown } from '../../values/outage/share.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY, type MessagePart } from '../tagger/parts.ts'
 import type { ValueRole } from '../tagger/roles.ts'
 import { isLive, tellsOfOutage } from './begin.ts'
-import { type Claim, onlyNamesOutage } from './claims.ts'
+import { type Claim, meansEverybody, onlyNamesOutage } from './claims.ts'
 import { instantOption, slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -30,8 +31,12 @@ function wholeShare(
     .filter(({ kind }) => REPORTS.includes(kind))
     .map(({ text }) => withoutNames(text, names))
     .filter((text) => !onlyNamesOutage(text, facts))
-  const isWhole = !facts.share && !claims.some(({ role }) => role === 'share') && saysAllFailed(reports)
-  return isWhole && { role: 'share', text: '100%', from: 0, standing: 'derived' }
+  if (claims.some(({ role }) => role === 'share') || !saysAllFailed(reports)) return false
+  // "Was completely down" states the share, so it may contradict a known one. "Was down" only implies it.
+  const isStated = reports.length === 1 && reports.every((text) => saysFullyDown(text) && meansEverybody(text))
+  const isOfWhole = claims.every(({ role }) => ['start', 'end', 'day', 'length'].includes(role))
+  if (isStated && isOfWhole) return { role: 'share', text: '100%', from: 0 }
+  return !facts.share && { role: 'share', text: '100%', from: 0, standing: 'derived' }
 }
 
 /** The start and the end by the times of other steps. */

@@ -310,3 +310,19 @@ describe('a clause that says that a service is failing', () => {
     )
   })
 })
+
+describe.each([
+  '/slo log checkout today 09:00-15:00 5%',
+  'checkout had errors for 5% of requests today from 09:00 to 15:00',
+])('after “%s”', (known) => {
+  test.each(['the same', 'another'])('“completely down” in %s thread holds deploys', async (where) => {
+    const { team, thread } = await threadAfter([known])
+    await (where === 'another' ? team.thread() : thread).say('checkout was completely down 09:00 to 15:00')
+
+    expect(await team.gate()).not.toBe('enough')
+  })
+
+  test('a bare “down” leaves the share as it is', async () => {
+    expect(await (await teamAfter(known, 'checkout was down today 09:00 to 15:00')).gate()).toBe('enough')
+  })
+})
