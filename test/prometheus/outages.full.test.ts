@@ -24,7 +24,10 @@ const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
     ['09:00', '09:05', 20],
     ['09:06', '09:55'],
   ],
+  lasting: [['09:40', '12:00', 20]],
 }
+/** The minutes of 3 May in which a probe fails. They fill no step. */
+const PROBE_FAILS = ['09:02', '09:09'] as const
 const HOME = { thread: 't1' }
 const VAGUE = '08:00..09:10-09:15..09:50 1%..5%'
 
@@ -39,7 +42,9 @@ function samples(): string {
       return isDead ? [] : `${name}{job="${job}"} ${count} ${time / 1000}`
     })
   }
+  const [fails, recovers] = PROBE_FAILS.map((time) => at(`05-03 ${time}`)) as [number, number]
   return [
+    ...minutes.map((time) => `probe_success ${fails < time && time <= recovers ? 0 : 1} ${time / 1000}`),
     ...Object.keys(JOBS).flatMap((job) => series('errors_total', job, (percent) => 10 * percent)),
     ...Object.keys(JOBS).flatMap((job) => series('requests_total', job, () => 1000)),
   ].join('\n')
@@ -75,7 +80,9 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
       prometheus,
       orders: [
         `/slo set checkout ${slo}`,
-        `/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`,
+        job === 'probe'
+          ? '/slo connect name:checkout up:probe_success'
+          : `/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`,
         '/slo watch',
       ],
     })
@@ -191,6 +198,52 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
 
     expect(team.model.requests.at(-1)?.join()).toMatch(/Prometheus.*6,000 of 30,000 requests/s)
     expect(await team.ledger()).toEqual([{ share: '1/5', minutes: 30 }])
+  })
+
+  test("a model's postmortem carries the graph", async () => {
+    const team = await open()
+    await team.tell()
+    team.model.says(wrote('# Checkout failed\n\nThe cache filled up.'))
+    const { blocks } = await team.send('/slo write', HOME)
+
+    expect(blocks).toContainEqual(expect.objectContaining({ kind: 'file', name: expect.stringContaining('draft') }))
+    expect(blocks).toContainEqual(
+      expect.objectContaining({ kind: 'picture', alt: expect.stringContaining('peak of 20%') }),
+    )
+  })
+
+  test("a gauge's graph has its time down", async () => {
+    const team = await open('probe')
+    await team.tell('09:00..09:05-09:06..09:20 100%')
+    const reply = await team.send('/slo graph U1')
+
+    expect(reply.answer).toMatchObject({ type: 'outage-graph', badEvents: expect.closeTo(7 * 60, -2) })
+    expect(reply.blocks).toContainEqual(expect.objectContaining({ kind: 'picture' }))
+    expect(plainReply(reply)).not.toContain('request')
+  })
+
+  test.each([
+    ['one', true],
+    ['probe', false],
+  ])('a text for customers only says that some requests failed if they were counted: %s', async (job, isPartial) => {
+    const team = await open(job)
+    await team.tell('09:00..09:05-09:06..09:30 100%')
+    team.model.says(wrote('We are sorry.'))
+    await team.send('/slo write for:customers', HOME)
+    const own = await team.ask('/slo review customers', HOME)
+
+    expect(/only hit some requests.*\d%/.test(team.model.requests.at(-1)?.join() ?? '')).toBe(isPartial)
+    expect(own.includes('some requests')).toBe(isPartial)
+  })
+
+  test.each(['09:40-09:55 ?', '09:40-10:00.. ?'])("It's back says that the burn goes on: %s", async (told) => {
+    const team = await open('lasting')
+    const card = await team.tell(told)
+    const reply = await team.press(card?.reply, "It's back", HOME)
+
+    expect(plainReply(reply)).toContain("Prometheus doesn't show a recovery yet")
+    expect(textOf(card)).not.toContain('ended')
+    expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
   })
 
   test('a service that fails for five minutes and then dies gets no yes', async () => {

@@ -15,6 +15,8 @@ import { lacksEnd, RUNNING_MS, settledBy } from './size.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */
 const LAG_MS = 10 * 60_000
+/** Errors only show at the next scrape, so this much calm at the end of the data is no recovery. */
+const UNSCRAPED_MS = 2 * 60_000
 /** A question has a button for each. */
 const MOST_OFFERED = 3
 
@@ -127,7 +129,7 @@ function phaseOf({ from, to, bad, total }: Burn): ToldPhase {
 
 /** A few healthy minutes only end an outage if chat says that it's over too. */
 function isStillBurning(burn: Burn, { phases }: Stretch, { steps, now }: Evidence): boolean {
-  const isLatest = burn.to >= (steps.at(-1)?.to ?? 0)
+  const isLatest = burn.to + UNSCRAPED_MS > (steps.at(-1)?.to ?? 0)
   return now - burn.to < LAG_MS && (isLatest || lacksEnd(phases.at(-1) as ToldPhase))
 }
 

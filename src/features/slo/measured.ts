@@ -42,6 +42,10 @@ export const isMeasured = (status: SloPeriod): status is MeasuredStatus => 'meas
 export const parseIndicator = ({ indicator }: SloRow): Indicator | undefined =>
   indicator ? (JSON.parse(indicator) as Indicator) : undefined
 
+/** Its shares are of time or of instances, and say nothing of requests. */
+export const isGauge = (slo: SloRow | undefined): boolean =>
+  Boolean(slo?.indicator && parseIndicator(slo)?.total === undefined)
+
 export const countsRequests = ({ measured }: SloStatus): boolean => measured?.indicator.total !== undefined
 
 /** Returns the share of failures that the target allows, such as 0.001 for a target of 99.9. */

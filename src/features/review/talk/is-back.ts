@@ -6,10 +6,15 @@ import { needed, optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { mention } from '../../../format/mentions.ts'
+import { forgetReads } from '../../../store/turn-reads.ts'
 import { dateText } from '../../../values/day.ts'
+import { burnsText } from '../../slo/burn-text.ts'
 import { checkMember } from '../../slo/command-context.ts'
 import { clockText } from '../../slo/incident-time.ts'
+import { loadChannelList } from '../../slo/pending/channel-list.ts'
+import { burnMatchOf } from '../../slo/pending/impact.ts'
 import { withoutGuesses } from '../../slo/seen.ts'
 import { seenText } from '../../slo/seen-text.ts'
 import { lacksEnd, settledBy, sizeOutage } from '../../slo/size.ts'
@@ -17,7 +22,7 @@ import { freeText } from '../record/options.ts'
 import { backCall } from '../views/back-call.ts'
 import type { TalkOutage } from './findings.ts'
 import { planOutages } from './plan-outages.ts'
-import type { TalkRecord } from './record.ts'
+import type { RecordOutage, TalkRecord } from './record.ts'
 import { saveFindings } from './save-findings.ts'
 
 interface Press {
@@ -35,14 +40,22 @@ function askIfRelapsed({ phases }: Pick<TalkOutage, 'phases'>, { review, name, u
   throw confirmation(question, backCall(review, name, phases))
 }
 
+const STILL_BURNING = "Prometheus doesn't show a recovery yet, so the outage goes on until it does."
+
+/** Whether its burn keeps an outage running, whatever end chat gives it. */
+const isKeptRunning = (outage: RecordOutage | undefined): boolean =>
+  outage?.mark?.match?.found === 'burn' && outage.incident?.endsAt === null
+
 /** The outage as a reading would find it if the presser had written that it's back. Throws a Refusal if it has an end by now. */
 function endedNow(record: TalkRecord, press: Press, { asker }: Context): TalkOutage {
   const { review, name } = press
   const outage = record.outages.find((each) => each.told?.review.key.review === review && each.slo === name)
   const at = asker.now.epochMilliseconds
   const last = outage?.phases.at(-1)
-  if (outage?.holder !== 'reading' || !last || !lacksEnd(settledBy(last, at)))
-    throw new Refusal('changed-since', 'That outage has ended or changed since.', '/slo deploy')
+  if (outage?.holder !== 'reading' || !last || !lacksEnd(settledBy(last, at))) {
+    const why = isKeptRunning(outage) ? STILL_BURNING : 'That outage has ended or changed since.'
+    throw new Refusal('changed-since', why, '/slo deploy')
+  }
   askIfRelapsed(outage, press, record.clock.zone)
 
   const ended = { ...last, lastSign: last.lastSign ?? last.from, to: at, settlesAt: undefined }
@@ -56,6 +69,17 @@ function endedNow(record: TalkRecord, press: Press, { asker }: Context): TalkOut
       link,
     })),
   }
+}
+
+/** Undefined unless the outage has a burn, whose times then count in place of chat's. */
+async function matchedText(review: string, name: string, clock: Clock, context: Context): Promise<string | undefined> {
+  forgetReads()
+  const outage = (await loadChannelList(context)).find((each) => each.review === review && each.name === name)
+  const match = outage && burnMatchOf(outage)
+  if (match?.found !== 'burn') return undefined
+  return outage?.incident?.endsAt === null
+    ? STILL_BURNING
+    : `I'm going by Prometheus for ${burnsText(match.burns, clock)}.`
 }
 
 export const isBack = subcommand({
@@ -75,7 +99,9 @@ export const isBack = subcommand({
       return { plan: planOutages(record, { outages: [ended], lines: [] }, { thread: '' }), result: ended }
     })
     const { zone, now } = plan.record.clock
-    const seen = seenText(sizeOutage(outage.phases, undefined, now.epochMilliseconds).size, zone)
+    const seen =
+      (await matchedText(review, name, { zone, now }, context)) ??
+      seenText(sizeOutage(outage.phases, undefined, now.epochMilliseconds).size, zone)
     return {
       public: true,
       blocks: [

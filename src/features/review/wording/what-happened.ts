@@ -7,6 +7,7 @@ import { zoneLabel } from '../../../format/zone.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged, isUnlogged } from '../../slo/ledger.ts'
+import { isGauge } from '../../slo/measured.ts'
 import { isShareOpen, shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { chatSizeOf, hasStatedShare } from '../../slo/seen.ts'
 import { firstSeenAt, seenSpanText } from '../../slo/seen-text.ts'
@@ -161,7 +162,8 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
 /** A text for customers. It gives the time and the effect, and never a cause. */
 export function customerText(review: Review): string {
   const isRunning = review.incidents.some(({ endsAt }) => endsAt === null)
-  return `${storyText(review, UNAVAILABLE)} ${isRunning ? "We're working to restore it." : 'Service has been restored.'} We're sorry for the disruption.`
+  const down = byService(review).some(({ slo }) => isGauge(slo)) ? 'down' : UNAVAILABLE
+  return `${storyText(review, down)} ${isRunning ? "We're working to restore it." : 'Service has been restored.'} We're sorry for the disruption.`
 }
 
 /** The review's own title, or else what failed. */
