@@ -17,7 +17,9 @@ const model = await serveModel()
 afterAll(model.close)
 
 /** Every day, one request in five fails during the hours from 03:00 and from 09:00. */
-const prometheus = {
+const prometheus: Prometheus = {
+  discover: async () => ({ slos: [], incomplete: [] }),
+  recordedFigure: async () => undefined,
   check: async () => true,
   async steps(_, { from, to }): Promise<Step[]> {
     const first = Math.floor(from / STEP_MS)
@@ -27,7 +29,7 @@ const prometheus = {
       return { from: start, to: Math.min(to, start + STEP_MS), bad, total: 1000 }
     })
   },
-} as Prometheus
+}
 
 /** A reading that finds this outage on the day before. */
 const yesterdays =

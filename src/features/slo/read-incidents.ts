@@ -13,21 +13,12 @@ import { readImpact, readOutages } from '../../values/outage/options.ts'
 import { readPhases } from '../../values/outage/phases.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { badWhen } from '../../values/outage/report.ts'
-import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
 import { checkTime, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
-const LENGTH_TOLERANCE_MS = 30_000
-
-/** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
-export function isAlike(a: Incident, b: Incident, zone: string): boolean {
-  if (a.endsAt === null || b.endsAt === null) return a.endsAt === b.endsAt
-  if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= LENGTH_TOLERANCE_MS) return false
-  if (a.clocked && b.clocked) return a.startsAt === b.startsAt
-  return localOf(a.startsAt, zone).toPlainDate().equals(localOf(b.startsAt, zone).toPlainDate())
-}
+export { isAlike } from './same-outage.ts'
 
 /**
  * Reads the text as the phases of one incident if possible. Phases need a time of day and can't be planned work.

@@ -8,7 +8,6 @@ import type { Incident } from '../../store/slos.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
 import { incidentLength, timeToRecover } from './ledger.ts'
 import { phasesBetween, shareAsRatio, splitIntoPhases, withPhases } from './phases.ts'
-import { isAlike } from './read-incidents.ts'
 
 /** It's only `assumed` if a second outage would have been told in the same way. */
 export type Sameness = 'same' | 'assumed'
@@ -19,57 +18,96 @@ export const LEEWAY_MS = 30 * 60_000
 /** Within this time of an outage, more downtime is a relapse. */
 export const RELAPSE_MS = 4 * HOUR_MS
 
+const LENGTH_TOLERANCE_MS = 30_000
+
+type Zoned = Pick<Clock, 'zone'>
+
 /** Whether an incident has a larger share than another at some time. */
 export const isWorseThan = (a: Incident, b: Incident): boolean =>
   splitIntoPhases(a).some((one) =>
     splitIntoPhases(b).some((other) => overlap(one, other) && compare(shareAsRatio(one), shareAsRatio(other)) > 0),
   )
 
-export const isSameDay = (a: number, b: number, { zone }: Clock): boolean =>
+export const isSameDay = (a: number, b: number, { zone }: Zoned): boolean =>
   localOf(a, zone).toPlainDate().equals(localOf(b, zone).toPlainDate())
 
 type Stretch = Pick<Phase, 'startsAt' | 'endsAt'>
 
-export const overlap = (a: Stretch, b: Stretch, margin = 0): boolean =>
-  a.startsAt < (b.endsAt ?? Infinity) + margin && b.startsAt < (a.endsAt ?? Infinity) + margin
+/** The time between two stretches. It's negative if each began before the other had ended. */
+const gapOf = (a: Stretch, b: Stretch): Ms =>
+  Math.max(a.startsAt - (b.endsAt ?? Infinity), b.startsAt - (a.endsAt ?? Infinity))
+
+export const overlap = (a: Stretch, b: Stretch, margin = 0): boolean => gapOf(a, b) < margin
 
 /** The time between two spans. It's 0 if they touch or overlap. */
 export const gapBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
 
+/** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
+export function isAlike(a: Incident, b: Incident, zone: string): boolean {
+  if (a.endsAt === null || b.endsAt === null) return a.endsAt === b.endsAt
+  if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= LENGTH_TOLERANCE_MS) return false
+  return a.clocked && b.clocked ? a.startsAt === b.startsAt : isSameDay(a.startsAt, b.startsAt, { zone })
+}
+
 /** How one outage relates to another. Without a time of day on both, only their days and lengths can be compared. */
-export type Relation =
-  | { readonly isTimed: false; readonly isSameDay: boolean; readonly isAlike: boolean }
+export type Relation = { readonly isAlike: boolean } & (
+  | { readonly isTimed: false; readonly isSameDay: boolean }
   | {
       readonly isTimed: true
       /** How much later the first began. It's negative if that was earlier. */
       readonly later: Ms
       /** The time between them. It's negative if one began before the other had ended. */
       readonly gap: Ms
-      /** How long both were down, without their recoveries. */
-      readonly shared: Ms
     }
+)
 
-export function relate(one: Incident, other: Incident, clock: Clock): Relation {
-  if (!one.clocked || !other.clocked) {
-    const isAlikeToo = isAlike(one, other, clock.zone)
-    return { isTimed: false, isSameDay: isSameDay(one.startsAt, other.startsAt, clock), isAlike: isAlikeToo }
+export function relate(one: Incident, other: Incident, clock: Zoned): Relation {
+  const common = { isAlike: isAlike(one, other, clock.zone) }
+  if (one.clocked && other.clocked)
+    return { ...common, isTimed: true, later: one.startsAt - other.startsAt, gap: gapOf(one, other) }
+  return {
+    ...common,
+    isTimed: false,
+    // Finding a local day is slow, and most rules never ask.
+    get isSameDay() {
+      return isSameDay(one.startsAt, other.startsAt, clock)
+    },
   }
-  const now = clock.now.epochMilliseconds
-  const gap = Math.max(one.startsAt - (other.endsAt ?? Infinity), other.startsAt - (one.endsAt ?? Infinity))
-  const shared = splitIntoPhases(one)
-    .flatMap(({ startsAt, endsAt }) => phasesBetween(splitIntoPhases(other), startsAt, endsAt ?? now))
-    .reduce((total, phase) => total + timeToRecover(phase, now), 0)
-  return { isTimed: true, later: one.startsAt - other.startsAt, gap, shared }
 }
 
-/** For saving an outage twice: they overlap at all, or have the same day and length. */
-export function isRepeatOf(one: Incident, other: Incident, clock: Clock): boolean {
+/** How long both were down, without their recoveries. */
+const sharedTime = (one: Incident, other: Incident, now: Ms): Ms =>
+  splitIntoPhases(one)
+    .flatMap(({ startsAt, endsAt }) => phasesBetween(splitIntoPhases(other), startsAt, endsAt ?? now))
+    .reduce((total, phase) => total + timeToRecover(phase, now), 0)
+
+/** For saving an outage twice, or logging one that is known: they overlap at all, or have the same day and length. */
+export function isRepeatOf(one: Incident, other: Incident, clock: Zoned): boolean {
   const relation = relate(one, other, clock)
   return relation.isTimed ? relation.gap < 0 : relation.isAlike
 }
 
+/** For telling a logged incident again: it's alike, or starts with one of that one's phases. */
+export function isRetellingOf(told: Incident, known: Incident, clock: Zoned): boolean {
+  const relation = relate(told, known, clock)
+  const startsWithPhase = relation.isTimed && splitIntoPhases(known).some(({ startsAt }) => startsAt === told.startsAt)
+  return known.clocked === 1 && (relation.isAlike || startsWithPhase)
+}
+
+/** For the figures in a form: they may mean any outage that they touch or resemble, even one without a time of day. */
+export const mayMean = (given: Incident, known: Incident, clock: Zoned): boolean =>
+  overlap(given, known) || relate(given, known, clock).isAlike
+
+/** For two people who add an outage at once: it has the other's start, or else its day and length. */
+export const isAddedTwice = (added: Incident, fresh: Incident, clock: Zoned): boolean =>
+  added.clocked ? added.startsAt === fresh.startsAt : relate(added, fresh, clock).isAlike
+
+/** For two accounts from chat without times of day: one is clearly shorter. An unknown length, NaN, differs from none. */
+export const differInLength = (one: number, other: number): boolean =>
+  Math.min(one, other) < SAME_OUTAGE * Math.max(one, other)
+
 /** For a recount or a relapse: they're within `margin` of each other, or else on one day. */
-export function isNear(one: Incident, other: Incident, clock: Clock, margin = 0): boolean {
+export function isNear(one: Incident, other: Incident, clock: Zoned, margin = 0): boolean {
   const relation = relate(one, other, clock)
   return relation.isTimed ? relation.gap < margin : relation.isSameDay
 }
@@ -78,7 +116,8 @@ export function isNear(one: Incident, other: Incident, clock: Clock, margin = 0)
 export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock): boolean {
   const relation = relate(unconfirmed, logged, clock)
   if (!relation.isTimed) return relation.isAlike
-  return relation.gap <= 0 && relation.shared >= SAME_OUTAGE * incidentLength(unconfirmed, clock.now.epochMilliseconds)
+  const now = clock.now.epochMilliseconds
+  return relation.gap <= 0 && sharedTime(unconfirmed, logged, now) >= SAME_OUTAGE * incidentLength(unconfirmed, now)
 }
 
 /** For a report from another thread. Undefined if they're apart. Both are on one SLO. */
@@ -87,7 +126,7 @@ export function sameness(report: Incident, known: Incident, clock: Clock): Samen
   const relation = relate(report, known, clock)
   if (!relation.isTimed && !relation.isSameDay) return undefined
   if (!relation.isTimed) return relation.isAlike ? 'same' : 'assumed'
-  const { later, gap, shared } = relation
+  const { later, gap } = relation
   const startsTogether = Math.abs(later) <= LEEWAY_MS
   if (known.endsAt === null) {
     // Somebody may only have noticed it once it was over.
@@ -100,7 +139,7 @@ export function sameness(report: Incident, known: Incident, clock: Clock): Samen
   // A few bad minutes in the middle of a long outage don't correct its times.
   const isEpisode =
     2 * length < knownLength && splitIntoPhases(known).every(({ startsAt }) => report.startsAt - startsAt > LEEWAY_MS)
-  return !isEpisode && 2 * shared >= Math.min(length, knownLength) ? 'same' : undefined
+  return !isEpisode && 2 * sharedTime(report, known, now) >= Math.min(length, knownLength) ? 'same' : undefined
 }
 
 /** For a burn: the outage overlaps it. A short outage during a slow burn doesn't account for that. */
@@ -130,13 +169,9 @@ export function uncoveredPart(
   clock: Clock,
   same = SAME_OUTAGE,
 ): Incident | undefined {
-  const { clocked } = incident
-  const overlapping: Incident[] = []
-  for (const other of others) {
-    if (!clocked || !other.clocked) {
-      if (isAlike(incident, other, clock.zone)) return undefined
-    } else if (overlap(incident, other)) overlapping.push(other)
-  }
+  const overlapping = others.filter((other) => isRepeatOf(incident, other, clock))
+  // Without times of day, a repeat covers all of it.
+  if (overlapping.some((other) => !relate(incident, other, clock).isTimed)) return undefined
   if (overlapping.length === 0) return incident
   let rest: readonly Phase[] = splitIntoPhases(incident)
   for (const taken of overlapping.flatMap(splitIntoPhases))

@@ -24,9 +24,8 @@ import { clockForTimes } from '../../slo/ask-zone.ts'
 import { loadSlos, sloMeant } from '../../slo/command-context.ts'
 import { incidentToOutage, withReportedValues } from '../../slo/incident-time.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
-import { splitIntoPhases } from '../../slo/phases.ts'
-import { isAlike, outagesText, readIncidents } from '../../slo/read-incidents.ts'
-import { overlap } from '../../slo/same-outage.ts'
+import { outagesText, readIncidents } from '../../slo/read-incidents.ts'
+import { isRetellingOf, overlap } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { vagueSizeOf, withSize } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
@@ -101,7 +100,7 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   const reported = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
   const edits = reported.flatMap((incident): Edit[] => {
     const existing = (oneOfSeveral ?? review).incidents.find(
-      (known) => isSameIncident(known, incident, clock) || narrows(incident, known, clock),
+      (known) => isRetellingOf(incident, known, clock) || narrows(incident, known, clock),
     )
     if (!existing) {
       const { openShare } =
@@ -183,11 +182,6 @@ async function onlyServiceReply(
   const receipt = { before: { ...named, ...oldObjective }, after: named, remark }
   return withReceipt(await balancesAndButtons(named, undefined, context), receipt, context)
 }
-
-const isSameIncident = (known: Incident, reported: Incident, { zone }: Clock): boolean =>
-  known.clocked === 1 &&
-  (isAlike(known, reported, zone) ||
-    (reported.clocked === 1 && splitIntoPhases(known).some(({ startsAt }) => startsAt === reported.startsAt)))
 
 /** Finds the number of the phase that was reported again. Returns undefined if the report was about the whole incident. */
 function repeatedPhaseNumber({ startsAt, endsAt }: Incident, { phases }: Incident): string | undefined {

@@ -171,8 +171,7 @@ async function loadTwins(
     const [from, to] = [outage.startsAt - DAY_MS, (outage.endsAt ?? context.asker.now.epochMilliseconds) + DAY_MS]
     const logged = outage.planned ? [] : await loadUnplannedIncidents([slo], from, to, context)
     const isTwin = (each: Incident): boolean =>
-      (args.another !== 'yes' || Boolean(each.clocked && outage.clocked)) &&
-      isRepeatOf(each, outage, { now: context.asker.now, zone })
+      (args.another !== 'yes' || Boolean(each.clocked && outage.clocked)) && isRepeatOf(each, outage, { zone })
     return logged.flatMap(({ incident }) => (isTwin(incident) ? incident.number : []))
   })
   return [...new Set((await Promise.all(found)).flat())]

@@ -19,8 +19,7 @@ import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import { sortedPhases } from '../../slo/phases.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
-import { overlap } from '../../slo/same-outage.ts'
+import { mayMean, overlap } from '../../slo/same-outage.ts'
 import { confirmLogged, logIncidents } from '../editing/log-incidents.ts'
 import { describeOverwrite, editReply } from '../editing/save-and-reply.ts'
 import { reviewHere } from '../imports/preview.ts'
@@ -238,7 +237,7 @@ export const logOutage = subcommand({
       // A "?" doesn't confirm that it's still down, which would count all the time since.
       !(given.isEndUnknown && incident.endsAt === null) &&
       (!args.name || nameKey(affectedService(review, incident).name) === nameKey(args.name)) &&
-      given.incidents.some((each) => overlap(each, incident) || isAlike(each, incident, review.clock.zone))
+      given.incidents.some((each) => mayMean(each, incident, review.clock))
     // Adding the lines would settle the talk too.
     const lines = context.overhears && !stillLacks(args, was) && args.until && sloCall('add-lines')
     const lacksEnd = isEndMissing(given, review)

@@ -13,7 +13,7 @@ import { measuredStatus } from '../../slo/measured.ts'
 import { isHeldCost, isListed, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { likelyStatus } from '../../slo/pending/load.ts'
 import { assessmentOf } from '../../slo/pending/verdict.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
+import { isAlike } from '../../slo/same-outage.ts'
 import { touches } from './load-period.ts'
 
 /** An outage as it would count without a decision. */

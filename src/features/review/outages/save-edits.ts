@@ -9,7 +9,7 @@ import { asUpkeep } from '../../../store/attempt.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { isMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
+import { isAddedTwice } from '../../slo/same-outage.ts'
 import type { Edit } from '../record/edits.ts'
 import { readableRecord, readRows } from '../record/load.ts'
 import { hasSeveralServices, withNextService } from '../record/review.ts'
@@ -73,10 +73,6 @@ export async function saveEdits(
 function withoutRepeats(edits: readonly Edit[], seen: Review, stored: Review): readonly Edit[] {
   const fresh = stored.incidents.filter(({ id }) => !seen.incidents.some((each) => each.id === id))
   const isRepeat = (added: Omit<ReviewedIncident, 'id'>): boolean =>
-    fresh.some(
-      (each) =>
-        each.service?.name === added.service?.name &&
-        (added.clocked ? each.startsAt === added.startsAt : isAlike(each, added, stored.clock.zone)),
-    )
+    fresh.some((each) => each.service?.name === added.service?.name && isAddedTwice(added, each, stored.clock))
   return edits.filter((edit) => edit.op !== 'add-incident' || !isRepeat(edit.incident))
 }

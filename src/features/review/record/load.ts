@@ -30,8 +30,7 @@ import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
-import { isLoggedAs } from '../../slo/same-outage.ts'
+import { isAlike, isLoggedAs } from '../../slo/same-outage.ts'
 import {
   distanceTo,
   incidentDetectedAt,

@@ -8,7 +8,7 @@ import type { Ms } from '../../../store/schema.ts'
 import type { Incident, ReadMark, ToldPhase } from '../../../store/slos.ts'
 import { checkTime, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { isShareOpen, withPhases } from '../../slo/phases.ts'
-import { SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { differInLength, overlap } from '../../slo/same-outage.ts'
 import { rangesOf, withRanges } from '../../slo/size.ts'
 import type { SuggestedLine } from '../imports/message-quotes.ts'
 import { dateOf, type Facts, factsOfIncident, placeFacts, placeSpells } from '../record/facts.ts'
@@ -242,12 +242,10 @@ export const areAtOnce = (a: readonly TalkPhase[], b: readonly TalkPhase[]): boo
   a.some((one) =>
     b.some((other) => {
       if (one.from === undefined || other.from === undefined) {
-        const lengths = [one, other].map(lengthOf)
-        const differInLength = Math.min(...lengths) < SAME_OUTAGE * Math.max(...lengths)
         const isOutOfRange = (one.began ?? other.began) !== undefined && !mayTouch(one, other)
-        return one.day === other.day && !differInLength && !isOutOfRange
+        return one.day === other.day && !differInLength(lengthOf(one), lengthOf(other)) && !isOutOfRange
       }
-      return one.from < endOf(other) && other.from < endOf(one)
+      return overlap({ startsAt: one.from, endsAt: endOf(one) }, { startsAt: other.from, endsAt: endOf(other) })
     }),
   )
 

@@ -9,8 +9,7 @@ import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { incidentLength, spentAlone } from '../ledger.ts'
 import { hasReview, isHeldCost, sizedIncident, type UnloggedOutage } from '../pending/impact.ts'
 import { barePhase } from '../phases.ts'
-import { isAlike } from '../read-incidents.ts'
-import { overlap } from '../same-outage.ts'
+import { isAlike, isRepeatOf, overlap } from '../same-outage.ts'
 import { lacksEnd, type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
 import { figuresIn } from './entry-text.ts'
 
@@ -96,9 +95,6 @@ export interface Surroundings {
 export const isOnSloOf = ({ slo }: UnloggedOutage, entry: Draft): boolean =>
   !slo || (slo.place === entry.place && slo.key === entry.slo)
 
-export const isAtSameTime = (a: Incident, b: Incident, zone: string): boolean =>
-  a.clocked && b.clocked ? overlap(a, b) : isAlike(a, b, zone)
-
 function asDetails({ size, ...incident }: Incident) {
   const { phases, planned, failed } = incident
   return { before: { ...barePhase(incident), phases, planned, failed }, ranges: { before: size?.phases } }
@@ -119,7 +115,7 @@ function forerunnerOf(entry: Draft, around: Surroundings): object {
     const sized =
       (hasReview(outage) || outage.label !== undefined || (isHeldCost(outage) && !outage.isDismissed)) &&
       sizedIncident(outage, entry.at)
-    const isSame = sized && isOnSloOf(outage, entry) && isAtSameTime(sized.size.most, logged, outage.zone)
+    const isSame = sized && isOnSloOf(outage, entry) && isRepeatOf(sized.size.most, logged, outage)
     return isSame ? { outage, sized } : []
   })
   if (same.length === 0) return asMeasured(entry, logged, around)

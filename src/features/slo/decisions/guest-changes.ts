@@ -9,17 +9,9 @@ import { findName } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { isHeldCost, sizedIncident, type UnloggedOutage } from '../pending/impact.ts'
 import { haveSameCost, isShareOpen } from '../phases.ts'
-import { overlap } from '../same-outage.ts'
+import { isRepeatOf, overlap } from '../same-outage.ts'
 import { figuresIn } from './entry-text.ts'
-import {
-  changeIn,
-  isAtSameTime,
-  isEndlessIn,
-  isLowered,
-  isOnSloOf,
-  type Surroundings,
-  versionIn,
-} from './given-back.ts'
+import { changeIn, isEndlessIn, isLowered, isOnSloOf, type Surroundings, versionIn } from './given-back.ts'
 
 export interface GateSurroundings extends Surroundings {
   /** The policy's minimum, in percent. */
@@ -38,7 +30,7 @@ function maySettle(logged: Incident, outage: UnloggedOutage, entry: Draft): bool
   if (incident && !outage.open && haveSameCost(incident, logged) && !size?.isVague) return false
   const isExact = incident?.endsAt && !size?.isVague && !isShareOpen(incident) && !outage.isPartial && !outage.open
   return isExact
-    ? isAtSameTime(incident, logged, zone)
+    ? isRepeatOf(incident, logged, { zone })
     : overlap(logged, size?.most ?? { startsAt, endsAt: startsAt }, DAY_MS)
 }
 
