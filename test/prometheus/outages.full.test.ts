@@ -24,6 +24,7 @@ const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
     ['09:00', '09:05', 20],
     ['09:06', '09:55'],
   ],
+  quieter: [['09:00', '09:30', 20]],
   lasting: [['09:40', '12:00', 20]],
 }
 /** The minutes of 3 May in which a probe fails. They fill no step. */
@@ -31,14 +32,17 @@ const PROBE_FAILS = ['09:02', '09:09'] as const
 const HOME = { thread: 't1' }
 const VAGUE = '08:00..09:10-09:15..09:50 1%..5%'
 
+/** One job had three times its traffic in April. */
+const trafficOf = (job: string, time: number): number => (job === 'quieter' && time <= at('05-01 00:00') ? 3000 : 1000)
+
 function samples(): string {
   const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => at('04-30 00:00') + nth * 60_000)
-  const series = (name: string, job: string, perMinute: (percent: number) => number): string[] => {
+  const series = (name: string, job: string, perMinute: (percent: number, time: number) => number): string[] => {
     let count = 0
     return minutes.flatMap((time) => {
       const trouble = JOBS[job]?.find(([from, to]) => at(`05-03 ${from}`) < time && time <= at(`05-03 ${to}`))
       const isDead = trouble && trouble[2] === undefined
-      count = isDead ? 0 : count + perMinute(trouble?.[2] ?? 0)
+      count = isDead ? 0 : count + perMinute(trouble?.[2] ?? 0, time)
       return isDead ? [] : `${name}{job="${job}"} ${count} ${time / 1000}`
     })
   }
@@ -46,7 +50,7 @@ function samples(): string {
   return [
     ...minutes.map((time) => `probe_success ${fails < time && time <= recovers ? 0 : 1} ${time / 1000}`),
     ...Object.keys(JOBS).flatMap((job) => series('errors_total', job, (percent) => 10 * percent)),
-    ...Object.keys(JOBS).flatMap((job) => series('requests_total', job, () => 1000)),
+    ...Object.keys(JOBS).flatMap((job) => series('requests_total', job, (_, time) => trafficOf(job, time))),
   ].join('\n')
 }
 
@@ -131,6 +135,19 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     expect(postmortem).toContain('The cache filled up')
     for (const text of [plainReply(burns), receipt, postmortem, await team.page('/slo report')])
       expect(text).toContain('14% of the budget')
+  })
+
+  test("a cost goes by the traffic of the outage's own window, whatever period is listed", async () => {
+    const team = await open('quieter', '99.9 30d')
+    team.setClock('05-03 09:55')
+    // 6,000 requests failed, of 30 days at a mean of 1,589 a minute.
+    const cost = '8.7% of the budget'
+
+    expect(await team.ask('/slo incidents today')).toContain(cost)
+    expect(await team.page('/slo report May')).toContain(cost)
+    await team.tell()
+    expect(await team.page('/slo postmortem U1')).toContain(cost)
+    expect(await team.page('/slo report May')).toContain(cost)
   })
 
   test('Not this burn gives it the figures from chat until Undo, whatever is read later', async () => {

@@ -25,7 +25,7 @@ import {
   savedAt,
   type UnmeasuredStatus,
 } from './ledger.ts'
-import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
+import { countsRequests, elapsedSpan, isMeasured, measuredStatus, parseIndicator, windowEnding } from './measured.ts'
 import { findOverride } from './pending/override-cover.ts'
 
 const MOST_DAYS_READ = 410
@@ -123,6 +123,22 @@ export async function loadBudgetStatusForPeriod(
     if (error instanceof NoData) return { ...of, problem: error.message }
     throw error
   })
+}
+
+/** Without that traffic, a cost goes by the period's own. */
+const WINDOWS_WAIT_MS = 5000
+
+/** Adds the traffic of the SLO's own windows, so that a quiet day's list gives an outage the same cost as its card. */
+export async function withWindowsTraffic(
+  status: BudgetStatus,
+  context: Pick<Context, 'store' | 'prometheus'>,
+): Promise<BudgetStatus> {
+  if (!isMeasured(status) || !countsRequests(status)) return status
+  const { slo, clock, period } = status
+  const [first, last] = [windowEnding(status, period.from + 1), windowEnding(status, period.to)]
+  const wider = { ...period, from: first.period.from, to: Math.max(period.to, last.period.to) }
+  const all = await loadBudgetStatusForPeriod(slo, context, clock, wider, WINDOWS_WAIT_MS)
+  return isMeasured(all) ? { ...status, measured: { ...status.measured, ofWindows: all.measured.counted } } : status
 }
 
 /** Returns the budget status if it has numbers, and throws NoData otherwise. */

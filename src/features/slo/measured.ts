@@ -25,9 +25,13 @@ import type { Indicator } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import type { Period } from '../../values/period.ts'
 import {
   budgetBalance,
   computeSpending,
+  isCalendar,
+  objectiveUntil,
+  periodAt,
   type SloPeriod,
   type SloStatus,
   secondsSpent,
@@ -130,23 +134,41 @@ export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, suppose
   }
 }
 
-/** The seconds of a full outage at average traffic that one failed request is worth. Time without data doesn't change that. */
-function costOfEach(status: MeasuredStatus): number {
-  const { counted, total } = status.measured
-  const elapsed = elapsedSpan(status)
-  const seen = counted.reduce((ms, step) => ms + overlapOf({ from: step.since ?? step.from, to: step.to }, elapsed), 0)
-  return countsRequests(status) ? seen / 1000 / total : 1
+/** The SLO's own window and target when an outage ended. Its cost is a share of that budget, whatever period is shown. */
+export function windowEnding({ slo, clock }: SloPeriod, end: Ms): Pick<SloPeriod, 'period' | 'target'> {
+  const now = clock.now.epochMilliseconds
+  const at = Math.min(end, now)
+  const objective = objectiveUntil(slo, at, now)
+  // An outage that ends at midnight doesn't touch the next month.
+  const period = periodAt(objective, Temporal.Instant.fromEpochMilliseconds(isCalendar(objective.window) ? at - 1 : at))
+  return { period, target: objectiveUntil(slo, period.to, now).target }
+}
+
+/** The seconds of a full outage at a window's average traffic that one failed request is worth. Time without data doesn't change that. */
+function costOfEach(status: MeasuredStatus, window: Period = status.period): number {
+  if (!countsRequests(status)) return 1
+  const { counted, ofWindows = [] } = status.measured
+  const own = ofWindows.filter((step) => overlapOf(step, window) > 0)
+  const [steps, period] = sumOf(own).total > 0 ? [own, window] : [counted, status.period]
+  const elapsed = elapsedSpan({ ...status, period })
+  const seen = steps.reduce((ms, step) => ms + overlapOf({ from: step.since ?? step.from, to: step.to }, elapsed), 0)
+  return seen / 1000 / Math.round(sumOf(steps).total)
 }
 
 /** A cost in seconds as a share of a whole window's budget, however much of that window has passed or has data. */
-export function shareOfWindow(status: SloPeriod, seconds: number, { from, to }: TimeSpan = status.period): number {
-  const budget = (allowedErrorRate(status) * (to - from)) / 1000
+function shareOfWindow(window: SloPeriod, seconds: number): number {
+  const budget = (allowedErrorRate(window) * (window.period.to - window.period.from)) / 1000
   return budget === 0 ? 0 : seconds / budget
 }
 
-/** What `bad` failed requests cost of a whole window's budget, or `bad` seconds of downtime for a gauge. */
-export const budgetShareSpent = (status: MeasuredStatus, bad: number, window?: TimeSpan): number =>
-  shareOfWindow(status, bad * costOfEach(status), window)
+/**
+ * What `bad` failed requests cost of a whole window's budget, or `bad` seconds of downtime for a gauge.
+ * @param end of their outage, if the status isn't of the SLO's own window
+ */
+export function budgetShareSpent(status: MeasuredStatus, bad: number, end?: Ms): number {
+  const window = end === undefined ? status : { ...status, ...windowEnding(status, end) }
+  return shareOfWindow(window, bad * costOfEach(status, window.period))
+}
 
 /** The seconds of budget that were spent before a time. */
 export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
@@ -249,10 +271,19 @@ export function measuredImpact(status: SloPeriod, incident: Incident): Impact | 
 }
 
 /** What incidents cost, measured and estimated, in seconds of a whole window's budget. Every reply's cost comes from here. */
-export function secondsSpentBy(status: MeasuredStatus, ...incidents: readonly Incident[]): number {
+export const secondsSpentBy = (status: MeasuredStatus, ...incidents: readonly Incident[]): number =>
+  secondsInWindow(status, incidents, status.period)
+
+function secondsInWindow(status: MeasuredStatus, incidents: readonly Incident[], window: Period): number {
   const { counted, blind } = status.measured
-  const { bad } = countsDuring(counted, spansOf(incidents, status))
-  return Math.max(0, Math.round(bad)) * costOfEach(status) + toNumber(spentDuringGaps({ ...status, incidents }, blind))
+  const bad = Math.max(0, Math.round(countsDuring(counted, spansOf(incidents, status)).bad))
+  return bad * costOfEach(status, window) + toNumber(spentDuringGaps({ ...status, incidents }, blind))
+}
+
+/** What an incident cost in any period, as a share of the budget of the SLO's own window. */
+export function shareSpentBy(status: MeasuredStatus, incident: Incident): number {
+  const window = { ...status, ...windowEnding(status, Math.min(incident.endsAt ?? Infinity, status.period.to)) }
+  return shareOfWindow(window, secondsInWindow(status, [incident], window.period))
 }
 
 /** The steps with one incident's measured errors taken out, and another's put in. */

@@ -12,7 +12,7 @@ import { CAUSES } from '../../../values/review/kinds.ts'
 import { amountText } from '../../slo/amounts.ts'
 import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentWords } from '../../slo/incident.ts'
-import { isLogged, periodAt } from '../../slo/ledger.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import {
   countsRequests,
   isMeasured,
@@ -20,7 +20,7 @@ import {
   type MeasuredStatus,
   measuredImpact,
   secondsSpentBy,
-  shareOfWindow,
+  shareSpentBy,
 } from '../../slo/measured.ts'
 import { percentText } from '../../slo/measured-text.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
@@ -112,10 +112,8 @@ export function openQuestions(statuses: readonly BudgetStatus[]): string[] {
 /** A share is of the SLO's own window and not of the report's period, so that it's the same in every reply. */
 function measuredCostCell(incident: Incident, status: MeasuredStatus): string {
   if (!measuredImpact(status, incident) || isUnmatched(incident)) return ''
-  const seconds = secondsSpentBy(status, incident)
-  if (!countsRequests(status)) return amountText(status, fromNumber(seconds), 'document')
-  const window = periodAt(status.slo, Temporal.Instant.fromEpochMilliseconds(incident.startsAt))
-  return `${percentText(shareOfWindow(status, seconds, window))} of the budget`
+  if (!countsRequests(status)) return amountText(status, fromNumber(secondsSpentBy(status, incident)), 'document')
+  return `${percentText(shareSpentBy(status, incident))} of the budget`
 }
 
 /** What it spent within the report's period. */

@@ -19,7 +19,7 @@ import { calendarAround, calendarUnit } from '../../../values/calendar-unit.ts'
 import { type Period, readPeriod } from '../../../values/period.ts'
 import { periodBefore } from '../../../values/period-before.ts'
 import { localOf } from '../../../values/time.ts'
-import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
+import { loadBudgetStatusForPeriod, withWindowsTraffic } from '../../slo/budget-status.ts'
 import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { isCalendar, isLogged, targetAsRatio } from '../../slo/ledger.ts'
@@ -129,9 +129,10 @@ async function gather(name: string | undefined, asked: string, context: Context)
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
   const pending = await loadPendingImpacts(context)
   const budgetStatuses = await Promise.all(
-    slos.map(async (slo) =>
-      likelyStatus(await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo)), pending),
-    ),
+    slos.map(async (slo) => {
+      const status = await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo))
+      return withWindowsTraffic(likelyStatus(status, pending), context)
+    }),
   )
   const all = await loadHistory(slos, period, context)
   const allBefore = await loadHistory(slos, earlier, context)

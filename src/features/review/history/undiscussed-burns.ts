@@ -11,11 +11,10 @@ import type { SloRow } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import type { Period } from '../../../values/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
+import { loadBudgetStatusForPeriod, withWindowsTraffic } from '../../slo/budget-status.ts'
 import { burnLogButton, isBurning, outageOfBurn } from '../../slo/burns.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText, timeText } from '../../slo/incident-time.ts'
-import { periodAt } from '../../slo/ledger.ts'
 import { budgetShareSpent, countsRequests, isMeasured, type MeasuredStatus, notableBurns } from '../../slo/measured.ts'
 import { percentText } from '../../slo/measured-text.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
@@ -43,8 +42,7 @@ export function undiscussedBurns(
       status.incidents.some((each) => accountsForBurn(each, burn, status.clock)) ||
       outageOfBurn(burn, status, unlogged) !== undefined
     return notableBurns(status, undefined, 0).flatMap((burn) => {
-      const window = periodAt(status.slo, Temporal.Instant.fromEpochMilliseconds(burn.from))
-      const cost = budgetShareSpent(status, burn.bad, window)
+      const cost = budgetShareSpent(status, burn.bad, burn.to)
       return cost < SMALLEST || isKnown(burn) ? [] : { ...burn, status, cost }
     })
   })
@@ -96,7 +94,8 @@ export async function loadListedBurns(
   const statuses = await Promise.all(
     slos
       .filter(({ indicator }) => indicator)
-      .map((slo) => loadBudgetStatusForPeriod(slo, context, clock, { ...period, from }, LIST.waitMs)),
+      .map((slo) => loadBudgetStatusForPeriod(slo, context, clock, { ...period, from }, LIST.waitMs))
+      .map(async (status) => withWindowsTraffic(await status, context)),
   )
   const all = undiscussedBurns(statuses, unlogged)
   const shown = shownBurns(all).map((burn): Row => {
