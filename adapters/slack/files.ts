@@ -147,10 +147,11 @@ export async function uploadFiles(
   // A file can't be ephemeral. Only `channels` takes a user id, which is why this doesn't use the SDK's filesUploadV2.
   const where = to === 'asker' ? { channels: asker.person } : sharedIn(asker.place, threadOf(asker))
   if (!hasUploads(reply) || !(await shareFiles(client, reply, where))) return { reply, sendPictures: async () => {} }
+  const isOnlyPictures = reply.blocks.every(({ kind }) => kind === 'picture')
   function inPlaceOf(block: Block): Block[] {
     if (block.kind !== 'file' && block.kind !== 'picture') return [block]
-    // In a channel or a thread, the file stands right above the reply, and the picture below it.
-    if (to === 'place') return []
+    // In a channel or a thread, the file stands right above the reply, and the picture below it. A picture by itself keeps its words.
+    if (to === 'place') return isOnlyPictures ? [block] : []
     if (block.kind === 'file') return [text("I've sent you ", code(block.name), ' in a direct message.')]
     // The asker's picture is in their direct messages, so its words stay here.
     return compact([

@@ -19,6 +19,23 @@ import { BOT_TOKEN } from './slack/web-api.ts'
 
 const CSV = 'slo,note\ncafé,<!here>'
 const FILE: Block = { kind: 'file', name: 'incidents.csv', text: CSV }
+const PICTURE: Block = {
+  kind: 'picture',
+  name: 'graph.png',
+  alt: 'A peak of 20%.',
+  overview: {
+    ...{ title: 'checkout', unit: 'Share', steps: [{ from: 0, to: 1, share: 0.2 }], gaps: [], spells: [], marks: [] },
+    edges: [
+      { at: 0.2, text: 'start' },
+      { at: 0.8, text: 'end' },
+    ],
+    limits: [
+      { at: 0, text: '09:00' },
+      { at: 1, text: '10:00' },
+    ],
+    peak: undefined,
+  },
+}
 const FORM: Block = {
   kind: 'form',
   title: 'Fill it in',
@@ -53,6 +70,22 @@ const slow = (to: Outcome['to'], isAcknowledged: () => boolean) =>
 describe('on Slack', () => {
   const mention = (slack: Running, said: string, thread_ts: unknown = TS) =>
     slack.event('app-mention', { text: mentioned(said), channel: slack.slack.api.channel, thread_ts })
+
+  test(
+    'a reply with only a picture has its words as a message, in case that never shows',
+    onSlack(
+      'http',
+      async (slack) => {
+        await mention(slack, 'graph')
+        await slack.command('/slo graph')
+
+        const said = slack.slack.sent.filter(({ body }) => /"blocks".*A peak of 20%/.test(JSON.stringify(body)))
+        expect(said).toHaveLength(2)
+        expect(slack.slack.calls('files.completeUploadExternal')).toHaveLength(2)
+      },
+      botThat(async () => outcome('place', PICTURE)),
+    ),
+  )
 
   test(
     'a file goes to the thread, or to the asker alone',
