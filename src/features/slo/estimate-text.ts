@@ -6,6 +6,7 @@ import {
   abs,
   compare,
   complement,
+  decimal,
   div,
   equal,
   floor,
@@ -15,6 +16,7 @@ import {
   ratio,
   round,
   sign,
+  sub,
   toFixed,
 } from '../../math/rational.ts'
 import type { Incident } from '../../store/slos.ts'
@@ -87,7 +89,8 @@ export const isEstimate = ({ hedge }: ShownCase): boolean => hedge === 'an estim
 export const isUnknown = ({ seen, status }: ShownCase): boolean => seen?.isWhole === false && sign(status.spent) === 0
 
 /** Follows a figure that takes an outage for a full one, with a space before it. */
-export const conditionOf = ({ seen }: ShownCase): string => (seen?.isAssumedFull ? ' if everything failed' : '')
+export const conditionOf = (shown: ShownCase): string =>
+  shown.seen?.isAssumedFull && !isUnknown(shown) ? ' if everything failed' : ''
 
 /** To one decimal, as in a document, so that what was seen reads alike everywhere and adds up. */
 function seenCount(seconds: Ratio, status: SloStatus): string {
@@ -155,6 +158,15 @@ function seenLeftText({ low, high, isWhole }: SeenBudget): string {
   return `Between ${withUnit(gap(low), low)} left and ${gap(high)} over budget`
 }
 
+/** What a total's rounded figures leave, so that they add up. The rounding never moves it to the budget's other side. */
+function printedLeft(shown: ShownCase): Ratio {
+  const { status } = shown
+  const { perSecond } = unitOf(status)
+  const asPrinted = (count: string): Ratio => div(decimal(count.replaceAll(',', '')), perSecond)
+  const left = sub(asPrinted(roughCount(mul(status.budget, perSecond))), asPrinted(spentCount(shown)))
+  return sign(left) === sign(status.left) ? left : status.left
+}
+
 /**
  * Such as "23.2 minutes left" or "An estimated 19 minutes left". An estimate only says "Over budget" if that's certain.
  * @param condition follows the figure, unless the sentence before has it
@@ -165,7 +177,7 @@ export function shownLeftText(shown: ShownCase, condition = conditionOf(shown)):
   const { left, spent, met } = status
   // Two digits would turn 445 of 446 minutes into 450.
   const print = isEstimate(shown) && compare(left, spent) < 0 ? estimateText : roughAmountText
-  const gap = print(left, status)
+  const gap = print(isEstimate(shown) ? printedLeft(shown) : left, status)
   if (!range.certain.met) return `Over budget by ${hedge} ${gap}`
   if (isEstimate(shown)) return `An estimated ${gap} ${met ? 'left' : 'over budget'}`
   return met ? `At least ${gap} left` : 'Possibly over budget'

@@ -14,6 +14,7 @@ import { badWhen } from '../../values/outage/report.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS, lengthText, localOf } from '../../values/time.ts'
+import { withOlderGuesses } from './older-guesses.ts'
 import { phasesBetween, retimePhases, splitIntoPhases, withPhases } from './phases.ts'
 
 type IncidentTime = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'>
@@ -76,11 +77,10 @@ export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): re
     const phases = reported.map(
       (outage): ReportedIncident => ({ ...outageToIncident(outage, clock), reported: [outage] }),
     )
-    return (
-      (phases.length > 1 &&
-        unlessRefused(() => withPhases({ ...outageToIncident(reported[0], clock), reported }, phases))) ||
-      phases
-    )
+    const whole =
+      phases.length > 1 &&
+      unlessRefused(() => withPhases({ ...outageToIncident(reported[0], clock), reported }, phases))
+    return (whole ? [whole] : phases).map((each) => withOlderGuesses(each, (at) => clockText(at, clock.zone)))
   })
 
 /** Converts an incident to one outage for each phase, which is how a thread stores an incident that isn't logged. */

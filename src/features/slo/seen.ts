@@ -29,7 +29,7 @@ export interface SeenPhase {
 
 type Guess = NonNullable<ToldPhase['guessed']>[number]
 
-const isGuessed = ({ guessed }: ToldPhase, value: Guess): boolean => guessed?.includes(value) === true
+export const isGuessed = ({ guessed }: ToldPhase, value: Guess): boolean => guessed?.includes(value) === true
 
 /** The phase after somebody has given these values themselves. */
 export function withoutGuesses<T extends ToldPhase>(phase: T, given: readonly Guess[]): T {
@@ -88,6 +88,9 @@ export function seenPhase(phase: ToldPhase): SeenPhase {
   const times = isToldByLength(phase) ? { ...seenByLength(phase), mayBeEarlier: false } : seenByTimes(phase)
   return { ...times, share: statedShare(phase) }
 }
+
+/** Whether only the model's guess gives it a length. */
+export const hasGuessedLength = (phase: ToldPhase): boolean => isGuessed(phase, 'seconds') && !seenPhase(phase).length
 
 /** Whether its own figures would pass for known, though it has ranges, a guess or no stated share. */
 export function restsOnChat(incident: Incident): boolean {

@@ -8,11 +8,11 @@ import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { clockText } from './incident-time.ts'
 import { incidentLength } from './ledger.ts'
-import { seenLength, seenPhase } from './seen.ts'
+import { hasGuessedLength, seenLength, seenPhase } from './seen.ts'
 import { CLOSE_ENOUGH_MS, timeSpread } from './size.ts'
 
 export const hasVagueTimes = (phases: readonly ToldPhase[]): boolean =>
-  phases.some((phase) => timeSpread(phase) > CLOSE_ENOUGH_MS)
+  phases.some((phase) => timeSpread(phase) > CLOSE_ENOUGH_MS || hasGuessedLength(phase))
 
 export const hasVagueShare = (phases: readonly ToldPhase[]): boolean =>
   phases.some(({ percent }) => percent === undefined)

@@ -15,7 +15,7 @@ import { findName, placeOf } from '../../values/slo-names.ts'
 import { bareAmountText, gapText } from './amounts.ts'
 import { maySeeNames } from './command-context.ts'
 import { knownAndAsked } from './depends-text.ts'
-import { shownCase } from './estimate-text.ts'
+import { conditionOf, shownCase } from './estimate-text.ts'
 import { clockText, onDayText, shortTimeText } from './incident-time.ts'
 import type { Assessment } from './pending/assessment.ts'
 import { isUpdate, type UnloggedOutage } from './pending/impact.ts'
@@ -25,6 +25,7 @@ import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdi
 import type { Policy } from './policy.ts'
 import { roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
+import { hasGuessedLength, isGuessed, seenPhase } from './seen.ts'
 import { firstSeenAt } from './seen-text.ts'
 import { sizeQuestion } from './size-text.ts'
 
@@ -90,18 +91,27 @@ function sinceText(impact: PendingImpact, clock: Clock): string {
   const phases = impact.incident?.size?.phases ?? []
   // A change of share goes on from the phase before, while a relapse begins anew.
   const spell = phases.findLast((each, at) => at === 0 || each.from !== phases[at - 1]?.to)
-  if (spell?.from === undefined) return 'is failing'
-  return `has been failing since ${shortTimeText(spell.from, clock)}${spell.earliest ? ' or earlier' : ''}`
+  if (!spell) return 'is failing'
+  const { start, reportedAt } = seenPhase(spell)
+  const since = start ?? reportedAt
+  if (since === undefined) return 'is failing'
+  return `has been failing since ${shortTimeText(since, clock)}${spell.earliest || !start ? ' or earlier' : ''}`
 }
 
+const NO_LENGTH = "I don't know how long the trouble lasted"
+
 /** Such as "login is 15 minutes over budget until 1 June, going by chat." */
-function overByChatText({ certain, worst }: Assessment): string {
-  const { period, slo, left } = certain
-  const isExact = worst && compare(worst.spent, certain.spent) === 0
+function overByChatText({ certain, likely, worst }: Assessment): string {
+  const seen = shownCase(likely)
+  // The least may rest on guessed times, and then only what people saw gives a figure.
+  const hasGuess = seen !== undefined && compare(certain.spent, seen.status.spent) > 0
+  if (hasGuess && seen.status.met) return `${nameOf(certain)} looks over budget, going by chat, but ${NO_LENGTH}.`
+  const { period, slo, left } = hasGuess ? seen.status : certain
+  const isExact = !hasGuess && worst && compare(worst.spent, certain.spent) === 0
   const excess = isExact ? gapText(certain) : `at least ${roughAmountText(left, certain)}`
   const standing = sign(left) === 0 ? 'has no budget left' : `is ${excess} over budget`
   const until = period.kind === 'calendar' ? ` until ${dateText(period.to, slo.zone)}` : ''
-  return `${nameOf(certain)} ${standing}${until}, going by chat.`
+  return `${nameOf(certain)} ${standing}${until}${seen ? conditionOf(seen) : ''}, going by chat.`
 }
 
 /** Such as "api has 36 minutes left in May 2027, after 3 outages that I read in chat." */
@@ -111,6 +121,8 @@ function leftByChatText({ best, likely, worst, certain, counted }: Assessment): 
   if (!worst) return `${nameOf(best)} has at most ${roughAmountText(certain.left, best)} left ${rest}`
   // A yes would sound odd beside "at most", so it gives the bound that it rests on.
   if (shownCase(likely)?.hedge === '' || !worst.met) return `${standingText(likely)} ${rest}`
+  const isOneGuess = likely.incidents.some(({ size }) => !size?.isVague && size?.phases.some(hasGuessedLength))
+  if (isOneGuess) return `${nameOf(best)} seems to have budget left, going by chat, but ${NO_LENGTH}.`
   const bound = compare(worst.left, best.left) === 0 ? '' : 'at least '
   const left = roughCount(mul(worst.left, unitOf(best).perSecond))
   return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(best.budget, best)} left ${rest}`
@@ -204,7 +216,9 @@ function impactWords(verdict: Verdict, no: string, style: VerdictStyle, context:
         `, because ${impact.unread?.because}. Without that, ${standingText(likely)}.`,
       )
     case 'no-end': {
-      const lastSign = impact.incident?.size?.phases.at(-1)?.lastSign ?? impact.startsAt
+      const last = impact.incident?.size?.phases.at(-1)
+      if (last && isGuessed(last, 'lastSign')) return askingIfBack(name, "Nobody has said that it's over.")
+      const lastSign = last?.lastSign ?? impact.startsAt
       return askingIfBack(
         name,
         `The last sign of trouble was ${onDayText(lastSign, clock)} at ${clockText(lastSign, clock.zone)}.`,

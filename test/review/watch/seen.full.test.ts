@@ -5,6 +5,7 @@ import { sloCall } from '../../../src/declarations/call.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
+import { direct } from '../../support/stores.ts'
 import { openTeam, textOf } from './team.ts'
 
 const HOME = { thread: 't1' }
@@ -135,6 +136,67 @@ test("a model's guesses only show in the working", async () => {
   for (const [where, text] of Object.entries(await team.everywhere()))
     expect(text, where).not.toMatch(/12:30|14:10|15:30|16:05|115 min|[28]0%|estimated/)
   expect(plainReply(await team.read(sloCall('show', { name: 'checkout' })))).toContain('Chat suggests that')
+})
+
+describe('single times that only the model has guessed', () => {
+  const LOOSE = { '14:35': 'checkout was flaky after lunch, fine now' }
+
+  test.each([
+    ['13:17-14:03 100%', /^No\. checkout looks over budget/],
+    ['13:17-13:29 100%', /^Yes\. checkout seems to have budget left/],
+    ['13:11..13:17-14:03..14:09 100%', /^No\. checkout looks over budget/],
+  ])('give no figure, and no condition without one: %s', async (phases, verdict) => {
+    const texts = await (await told(phases, LOOSE)).everywhere()
+
+    expect(texts.verdict).toMatch(verdict)
+    for (const [where, text] of Object.entries(texts))
+      expect(text, where).not.toMatch(/13:17|14:03|\b(46|3|12|31) (min|of)|if everything failed/)
+  })
+
+  test("aren't logged unless somebody types them", async () => {
+    const team = await told('13:17-14:03 100%', LOOSE)
+    const form = await team.send('/slo log U1', { thread: 'other' })
+
+    expect(form.answer.type).toBe('review-form')
+    expect(JSON.stringify(form.blocks)).not.toMatch(/13:17|14:03/)
+    expect((await team.press(await team.send('/slo deploy'), 'Log…')).answer.type).toBe('review-form')
+    expect(plainReply(await team.fill(form, { start: '13:30', end: '13:50' }))).toMatch(/^Logged #1.*20 minutes/)
+  })
+
+  test("aren't the start or the last sign of a running outage", async () => {
+    const team = await openTeam()
+    await team.say('05-03 14:00', 'checkout has been flaky for a while', HOME)
+    team.model.reads(finds({ outages: ['13:11..13:47-13:55..running 10%..50%'] }), '{}')
+    await team.tickAt('05-03 14:16')
+    expect(await team.ask('/slo deploy')).toContain('has been failing since 14:00 UTC or earlier')
+
+    team.setClock('05-03 17:00')
+    expect(await team.ask('/slo deploy')).not.toMatch(/13:47|13:55/)
+  })
+
+  test.each(['13:17-14:03 100%', '12:30..13:17-13:50..14:03 100%'])(
+    'are found in an outage that 1.12 has stored without marks: %s',
+    async (phases) => {
+      const team = await told(phases, LOOSE)
+      const tables = await direct(team.config, "select name from sqlite_master where sql like '%outages%' and type = 'table'")
+      for (const { name } of tables) {
+        const [columns] = await direct(team.config, `select * from ${name} limit 1`)
+        if (columns && 'outages' in columns)
+          await direct(team.config, `update ${name} set outages = replace(outages, '"guessed"', '"unread"')`)
+      }
+      expect(await team.kept()).toContain('unread')
+
+      const { card: _, ...texts } = await team.everywhere()
+      for (const [where, text] of Object.entries(texts)) expect(text, where).not.toMatch(/13:17|13:50|14:03|46 min/)
+    },
+  )
+})
+
+test("a period's estimate adds up as it's printed", async () => {
+  // 13.5 minutes spent and 29.7 left would make 44.
+  const team = await told('14:04-14:54 4%..50%', SEEN)
+
+  expect(await team.ask('/slo checkout')).toMatch(/estimated 29 minutes left.*about 14 minutes spent, 43 minutes allowed/)
 })
 
 test("without a stated share, only a period's totals have a cost", async () => {
