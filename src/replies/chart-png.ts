@@ -35,9 +35,14 @@ function startWorker(): Worker {
   return started
 }
 
+function svgOf(chart: Drawable): string {
+  if ('days' in chart) return overviewSvg(chart)
+  return 'spells' in chart ? graphSvg(chart) : chartSvg(chart)
+}
+
 /** The first call starts the thread, and so does the next one after it has failed. */
 export function chartPng(chart: Drawable): Promise<Buffer> {
-  const svg = 'days' in chart ? overviewSvg(chart) : 'spells' in chart ? graphSvg(chart) : chartSvg(chart)
+  const svg = svgOf(chart)
   const { port1, port2: port } = new MessageChannel()
   worker ??= startWorker()
   worker.postMessage({ svg, port } satisfies Drawing, [port])

@@ -65,10 +65,15 @@ function shareOf(cost: Cost, name: string): string {
   return eitherShareText(cost, name) ?? costShare(cost, name)
 }
 
+function hedgeOf(cost: Cost): string {
+  if (isEstimated(cost)) return 'an estimated '
+  return isCostBounded(cost) ? 'at most ' : ''
+}
+
 const costShare = (cost: Cost, name: string): string =>
   sign(cost.end.budget) === 0
     ? `all of ${name}`
-    : `${isEstimated(cost) ? 'an estimated ' : isCostBounded(cost) ? 'at most ' : ''}${partOfBudget(div(cost.spent, wholeBudget(cost)), name)}`
+    : `${hedgeOf(cost)}${partOfBudget(div(cost.spent, wholeBudget(cost)), name)}`
 
 /** Explains that a count of failed events was ignored, if the SLO can only count time. Otherwise returns ''. */
 export function uncountedText(slo: SloRow | undefined, incidents: readonly Incident[]): string {

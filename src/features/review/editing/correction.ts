@@ -306,6 +306,12 @@ function refusePlannedPhase({ phase, planned }: NewValues, incident: Incident, c
   ])
 }
 
+/** A length that names no phase is that of them all. */
+function toldPhase(phase: NewValues['phase'], hasLength: boolean, incident: Incident): ToldTimes['phase'] {
+  const index = phase === undefined || phase === ALL ? undefined : phaseIndex(phase, incident)
+  return hasLength && index === undefined ? 'each' : index
+}
+
 /** Which times the values give outright. One that only moves by so much is no better known than it was. */
 function toldTimes(values: NewValues, incident: Incident, clock: Clock): ToldTimes | undefined {
   const { when = '', length = '', phase, phases } = values
@@ -321,9 +327,8 @@ function toldTimes(values: NewValues, incident: Incident, clock: Clock): ToldTim
     length: seconds !== undefined,
     share: values.share !== undefined,
   }
-  const index = phase === undefined || phase === ALL ? undefined : phaseIndex(phase, incident)
-  const whole = told.length && index === undefined ? 'each' : index
-  return Object.values(told).some(Boolean) ? { ...told, phase: whole } : undefined
+  const which = toldPhase(phase, told.length, incident)
+  return Object.values(told).some(Boolean) ? { ...told, phase: which } : undefined
 }
 
 /** Decodes all values for one incident, and has the planner turn them into edits. Throws a Refusal for values that the incident can't have. */

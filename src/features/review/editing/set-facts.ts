@@ -234,23 +234,69 @@ function isLengthOfVague({ incident }: ToldOutage, raw: Raw): boolean {
   return isOnlyLength && incident !== undefined && !incident.phases && hasVagueStart(incident)
 }
 
+type AskedSlot = Parameters<typeof slotQuestion>[0]
+
+/** The first slot that is missing, unless it has been asked for before or a doubt comes first. */
+function slotToAsk(outage: ToldOutage, told: Facts, values: Values, hasSeveralSlos: boolean): AskedSlot | undefined {
+  const { review, incident } = outage
+  const lacksName = hasSeveralSlos && affectedService(review, outage).name === '' && !review.target
+  const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
+  if (!missing || values.ask === 'no' || incident?.number || told.asked?.includes(missing)) return undefined
+  const hasDoubt = listIn(values.doubts).some((each) => !each.service)
+  return hasDoubt || (told.failed && missing === 'start') ? undefined : missing
+}
+
+interface Saved {
+  readonly outage: ToldOutage
+  readonly facts: Facts
+  readonly values: Values
+  readonly edits: readonly Edit[]
+  readonly asked: AskedSlot | undefined
+}
+
+function nextQuestion({ outage, facts, values, asked }: Saved): string {
+  if (asked) return slotQuestion(asked, facts)
+  const { traffic, indicator } = affectedService(outage.review, outage).slo ?? {}
+  return values.failed && !traffic && !facts.traffic && !indicator ? "What's its usual traffic?" : ''
+}
+
+function noNewsText({ facts, incidents }: Review, { settled }: Values): string {
+  if (settled) return 'OK, it stays as it is.'
+  return facts || incidents[0] ? '' : "I've started a review."
+}
+
+/** Words the receipt of saved facts: what's new, what it costs, and the next question. */
+async function withReceipt(reply: Reply, saved: Saved, context: Context): Promise<Reply> {
+  const { outage, facts, values, edits } = saved
+  const { review } = outage
+  const [receipt] = reply.receipts as [Receipt]
+  const after = { ...receipt.after, waiting: [] }
+  const doubts = listIn(values.doubts).flatMap((raw) => doubtOfValue(raw, toldOutageOf(after, outage.service)) ?? [])
+  const dropped = edits.flatMap((edit) => (edit.op === 'drop-facts' ? `I won't count ${edit.service}.` : []))
+  const news = compact([
+    receiptText(outage, facts, values, context),
+    ...dropped,
+    ...new Set(doubts.map((each) => each.text)),
+  ]).join(' ')
+  const cost = doubts[0] ? '' : await costClause(outage, after, values, context)
+  const { question, thread } = withHowToAnswer(nextQuestion(saved), context)
+  const slots = {
+    news: news || noNewsText(review, values),
+    cost: cost && compact([cost, failedBeforeText(facts)]).join(' '),
+    question,
+    buttons: doubts[0] && doubtButtons(doubts, review, context),
+  }
+  const answer = { ...reply.answer, ...pendingFacts(after) }
+  return { ...reply, answer, thread: { ...reply.thread, ...thread }, receipts: [{ ...receipt, slots }] }
+}
+
 async function saveFacts(outage: ToldOutage, values: Values, call: Call, context: Context): Promise<Reply> {
   const { review } = outage
   const slos = await loadSlos(context)
   const { clock, remark } = await clockForSlots(review, slos.length > 0, call, context)
   const told = factsAfter({ ...outage, facts: { ...outage.facts, ...eventsOfSum(outage, context) } }, values, clock)
   checkCount(outage, told)
-  const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
-  const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
-  const asked =
-    missing &&
-    values.ask !== 'no' &&
-    !(told.failed && missing === 'start') &&
-    !listIn(values.doubts).some((each) => !each.service) &&
-    !told.asked?.includes(missing) &&
-    !outage.incident?.number
-      ? missing
-      : undefined
+  const asked = slotToAsk(outage, told, values, slos.length > 1)
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
   const edits = [...withToldSlots(editsForFacts(outage, facts), outage, values), ...settleOthers(outage, values, slos)]
   // A further service's target is stored with its incident.
@@ -270,35 +316,7 @@ async function saveFacts(outage: ToldOutage, values: Values, call: Call, context
     remark: compact([remark, instead && "The saved SLO doesn't count by that traffic yet."]).join(' '),
     ...(placeFacts(facts) && !outage.incident?.number && { oldObjective }),
   })
-  const [receipt] = reply.receipts as [Receipt]
-  const after = { ...receipt.after, waiting: [] }
-  const doubts = listIn(values.doubts).flatMap((raw) => doubtOfValue(raw, toldOutageOf(after, outage.service)) ?? [])
-  const dropped = edits.flatMap((edit) => (edit.op === 'drop-facts' ? `I won't count ${edit.service}.` : []))
-  const news = compact([
-    receiptText(outage, facts, values, context),
-    ...dropped,
-    ...new Set(doubts.map((each) => each.text)),
-  ]).join(' ')
-  const otherwise = values.settled
-    ? 'OK, it stays as it is.'
-    : review.facts || review.incidents[0]
-      ? ''
-      : "I've started a review."
-  const { traffic, indicator } = affectedService(review, outage).slo ?? {}
-  const lacksTraffic = values.failed && !traffic && !facts.traffic && !indicator
-  const cost = doubts[0] ? '' : await costClause(outage, after, values, context)
-  const { question, thread } = withHowToAnswer(
-    asked ? slotQuestion(asked, facts) : lacksTraffic ? "What's its usual traffic?" : '',
-    context,
-  )
-  const slots = {
-    news: news || otherwise,
-    cost: cost && compact([cost, failedBeforeText(facts)]).join(' '),
-    question,
-    buttons: doubts[0] && doubtButtons(doubts, review, context),
-  }
-  const answer = { ...reply.answer, ...pendingFacts(after) }
-  return { ...reply, answer, thread: { ...reply.thread, ...thread }, receipts: [{ ...receipt, slots }] }
+  return withReceipt(reply, { outage, facts, values, edits, asked }, context)
 }
 
 /** Somebody else's facts were saved first, so ours have to be laid over theirs. */

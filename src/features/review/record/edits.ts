@@ -314,9 +314,20 @@ function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
   }
 }
 
+/** The outages that an unlogged incident is stored as. */
+function reportedOutages(incident: ReviewedIncident, old: ReviewedIncident | undefined, clock: Review['clock']): Outage[] {
+  const { day, written } = (old ?? incident).reported?.[0] ?? {}
+  // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
+  const isUndated =
+    !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.reported && incident))?.startsAt
+  const isZoneOpen = written !== undefined && clock.isAssumed === true
+  return incidentToOutages(incident, clock).map((outage) =>
+    rewritten(isUndated ? omitUndefined({ ...outage, day: undefined }) : outage, isZoneOpen),
+  )
+}
+
 /**
- * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `reported`, the list of outages that
- * the incident is stored as.
+ * Puts an edited incident's phases in order, and rebuilds an unlogged one's `reported`.
  */
 function normalizeIncident(edited: ReviewedIncident, before: Review, edits: readonly Edit[]): ReviewedIncident {
   const { incidents, clock } = before
@@ -339,14 +350,7 @@ function normalizeIncident(edited: ReviewedIncident, before: Review, edits: read
   const isLogged = incident.number > 0
   const broughtItsOutages = !old && incident.reported && !incident.service && incident === marked
   if (isLogged || broughtItsOutages) return incident
-  const { day, written } = (old ?? incident).reported?.[0] ?? {}
-  // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
-  const isUndated =
-    !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.reported && incident))?.startsAt
-  const isZoneOpen = written !== undefined && clock.isAssumed === true
-  const asReported = (outage: Outage): Outage =>
-    rewritten(isUndated ? omitUndefined({ ...outage, day: undefined }) : outage, isZoneOpen)
-  return { ...incident, reported: incidentToOutages(incident, clock).map(asReported) }
+  return { ...incident, reported: reportedOutages(incident, old, clock) }
 }
 
 function checkLength(text: string | null | undefined): void {
