@@ -79,7 +79,7 @@ export interface Size {
   readonly isVague: boolean
   /** Without a sign of an end, it's `running` for two hours after the last sign of trouble, `unbounded` for a day, and then `bounded`. */
   readonly ending: 'over' | 'running' | 'unbounded' | 'bounded'
-  /** Like `least`, but an estimated share counts as nothing. */
+  /** Like `least`, but an estimated share, or a guessed length without a range, counts as nothing. */
   readonly certain: Incident
   readonly least: Incident
   /** For a period's totals. Undefined with only one sign, only a day, or no hint of a share. */

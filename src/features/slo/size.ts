@@ -38,6 +38,10 @@ export function timeSpread(phase: ToldPhase): Ms {
 export const hasRange = (phase: ToldPhase): boolean =>
   timeSpread(phase) > 0 || phase.shares !== undefined || (phase.began ?? phase.settlesAt) !== undefined
 
+/** Whether a model has guessed a phase's length and given it no range, so that it has no least. */
+export const isBareGuess = (phase: ToldPhase): boolean =>
+  phase.guessed?.includes('seconds') === true && !hasRange(phase)
+
 /** The ranges that a reading has given an incident. A what-if or a part of it has other figures, and so none. */
 export function rangesOf(incident: Incident | undefined): readonly ToldPhase[] | undefined {
   return incident?.ranges && incident.ranges.of === figuresKey(incident) ? incident.ranges.phases : undefined
@@ -93,9 +97,13 @@ function endingOf(last: ToldPhase, now: Ms): Size['ending'] {
 
 type Bound = 'certain' | 'least' | 'likely' | 'most'
 
-function shareAt(bound: Bound, { percent, shares, isEstimate }: ToldPhase): string {
+/** Whether even its least is only a model's guess. */
+export const isUncertain = (phase: ToldPhase): boolean => phase.isEstimate === true || isBareGuess(phase)
+
+function shareAt(bound: Bound, phase: ToldPhase): string {
+  const { percent, shares } = phase
   const [low, high] = shares ?? [percent ?? 0, percent ?? 100]
-  if (bound === 'certain' && isEstimate) return fractionOf(0)
+  if (bound === 'certain' && isUncertain(phase)) return fractionOf(0)
   return fractionOf((bound === 'certain' || bound === 'least' ? low : high) / 100)
 }
 
@@ -172,14 +180,15 @@ export function sizeOutage(told: readonly ToldPhase[], stored: Incident | undefi
   // While people say that it's still down, the time until now is no guess.
   const isOnlyRunning = likely.endsAt === null && last.earliest === undefined && !last.shares
   const isSettling = last !== told.at(-1)
-  const isVague = isSettling || (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
+  const isVague =
+    isSettling || phases.some(isBareGuess) || (isOnlyRunning ? phases.slice(0, -1) : phases).some(hasRange)
   const estimated = phases.map((phase) => estimatedPhase(phase, base, now))
   const least = at('least')
   const size = {
     phases,
     isVague,
     ending: endingOf(last, now),
-    certain: phases.some(({ isEstimate }) => isEstimate) ? at('certain') : least,
+    certain: phases.some(isUncertain) ? at('certain') : least,
     least,
     estimate: estimated.every((phase) => phase !== undefined) ? joinPhases(bare, estimated) : undefined,
     most: at('most'),

@@ -25,8 +25,9 @@ import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdi
 import type { Policy } from './policy.ts'
 import { roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
-import { hasGuessedLength, isGuessed, seenPhase } from './seen.ts'
+import { isGuessed, seenPhase } from './seen.ts'
 import { firstSeenAt } from './seen-text.ts'
+import { isBareGuess } from './size.ts'
 import { sizeQuestion } from './size-text.ts'
 
 export interface VerdictStyle {
@@ -120,10 +121,12 @@ function leftByChatText({ best, likely, worst, certain, counted }: Assessment): 
   const rest = `${best.period.text}, after ${counted.every(isUpdate) ? 'a correction that I read in chat' : outages}.`
   if (!worst) return `${nameOf(best)} has at most ${roughAmountText(certain.left, best)} left ${rest}`
   // A yes would sound odd beside "at most", so it gives the bound that it rests on.
-  if (shownCase(likely)?.hedge === '' || !worst.met) return `${standingText(likely)} ${rest}`
-  const isOneGuess = likely.incidents.some(({ size }) => !size?.isVague && size?.phases.some(hasGuessedLength))
+  const shown = shownCase(likely)
+  const isAssumedFull = shown !== undefined && conditionOf(shown) !== ''
+  if ((shown?.hedge === '' && !isAssumedFull) || !worst.met) return `${standingText(likely)} ${rest}`
+  const isOneGuess = likely.incidents.some(({ size }) => size?.phases.some(isBareGuess))
   if (isOneGuess) return `${nameOf(best)} seems to have budget left, going by chat, but ${NO_LENGTH}.`
-  const bound = compare(worst.left, best.left) === 0 ? '' : 'at least '
+  const bound = compare(worst.left, best.left) === 0 && !isAssumedFull ? '' : 'at least '
   const left = roughCount(mul(worst.left, unitOf(best).perSecond))
   return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(best.budget, best)} left ${rest}`
 }

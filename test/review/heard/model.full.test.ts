@@ -211,9 +211,13 @@ describe('the outage', () => {
     expect([answer.spentSeconds, labels]).toEqual([undefined, []])
   })
 
-  test.each(['11:17-14:41 33%', '14:05-14:55 33%', '14:05-14:41 40%', '-55m 100%'])(
-    'is only “about” %s, which nobody gave',
-    async (phases) => expect((await (await open()).count(phases)).labels[0]).toMatch(/^Log about /),
+  test.each([
+    ['11:17-14:41 33%', /^Log…/],
+    ['14:05-14:55 33%', /^Log…/],
+    ['-55m 100%', /^Log…/],
+    ['14:05-14:41 40%', /^Log about /],
+  ])("doesn't offer %s as exact, since nobody gave it", async (phases, label) =>
+    expect((await (await open()).count(phases)).labels[0]).toMatch(label),
   )
 
   test('takes any values for a what-if, which gives no button and leaves no trace', async () => {

@@ -397,9 +397,9 @@ describe('each kind of outage', () => {
     expect(await minutes(team)).toEqual([0, 1, Infinity])
   })
 
-  test('a time that no message has says "about" on its button, and gives no length', async () => {
+  test('a time that no message has is left to the form, and gives no length', async () => {
     const { team, answer } = await openRead(HOUR, '13:17-15:00 100%')
-    expect(answer.row[0]).toBe('Log about 13:17–15:00, 100%')
+    expect(answer.row[0]).toBe('Log…')
     expect((await team.aside('/slo incidents')).text).toMatch(/^(?!.*103).*length unknown/s)
   })
 

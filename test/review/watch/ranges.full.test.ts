@@ -287,7 +287,8 @@ describe('Log…', () => {
   })
 
   test('takes several phases', async () => {
-    const team = await withVague({ phases: '08:00-08:10 100%; 08:30..09:00-10:00 ?' })
+    const talk = 'uploads were down from 08:00 to 08:10, and then some were stuck'
+    const team = await withVague({ phases: '08:00-08:10 100%; 08:30..09:00-10:00 ?' }, THERE, talk)
     const form = await team.press(team.card?.reply, 'Log…')
     await team.fill(form, {})
     expect(await team.gate()).toMatchObject({ spentSeconds: 0 })

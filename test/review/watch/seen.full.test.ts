@@ -142,7 +142,7 @@ describe('single times that only the model has guessed', () => {
   const LOOSE = { '14:35': 'checkout was flaky after lunch, fine now' }
 
   test.each([
-    ['13:17-14:03 100%', /^No\. checkout looks over budget/],
+    ['13:17-14:03 100%', /^That depends on U1.*From when to when was it\?/],
     ['13:17-13:29 100%', /^Yes\. checkout seems to have budget left/],
     ['13:11..13:17-14:03..14:09 100%', /^No\. checkout looks over budget/],
   ])('give no figure, and no condition without one: %s', async (phases, verdict) => {
@@ -151,6 +151,22 @@ describe('single times that only the model has guessed', () => {
     expect(texts.verdict).toMatch(verdict)
     for (const [where, text] of Object.entries(texts))
       expect(text, where).not.toMatch(/13:17|14:03|\b(46|3|12|31) (min|of)|if everything failed/)
+  })
+
+  test("settle no month's result, and aren't quoted once somebody corrects them", async () => {
+    const team = await told('13:17-14:03 100%', LOOSE)
+
+    expect(await team.ask('/slo report May')).not.toMatch(/has missed|46 minutes in all/)
+    expect(await team.ask('/slo edit U1 start=13:30')).toMatch(/^Seen at 13:30, and over by 14:35/)
+    expect(await team.ask('/slo edit U1 20m')).toMatch(/^Seen from 13:30 to 13:50/)
+  })
+
+  test('are listed once among the decisions of a report', async () => {
+    const team = await told('12:31..14:11-15:31..16:06 22%..77%', { '14:35': 'stalling', '16:20': 'fine for a bit' })
+    team.setClock('06-01 10:00')
+    await team.send('/slo exclude U1 vendor outage')
+
+    expect((await team.ask('/slo report May')).match(/leaves out U1/g)).toHaveLength(1)
   })
 
   test("aren't logged unless somebody types them", async () => {
@@ -170,15 +186,26 @@ describe('single times that only the model has guessed', () => {
     await team.tickAt('05-03 14:16')
     expect(await team.ask('/slo deploy')).toContain('has been failing since 14:00 UTC or earlier')
 
+    for (const line of ['/slo postmortem U1', '/slo review U1']) expect(await team.ask(line)).not.toMatch(/13:47|13:55/)
+
     team.setClock('05-03 17:00')
     expect(await team.ask('/slo deploy')).not.toMatch(/13:47|13:55/)
+  })
+
+  test("aren't given as what is known so far of an outage without an end", async () => {
+    const team = await told('12:31..14:11-? 22%..77%', { '14:35': 'checkout has been stalling' })
+
+    for (const line of ['/slo postmortem U1', '/slo review U1']) expect(await team.ask(line)).not.toContain('14:11')
   })
 
   test.each(['13:17-14:03 100%', '12:30..13:17-13:50..14:03 100%'])(
     'are found in an outage that 1.12 has stored without marks: %s',
     async (phases) => {
       const team = await told(phases, LOOSE)
-      const tables = await direct(team.config, "select name from sqlite_master where sql like '%outages%' and type = 'table'")
+      const tables = await direct(
+        team.config,
+        "select name from sqlite_master where sql like '%outages%' and type = 'table'",
+      )
       for (const { name } of tables) {
         const [columns] = await direct(team.config, `select * from ${name} limit 1`)
         if (columns && 'outages' in columns)
@@ -196,7 +223,9 @@ test("a period's estimate adds up as it's printed", async () => {
   // 13.5 minutes spent and 29.7 left would make 44.
   const team = await told('14:04-14:54 4%..50%', SEEN)
 
-  expect(await team.ask('/slo checkout')).toMatch(/estimated 29 minutes left.*about 14 minutes spent, 43 minutes allowed/)
+  expect(await team.ask('/slo checkout')).toMatch(
+    /estimated 29 minutes left.*about 14 minutes spent, 43 minutes allowed/,
+  )
 })
 
 test("without a stated share, only a period's totals have a cost", async () => {

@@ -16,7 +16,6 @@ import { impact, incidentNumber, WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { findNumbered } from '../../slo/pending/numbered.ts'
-import { hasGuessedLength } from '../../slo/seen.ts'
 import { logFormCall } from './log-form.ts'
 import { findConfirmation } from './lowered.ts'
 
@@ -24,8 +23,7 @@ import { findConfirmation } from './lowered.ts'
 async function callToLog(outage: UnloggedOutage, share: string | undefined, context: Context): Promise<Call> {
   const { incident, review, name } = outage
   const clock = await clockOf(context)
-  const size = sizedIncident(outage, clock.now.epochMilliseconds)?.size
-  if (!incident || size?.isVague || size?.phases.some(hasGuessedLength)) return logFormCall(outage)
+  if (!incident || sizedIncident(outage, clock.now.epochMilliseconds)?.size.isVague) return logFormCall(outage)
   const when = printOutages(incidentToOutages(incident, clock))
   if (outage.isElsewhere)
     return sloCall('once', { name, when, share, failed: incident.failed ?? undefined, after: WHOLE_LEDGER })

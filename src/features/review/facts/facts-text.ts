@@ -15,7 +15,8 @@ import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
 import { isShareOpen, splitIntoPhases } from '../../slo/phases.ts'
 import { chatSizeOf } from '../../slo/seen.ts'
-import { firstSeenAt, seenSizeText } from '../../slo/seen-text.ts'
+import { firstSeenAt, seenSizeText, seenText } from '../../slo/seen-text.ts'
+import { sizeOutage } from '../../slo/size.ts'
 import type { Facts, PlacedSpell, Slot } from '../record/facts.ts'
 import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
 import { timeBeside } from '../record/instants.ts'
@@ -145,8 +146,13 @@ export function alternativeText(
 }
 
 /** All that is known, for a review whose facts make no incident yet. */
-export const knownFactsText = (facts: Facts, clock: Clock): string =>
-  capitalized(changeTexts({ toldAt: facts.toldAt, zone: facts.zone }, facts, clock).join(', '))
+export function knownFactsText(facts: Facts, clock: Clock): string {
+  const ranges = facts.read?.ranges
+  // Its slots would give a model's guess as the start.
+  if (ranges?.some(({ guessed }) => guessed))
+    return seenText(sizeOutage(ranges, undefined, clock.now.epochMilliseconds).size, clock.zone).replace(/\.$/, '')
+  return capitalized(changeTexts({ toldAt: facts.toldAt, zone: facts.zone }, facts, clock).join(', '))
+}
 
 export function slotQuestion(slot: Slot, facts: Facts): string {
   const questions: Partial<Record<Slot, string>> = {

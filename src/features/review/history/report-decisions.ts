@@ -221,13 +221,12 @@ async function decisionsOn(
   const changes = entries.filter((each) => isWithin(targetChangeIn(each)?.since) && tookEffect(each, entries))
   const others = [...changes, ...overridesIn(status, entries)].sort((a, b) => a.id - b.id)
   const admission = admissionText(status, pending, decided, changes)
+  // An exclusion may be found both on the list and in the audit log.
+  const ofOutages = [...decided, ...onlyListed].map(
+    ({ isChanged, words }) => `${slo.name} ${isChanged ? 'spends less because' : 'leaves out'} ${words}`,
+  )
   return {
-    lines: [
-      ...[...decided, ...onlyListed].map(
-        ({ isChanged, words }) => `${slo.name} ${isChanged ? 'spends less because' : 'leaves out'} ${words}`,
-      ),
-      ...others.map((each) => capitalized(entryText(each, [slo], clock))),
-    ],
+    lines: [...new Set(ofOutages), ...others.map((each) => capitalized(entryText(each, [slo], clock)))],
     admissions: admission ? [{ status, words: admission }] : [],
   }
 }

@@ -145,8 +145,8 @@ function partialText({ budgetStatuses, clock }: ReliabilityReport): string {
 export function summaryLines(report: ReliabilityReport): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
   // A sum of guessed lengths would read as a fact.
-  const down = ({ downtime, downtimeRange, began }: PeriodStats): string =>
-    downtime > 0 && downtimeRange[0] === downtimeRange[1]
+  const down = ({ downtime, downtimeRange, seenDowntime, began }: PeriodStats): string =>
+    downtime > 0 && downtimeRange[0] === downtimeRange[1] && !seenDowntime.isBound
       ? ` (${lengthRangeText(...downtimeRange)} ${began.every(isLogged) ? 'down' : 'in all'})`
       : ''
   const trends = TIMES.flatMap((time) => {

@@ -21,7 +21,6 @@ import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { burnMatchMark } from '../../slo/burn-text.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { hasGuessedLength } from '../../slo/seen.ts'
 import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
@@ -227,7 +226,7 @@ export function settlingButtons(outage: UnloggedOutage, context: Context): (Butt
     : sloCall('log-listed', { review })
   const size = sizedIncident(outage, context.asker.now.epochMilliseconds)?.size
   // One press would log a guess, or an outage that has long had no end as still running.
-  const needsForm = size?.isVague || size?.phases.some(hasGuessedLength) || (size && !incident) || outage.isOnlyMentioned
+  const needsForm = size?.isVague || (size && !incident) || outage.isOnlyMentioned
   const choice = needsForm
     ? { label: 'Log…', call: sloCall('log-form', { review: key, name }) }
     : incident && namingShare({ label: 'Log it', call }, [incident])

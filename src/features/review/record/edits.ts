@@ -315,7 +315,11 @@ function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
 }
 
 /** The outages that an unlogged incident is stored as. */
-function reportedOutages(incident: ReviewedIncident, old: ReviewedIncident | undefined, clock: Review['clock']): Outage[] {
+function reportedOutages(
+  incident: ReviewedIncident,
+  old: ReviewedIncident | undefined,
+  clock: Review['clock'],
+): Outage[] {
   const { day, written } = (old ?? incident).reported?.[0] ?? {}
   // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
   const isUndated =

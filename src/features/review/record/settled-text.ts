@@ -4,7 +4,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { Incident, ToldPhase } from '../../../store/slos.ts'
 import { isUnlogged } from '../../slo/ledger.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
-import { isToldByLength } from '../../slo/seen.ts'
+import { isGuessed, isToldByLength } from '../../slo/seen.ts'
 import { seenText } from '../../slo/seen-text.ts'
 import { rangesOf, sizeOutage, toldPhasesOf } from '../../slo/size.ts'
 
@@ -23,7 +23,10 @@ export function settledText(before: Incident, after: Incident, { now, zone }: Cl
   const hasRanges = (rangesOf(before) ?? rangesOf(after)) !== undefined
   if (!hasRanges || !isUnlogged(after) || after.read || after.endsAt === null) return ''
   const phases = phasesOf(after)
-  const hasStandIns = phases.some((each) => isToldByLength(each) || each.guessed?.includes('from'))
+  const hasGuessedTime = [...phasesOf(before), ...phases].some(
+    (each) => isGuessed(each, 'from') || isGuessed(each, 'to'),
+  )
+  const hasStandIns = hasGuessedTime || phases.some(isToldByLength)
   const isHidden = (hasStandIns || haveSamePhases(before, after)) && printTimes(before) !== printTimes(after)
   return isHidden ? seenText(sizeOutage(phases, after, now.epochMilliseconds).size, zone) : ''
 }

@@ -11,7 +11,7 @@ import { measuredTrouble, type Trouble } from '../measured-text.ts'
 import { haveSamePhases } from '../phases.ts'
 import { atBound, costRange, rangeOf } from '../range.ts'
 import { overlap } from '../same-outage.ts'
-import { isEndless } from '../size.ts'
+import { isEndless, isUncertain } from '../size.ts'
 import type { Assessment, Reason } from './assessment.ts'
 import { withoutUpdated } from './corrections.ts'
 import { type AssessOptions, concernsBudget, groupImpacts, isMeasuredInstead } from './groups.ts'
@@ -221,7 +221,7 @@ export interface Verdict {
 function widthOf({ incident, slo }: PendingImpact, status: SloStatus): number {
   if (!incident) return Infinity
   const [least, most] = costRange([incident], status)
-  const isEstimated = incident.size?.phases.some(({ isEstimate }) => isEstimate)
+  const isEstimated = incident.size?.phases.some(isUncertain)
   return toNumber(slo && !isEstimated ? sub(most, least) : most)
 }
 
