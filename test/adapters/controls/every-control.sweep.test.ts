@@ -50,12 +50,12 @@ function take(step: Step, seen: readonly Seen[], door: Door): Promise<Seen[]> | 
 }
 
 /** Each platform has its own ids for people, reviews and messages, and its own hints. */
+const IDS = ['author', 'link', 'review', 'example', 'message']
+/** These go by the conversation that asks. On the console that's still the scene's, while a platform's command is in no thread. */
+const OF_CONVERSATION = ['zone', 'doubts']
+
 const withoutIds = (answer: object): unknown =>
-  JSON.parse(
-    JSON.stringify(answer, (key, value) =>
-      ['author', 'link', 'review', 'example', 'message'].includes(key) ? undefined : value,
-    ),
-  )
+  JSON.parse(JSON.stringify(answer, (key, value) => ([...IDS, ...OF_CONVERSATION].includes(key) ? undefined : value)))
 
 const ownLabel = ({ hasOthers }: Pick<Setting, 'hasOthers'>): string => (hasOthers ? 'U3' : 'U1')
 

@@ -191,9 +191,12 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     shows: [],
   },
   'the reminder to log an outage': {
-    play: remindedAt('05-03 15:00', /Should I log.*1 May 11:00/, (door) =>
-      door.ask('team', '/slo tell when=11:00-12:00 share=40%'),
-    ),
+    play: remindedAt('05-03 15:00', /Should I log.*1 May 11:00/, async (door, label) => {
+      await door.ask('team', '/slo tell when=11:00-12:00')
+      // The bot's clock stands still while the platform's runs, so that mention would be later than the values that it gave.
+      await door.tickAt('05-01 14:05')
+      await door.command(`/slo edit incident:${label} share:40%`)
+    }),
     shows: [],
   },
   'the notice that a review expires': {
