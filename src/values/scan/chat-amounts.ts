@@ -55,7 +55,6 @@ const RELATIONS = new Map(
     shorter: 'shorter less fewer',
   }).flatMap(([relation, words]) => words.split(' ').map((word) => [word, relation as Relation] as const)),
 )
-const RUNS_OVER = wordSet('overran overrun overshot over extended')
 const AFTER_IN = wordSet('the a an all our my that this')
 const ADDS = wordSet('another extra further add additional')
 
@@ -69,7 +68,7 @@ function relationOf({ from, to, text: written }: ScannedValue, text: string): Re
   if (RELATIONS.has(next) && !isLasting && second !== 'or' && second !== 'like') return RELATIONS.get(next)
   if (next === 'in' && endsNumber(second) && !AFTER_IN.has(second)) return 'in'
   if (cue === 'since' || (cue === 'for' && next === 'now') || (next === 'back' && !isLetter(second[0]))) return 'ago'
-  if (cue === 'by') return RUNS_OVER.has(subject) ? 'longer' : RELATIONS.get(subject)
+  if (cue === 'by') return RELATIONS.get(subject)
   if (cue === 'after') return 'later'
   return ADDS.has(cue) || wordsOf(written).some((word) => RELATIONS.get(word) === 'longer') ? 'longer' : undefined
 }
