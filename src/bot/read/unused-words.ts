@@ -15,6 +15,7 @@ import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
+import { isAnswerTo } from '../thread/answered-question.ts'
 import type { Input } from '../turn/input.ts'
 import { type CallRequest, candidatesOf } from '../turn/turn.ts'
 import { confirmingWrite } from './typed-command.ts'
@@ -141,7 +142,11 @@ export async function askIfWordsUnused(request: CallRequest, input: Input, conte
   const isOutage = hasTrait(context.commands, change.call, 'addsOutage')
   const known = isOutage ? [...OF_ANY_CHANGE, OF_OUTAGE] : OF_ANY_CHANGE
   const unused = [...new Set([...unusedValues(text, raws, isOutage), ...unusedOptionWords(text, raws, known)])]
-  if (unused.length === 0) return request
+  // "3 Nov" may be the label of a choice, whose value is something else.
+  const isBareAnswer =
+    unused[0] === text.trim() &&
+    context.thread.waiting?.some(({ question }) => question && isAnswerTo(question, change.call))
+  if (unused.length === 0 || isBareAnswer) return request
   const asking = await askingAbout(unused, change, context)
   if (change === candidates[0]) return { ...request, ...asking }
   return { ...request, following: candidates.slice(1).map((each) => (each === change ? asking : each)) }

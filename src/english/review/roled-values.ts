@@ -155,6 +155,18 @@ function withFirstPhase(values: readonly RoledValue[], text: string): readonly R
   })
 }
 
+const RUNS_OVER = ['overran', 'overrun', 'overshot', 'extended']
+
+/** "It overran by 50 minutes" adds to the length. The tagger's weights only know it as a plain length, so it's changed afterwards. */
+function withOverrun(values: readonly RoledValue[], text: string): readonly RoledValue[] {
+  return values.map((each) => {
+    const { value } = each
+    const [verb = '', by] = words(text.slice(0, value.from)).slice(-2)
+    const isOverrun = value.kind === 'length' && by === 'by' && RUNS_OVER.includes(verb)
+    return isOverrun ? { ...each, value: { ...value, relation: 'longer' }, role: 'length' } : each
+  })
+}
+
 /** In "it failed again for another ten minutes", the length is the relapse's own. It moves no time, and adds to no other length. */
 function withRelapseLength(values: readonly RoledValue[], text: string): readonly RoledValue[] {
   return values.flatMap((each, nth): RoledValue | [] => {
@@ -219,6 +231,6 @@ export function roledValues({ message: { text }, parts, ownZone }: Tagged, facts
   return (
     byOldValue(text, parts, facts) ??
     byNearestTime(all, text, facts) ??
-    asAnswer(withFirstPhase(withRelapseLength(withRelapseDay(all), text), text), text, facts)
+    asAnswer(withFirstPhase(withRelapseLength(withOverrun(withRelapseDay(all), text), text), text), text, facts)
   )
 }

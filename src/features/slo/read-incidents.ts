@@ -18,8 +18,6 @@ import { incidentText } from './incident.ts'
 import { checkTime, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
-export { isAlike } from './same-outage.ts'
-
 /**
  * Reads the text as the phases of one incident if possible. Phases need a time of day and can't be planned work.
  * Otherwise each part is a separate outage, by default on the same day as the previous part.

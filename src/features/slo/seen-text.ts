@@ -38,8 +38,9 @@ export function seenShareText({ share }: SeenPhase): string {
 /** Such as "40%", or "100%, then an unknown share". Empty if nobody has stated any. */
 export function statedShareText(size: Size): string {
   const phases = phasesOf(size)
-  if (isAssumedFull(size) || phases.every(({ share }) => !share)) return ''
-  const all = phases.map(seenShareText)
+  const isAssumed = ({ share }: SeenPhase): boolean => isAssumedFull(size) && share?.[0] === 100
+  if (phases.every((each) => !each.share || isAssumed(each))) return ''
+  const all = phases.map((each) => (isAssumed(each) ? 'up to 100%' : seenShareText(each)))
   return all.filter((each, at) => each !== all[at - 1]).join(', then ')
 }
 

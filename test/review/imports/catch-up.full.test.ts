@@ -109,7 +109,7 @@ test('with a model, one preview has the times, phases, owners and days, and noth
   expect(offer.text).toMatchInlineSnapshot(`
     "I read 10 messages. Keep these 10 changes? Times are in Berlin time.
 
-    1. Down: 47 minutes in 2 phases, today 14:02, 100%, then 50% affected. That's 14:02–14:30 at 100% and 14:30–14:49 at 50%.
+    1. Down: 47 minutes at up to 100%, then 50%, today 14:02. That's 14:02–14:30 at 100% and 14:30–14:49 at 50%.
     2. Detected at 14:03, 1 minute after the start.
     3. Severity: SEV1.
     4. 14:03 “[FIRING:1] HighErrorRate” Grafana, 14:03

@@ -43,8 +43,7 @@ import {
   type UnloggedOutage,
 } from '../../slo/pending/impact.ts'
 import { costRange, roughAmountText } from '../../slo/range.ts'
-import { isAlike } from '../../slo/read-incidents.ts'
-import { SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { isAlike, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import type { Review } from './review.ts'
