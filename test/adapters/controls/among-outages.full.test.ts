@@ -61,5 +61,5 @@ test('times that are told below a card are for its outage, although other review
   door.model.says(calls('slo edit incident=U3 start=10:30<10:30> end=12:30<12:30>'))
   const seen = await door.ask('team', 'graphs go flat at 10:30, back at 12:30', (card.handle as { ref: string }).ref)
 
-  expect(textOf(seen)).toMatch(/Start 11:00 → 10:30/)
+  expect(textOf(seen)).toMatch(/Seen from 10:30 to 12:30/)
 })

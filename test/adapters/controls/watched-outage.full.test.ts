@@ -73,7 +73,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
     expect(asked?.text).toMatch(/14:58.*Is that over too\?/)
     expect(await verdict(door)).toContain('failing since 14:58')
-    expect(textOf(await door.press(asked, 'Yes'))).toContain('ended between 15:00 and 15:20')
+    expect(textOf(await door.press(asked, 'Yes'))).toMatch(/is back.* 15:20/)
   })
 
   test('Remove what nobody has touched says how many it would take, and waits for a yes', async () => {

@@ -161,7 +161,7 @@ test("the summary asks for the size that decides today's budget", async () => {
   team.model.reads(finds({ outages: [{ phases: '2027-04-22 09:00-11:00 ?', from: 'had errors' }] }))
   await team.order()
   await team.finish()
-  expect(textOf(team.posts[0])).toContain('lost at most 120 minutes to U1')
+  expect(textOf(team.posts[0])).toContain("I don't know what U1 (22 Apr) cost checkout.")
   expect(labelsOf(team.posts[0]?.reply)).toContain('Log…')
   expect((await team.press(team.posts[0]?.reply, 'Log…')).blocks[0]?.kind).toBe('form')
 })

@@ -82,12 +82,15 @@ async function questionBlocks(statuses: readonly BudgetStatus[], team: Team): Pr
   })
   const asked: Row[] = []
   for (const { outage, status } of open.sort((a, b) => a.rank - b.rank).slice(0, MOST.questions)) {
-    const cost = outageCostText(outage, status.clock) || 'an unknown time'
+    const cost = outageCostText(outage, status.clock)
+    const name = outageName(outage, status.clock)
     const log =
       mayLogByForm(outage, team.context) &&
       (await lastingButton(namingOutage('Log…', outage.label), logFormCall(outage), team))
     asked.push({
-      text: spans(`${status.slo.name} lost ${cost} to ${outageName(outage, status.clock)}.`),
+      text: spans(
+        cost ? `${status.slo.name} lost ${cost} to ${name}.` : `I don't know what ${name} cost ${status.slo.name}.`,
+      ),
       buttons: [log],
     })
   }
