@@ -111,8 +111,8 @@ describe('a word that changes the value beside it', () => {
   })
 
   test.each([
-    ['20m planned || /slo edit 1 30m, postmortem scheduled: no', 'postmortem scheduled: no'],
-    ['20m planned || /slo edit 1 30m postmortem scheduled? no', 'postmortem scheduled? no'],
+    ['20m planned || /slo edit 1 15m, postmortem scheduled: no', 'postmortem scheduled: no'],
+    ['20m planned || /slo edit 1 15m postmortem scheduled? no', 'postmortem scheduled? no'],
     ['20m planned rollback planned: no', 'rollback planned: no'],
     ['20m planned maintenance no.5', 'maintenance no.5'],
   ])('%s stays planned', async (values, note) => {

@@ -46,6 +46,8 @@ const OF_OUTAGE: OptionWords = {
 
 /** After one of these, an option word only says what holds anyway. */
 const DENIALS = wordSet('not no wasn isn outside')
+/** So it does before one of these, as in "planned: no". */
+const NO = wordSet('no false')
 const REPEATS = wordSet('every each')
 /** After one of these, a date or a time limits the change. Otherwise it may only say which incident is meant. */
 const LIMITS = wordSet('from until till starting after before')
@@ -99,6 +101,7 @@ function unusedOptionWords(text: string, raws: readonly Raw[], known: readonly O
   return all.filter((word, at) => {
     const option = known.find(({ said }) => said.has(word))
     if (!option || all.slice(Math.max(0, at - 2), at).some((each) => DENIALS.has(each))) return false
+    if (NO.has(all[at + 1] ?? '')) return false
     return !option.isUsed(raws, text) && !isQuoted(word, raws)
   })
 }
