@@ -137,7 +137,8 @@ async function askingAbout<C extends Candidate>(unused: readonly string[], chang
 export async function askIfWordsUnused(request: CallRequest, input: Input, context: Context): Promise<CallRequest> {
   const candidates = candidatesOf(request)
   const change = candidates.find(({ call }) => isWrite(call, context))
-  if (!change) return request
+  // Going back to a review changes nothing in it, and a day only says which one is meant.
+  if (!change || hasTrait(context.commands, change.call, 'returnsToReview')) return request
   const text = statedIn(input, request)
   const raws = candidates.flatMap(({ call }) => partsOf(call)).map(({ raw }) => raw)
   // A call that lacks a value asks for it anyway.

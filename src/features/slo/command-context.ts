@@ -128,8 +128,9 @@ export async function channelToShareWith(slo: SloRow, asker: Asker): Promise<str
   return there.isPrivate || !there.name ? `${slo.name}’s channel` : `#${there.name}`
 }
 
+/** Somebody whom the platform can't tell about isn't one. */
 export const isMember = async (asker: Asker): Promise<boolean> =>
-  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted())
+  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted().catch(() => true))
 
 export async function checkMember({ asker }: Context): Promise<void> {
   if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
