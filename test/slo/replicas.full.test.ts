@@ -51,9 +51,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await Promise.all([1, 2, 3, 4, 5, 6].map((minutes) => say(`/slo log api ${minutes}m`)))
     expect((await say('/slo incidents')).answer).toMatchObject({ count: 6, totalSeconds: 21 * 60 })
 
-    await Promise.all(['50%', 'planned', '30m', 'bad deploy'].map((value) => say(`/slo edit 1 ${value}`)))
+    await Promise.all(['50%', 'severity=SEV2', '30m', 'bad deploy'].map((value) => say(`/slo edit 1 ${value}`)))
     expect((await say('/slo postmortem 1')).answer).toMatchObject({
-      incident: { share: 0.5, planned: true, seconds: 1800, note: 'bad deploy' },
+      incident: { share: 0.5, severity: 'SEV2', seconds: 1800, note: 'bad deploy' },
     })
   })
 
