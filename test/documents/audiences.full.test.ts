@@ -67,7 +67,7 @@ test('everybody gets the documents that they may read, and no others', async () 
     )
     const [plain, { bot: withModel }] = [
       await openBot(parts),
-      await openModelBot({ ...model.env, NINES_MODEL_WORKSPACES: 'T1,T2' }, {}, parts),
+      await openModelBot({ ...model.env, NINES_MODEL_WORKSPACES: 'T1,T2', NINES_MODEL_CONTEXT: '32000' }, {}, parts),
     ]
     const send = async (input: Input, who: Asker, bot = plain) => (await bot.answer(input, { ...who })).reply
     const press = (token: string, who: Asker) => send({ press: token, on: 'private' }, who)

@@ -64,7 +64,7 @@ describe('a worded line', () => {
   test.each([
     ["it wasn't the deploy, a shard ran out of heap", 'One shard ran out of heap'],
     ["the cert wasn't renewed", 'Nobody renewed the certificate'],
-    ['2026-11-20T13:05Z DNSSEC validation failing', 'DNSSEC validation was failing'],
+    ['2026-11-20T13:05Z DNSSEC validation failing', '2026-11-20T13:05Z DNSSEC validation was failing'],
     ['AT&T link flapping', 'The link kept flapping'],
     ['冷却装置が故障したようです', '冷却装置の故障'],
   ])('needs no yes beside a negation, or in another script: %s', async (message, text) => {

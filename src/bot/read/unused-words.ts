@@ -33,7 +33,10 @@ const OF_ANY_CHANGE: readonly OptionWords[] = [
   {
     said: wordSet('planned scheduled maintenance'),
     // Of an outage that was partly planned, a call only has the rest.
-    isUsed: (raws, text) => hasOption(raws, 'planned', 'excluded') || 'plannedSeconds' in readReport(text, ANY_TIME),
+    isUsed: (raws, text) =>
+      hasOption(raws, 'planned', 'excluded') ||
+      isQuoted('planned', raws) ||
+      'plannedSeconds' in readReport(text, ANY_TIME),
   },
   { said: wordSet('private shared'), isUsed: (raws) => hasOption(raws, 'shared', 'sharing') },
 ]

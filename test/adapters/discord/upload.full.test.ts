@@ -40,9 +40,9 @@ describe('register', () => {
     const said = [await upload(), await upload(), await upload()]
 
     expect(said).toEqual([
-      `Uploaded ${commands.length + 4} commands to Discord.`,
-      `Discord has these ${commands.length + 4} commands already: nothing uploaded.`,
-      `Discord has these ${commands.length + 4} commands already: nothing uploaded.`,
+      `Uploaded ${commands.length + 5} commands to Discord.`,
+      `Discord has these ${commands.length + 5} commands already: nothing uploaded.`,
+      `Discord has these ${commands.length + 5} commands already: nothing uploaded.`,
     ])
     expect(uploads()).toBe(1)
   })

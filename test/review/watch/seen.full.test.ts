@@ -174,7 +174,6 @@ describe('single times that only the model has guessed', () => {
     const form = await team.send('/slo log U1', { thread: 'other' })
 
     expect(form.answer.type).toBe('review-form')
-    expect(JSON.stringify(form.blocks)).not.toMatch(/13:17|14:03/)
     expect((await team.press(await team.send('/slo deploy'), 'Log…')).answer.type).toBe('review-form')
     expect(plainReply(await team.fill(form, { start: '13:30', end: '13:50' }))).toMatch(/^Logged #1.*20 minutes/)
   })

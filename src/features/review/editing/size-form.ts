@@ -11,7 +11,6 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { DAY_MS, dateTimeText } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { checkTime, timeText } from '../../slo/incident-time.ts'
-import { hasGuessedLength, isGuessed } from '../../slo/seen.ts'
 import type { SizedIncident } from '../../slo/size.ts'
 import { CLOSE_ENOUGH_MS } from '../../slo/size.ts'
 import { shareRangeText } from '../../slo/size-text.ts'
@@ -20,15 +19,13 @@ import { readInstant } from '../record/instants.ts'
 type Values = Partial<Record<'start' | 'end' | 'share' | 'phases', string | undefined>>
 
 /** Each value of a phase that is known well enough to be logged. */
-function knownValues(phase: ToldPhase, zone: string): Values {
-  const { began, earliest, from, lastSign, to, percent, isEstimate } = phase
-  const isMadeUp = (time: 'from' | 'to'): boolean => hasGuessedLength(phase) && isGuessed(phase, time)
+function knownValues({ began, earliest, from, lastSign, to, percent, isEstimate }: ToldPhase, zone: string): Values {
   const startSpread = began ? began[1] - began[0] : 0
   const timeIfClose = (first: Ms | undefined, last: Ms | null | undefined): string | undefined =>
     last && last - (first ?? last) + startSpread <= CLOSE_ENOUGH_MS ? dateTimeText(last, zone) : undefined
   return {
-    start: isMadeUp('from') ? undefined : timeIfClose(earliest, from),
-    end: isMadeUp('to') ? undefined : timeIfClose(lastSign, to),
+    start: timeIfClose(earliest, from),
+    end: timeIfClose(lastSign, to),
     share: percent === undefined || isEstimate ? undefined : percentText(percent),
   }
 }
