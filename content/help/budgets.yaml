@@ -47,8 +47,7 @@ chart:
   title: Charts
   answer: >-
     I draw one budget at a time, so name a saved SLO, as in `chart of checkout`.
-    Under an answer about a budget, the chart is behind **Show the working**.
-    If the SLO is connected to Prometheus, `/slo graph` draws what failed around an outage.
+    Under an answer about a budget, the chart is behind **Show the working**, and with Prometheus `/slo graph` draws an outage.
   buttons: [Our SLOs: /slo]
   asked: [can you draw a graph or chart of our uptime, do you make charts, can I see a graph of the budget, is there a burndown chart,
     can you plot the budget over time]

@@ -29,14 +29,15 @@ interface OptionWords {
 const hasOption = (raws: readonly Raw[], ...options: readonly string[]): boolean =>
   raws.some((raw) => options.some((option) => option in raw))
 
+/** Of an outage that was partly planned, a call only has the rest, and maybe only its length. A command's own words come before its values. */
+const isPartlyPlanned = (text: string): boolean =>
+  [text, text.slice(valuesIn(text)[0]?.from)].some((each) => 'plannedSeconds' in readReport(each, ANY_TIME))
+
 const OF_ANY_CHANGE: readonly OptionWords[] = [
   {
     said: wordSet('planned scheduled maintenance'),
-    // Of an outage that was partly planned, a call only has the rest.
     isUsed: (raws, text) =>
-      hasOption(raws, 'planned', 'excluded') ||
-      isQuoted('planned', raws) ||
-      'plannedSeconds' in readReport(text, ANY_TIME),
+      hasOption(raws, 'planned', 'excluded') || isQuoted('planned', raws) || isPartlyPlanned(text),
   },
   { said: wordSet('private shared'), isUsed: (raws) => hasOption(raws, 'shared', 'sharing') },
 ]
@@ -88,7 +89,7 @@ function isValueUsed(value: ScannedValue, cue: string, raws: readonly Raw[]): bo
 /** @param isOutage it has one day, so "every Sunday" isn't used by a Sunday */
 function unusedValues(text: string, raws: readonly Raw[], isOutage: boolean): string[] {
   return valuesIn(text)
-    .filter((value) => hasClock(value) || hasDate(value))
+    .filter((value) => hasDate(value) || (hasClock(value) && !(isOutage && isPartlyPlanned(text))))
     .flatMap((value) => {
       const cue = words(text.slice(0, value.from)).at(-1) ?? ''
       const repeated = isOutage && REPEATS.has(cue) && `${cue} ${value.text.split(' ')[0]}`
