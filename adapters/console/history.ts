@@ -195,7 +195,8 @@ export function createOverheard(): Overheard {
     },
 
     addOwn(where, thread, ref, message) {
-      const [key, ownKey] = [keyOf(where, thread), JSON.stringify([where.workspace, ref])]
+      const key = keyOf(where, thread)
+      const ownKey = JSON.stringify([where.workspace, ref])
       own.set(ownKey, message)
       ownKeys.set(key, [...(ownKeys.get(key) ?? []), ownKey].slice(-LIMITS.ownInThread))
     },

@@ -135,7 +135,8 @@ export async function withWindowsTraffic(
 ): Promise<BudgetStatus> {
   if (!isMeasured(status) || !countsRequests(status)) return status
   const { slo, clock, period } = status
-  const [first, last] = [windowEnding(status, period.from + 1), windowEnding(status, period.to)]
+  const first = windowEnding(status, period.from + 1)
+  const last = windowEnding(status, period.to)
   const wider = { ...period, from: first.period.from, to: Math.max(period.to, last.period.to) }
   const all = await loadBudgetStatusForPeriod(slo, context, clock, wider, WINDOWS_WAIT_MS)
   return isMeasured(all) ? { ...status, measured: { ...status.measured, ofWindows: all.measured.counted } } : status

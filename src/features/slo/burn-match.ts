@@ -34,7 +34,8 @@ interface Stretch {
 }
 
 function stretchOf(phases: readonly DatedPhase[], zone: string, now: Ms): Stretch {
-  const [first, last] = [phases[0], phases.at(-1)] as [DatedPhase, DatedPhase]
+  const first = phases[0] as DatedPhase
+  const last = phases.at(-1) as DatedPhase
   const midnight = (later: number): Ms =>
     Temporal.PlainDate.from(first.day).add({ days: later }).toZonedDateTime(zone).epochMilliseconds
   const lastSign = last.lastSign ?? last.to ?? last.from

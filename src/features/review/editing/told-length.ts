@@ -80,8 +80,11 @@ function lessThanShown(telling: Telling, review: Review, call: Call): Refusal {
   const { old, after } = telling
   const before = shownPhases(telling)
   const { zone } = review.clock
-  const [shown, told] = [totalMs(before, 'least'), totalMs(after, 'most')].map((ms) => lengthRangeText(ms, ms))
-  const [from, until] = [before[0]?.from, before.at(-1)?.lastSign ?? before.at(-1)?.to]
+  const exactly = (ms: Ms): string => lengthRangeText(ms, ms)
+  const shown = exactly(totalMs(before, 'least'))
+  const told = exactly(totalMs(after, 'most'))
+  const from = before[0]?.from
+  const until = before.at(-1)?.lastSign ?? before.at(-1)?.to
   const times = from && until && !before[0]?.began ? `, from ${clockText(from, zone)} to ${clockText(until, zone)}` : ''
   // The yes may be pressed outside the review's thread. A form's call names its review already.
   const again = call.raw.review ? call : withArguments(call, { incident: referenceTo(review.key) })

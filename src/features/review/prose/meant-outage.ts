@@ -123,7 +123,8 @@ function openRequest({ form, raw }: Call, context: Context): string | undefined 
 export async function findMeantOutage(call: Call, talk: Talk, context: Context): Promise<Call | Refusal | undefined> {
   const message = openRequest(call, context)
   if (!message) return undefined
-  const [words, slos] = [subjectWords(message, call), await loadSlos(context)]
+  const words = subjectWords(message, call)
+  const slos = await loadSlos(context)
   const candidates = await loadCandidates(call, words, slos, context)
   if (!candidates[0]) return undefined
   const ask = (offered: readonly Candidate[]): Refusal => whichIsMeant(call, [...new Set(offered)], message, context)

@@ -177,7 +177,8 @@ async function saveOn(
   plan: (review: Review) => Promise<Edit[]>,
 ): Promise<boolean> {
   const { heardReview: _, ...stored } = context
-  const [loaded, slos] = [await loadListed(outage, stored), await loadSlos(context)]
+  const loaded = await loadListed(outage, stored)
+  const slos = await loadSlos(context)
   // Nobody has set these figures.
   const asker = { ...context.asker, person: '' }
   const lastId = await withStore(context, ({ reviews }) => reviews.lastId(asker.workspace))

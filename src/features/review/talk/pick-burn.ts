@@ -34,7 +34,8 @@ function readPicked(burns: string): number[] | undefined {
 }
 
 async function outcomeText(outage: UnloggedOutage, picked: number[] | undefined, context: Context): Promise<string> {
-  const [who, which] = [mention(context.asker.person), outage.label ?? 'the outage']
+  const who = mention(context.asker.person)
+  const which = outage.label ?? 'the outage'
   const match = burnMatchOf(outage)
   if (picked?.length === 0) return `${who} says that Prometheus doesn't show ${which}, so it has chat's figures.`
   if (match?.found !== 'burn')
