@@ -31,6 +31,7 @@ export const STEPS: readonly Step[] = [
   policyMinimum,
   watchGaps,
   oneRowForEachOutage,
+  sloSchedule,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -706,4 +707,8 @@ async function watchGaps(db: Db, { ms, end }: Types): Promise<void> {
       .addColumn('endsAt', ms, (column) => column.notNull())
       .addColumn('reason', 'text', (column) => column.notNull()),
   )
+}
+
+async function sloSchedule(db: Db): Promise<void> {
+  await db.schema.alterTable('slos').addColumn('schedule', 'text').execute()
 }

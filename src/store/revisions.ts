@@ -45,6 +45,7 @@ export const SLO_COLUMNS = [
   'indicator',
   'traffic',
   'scheduled',
+  'schedule',
 ] as const
 
 /** An SLO as it stands at this time. A scheduled target whose day has come counts as a change that was made then. */

@@ -186,6 +186,8 @@ export interface SloRow extends InPlace, RevisedRow {
   readonly formerKeys?: string | null | undefined
   /** JSON of a later `target`, and the time `since` which that applies. */
   readonly scheduled?: string | null | undefined
+  /** JSON of its service hours, maintenance windows and holidays, which go by `zone`. Null if all time counts. */
+  readonly schedule?: string | null | undefined
   /** Who changed it last; empty once that person had their data deleted. */
   readonly setBy: string
   /** Since when it has been like this. */

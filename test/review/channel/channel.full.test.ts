@@ -409,7 +409,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       await direct(old.config, `drop table ${name}`)
     await direct(old.config, 'alter table review_lines drop column reading')
     await direct(old.config, 'alter table unlogged_incidents drop column changed_at')
-    for (const column of ['former_keys', 'scheduled'])
+    for (const column of ['former_keys', 'scheduled', 'schedule'])
       await direct(old.config, `alter table slos drop column ${column}`)
     await direct(old.config, 'alter table policies drop column minimum')
     await direct(old.config, 'update nines_schema set version = 17')
