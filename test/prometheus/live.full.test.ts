@@ -77,7 +77,8 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const { answer, blocks } = await (await connected('shop')).say('/slo report')
     expect(answer).toMatchObject({ slos: [{ source: 'prometheus', met: true }] })
     expect(answer.markdown).toMatch(/Prometheus, only \d days.* of data/)
-    expect(answer.markdown).toContain('| 99% | 12% | 100% |')
+    // Its pace is 12%, for four days of data, and the month has 12.5 days to go.
+    expect(answer.markdown).toContain('| 99% | 2.9% | 100% |')
     expect(JSON.stringify(blocks[0])).toContain('just a part of the period for checkout')
     expect(blocks.map(({ kind }) => kind)).toContain('picture')
   })

@@ -30,6 +30,7 @@ import {
   findDataGaps,
   incidentSpan,
   isMeasured,
+  isPace,
   isUnmatched,
   type MeasuredStatus,
   measuredImpact,
@@ -59,9 +60,8 @@ export function coverageText(status: MeasuredStatus): string {
   return `only ${tookText(covered > 5 * DAY_MS ? Math.round(covered / DAY_MS) * DAY_MS : covered)} of data`
 }
 
-/** Calls the figure of a running calendar window that Prometheus measures a pace, because its budget only covers the part that has passed. */
-export const periodText = ({ measured, period, clock }: SloStatus): string =>
-  measured && period.to > clock.now.epochMilliseconds ? `${period.text}, at the pace so far` : period.text
+export const periodText = (status: SloStatus): string =>
+  `${status.period.text}${isPace(status) ? ', at the pace so far' : ''}`
 
 /** What's wrong with a service right now. A sentence needs the verb, and a list leaves it out. */
 export interface Trouble {

@@ -134,6 +134,24 @@ export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, suppose
   }
 }
 
+/** Whether a budget's figure is a pace. A measured budget only covers the part of its period that has passed. */
+export const isPace = ({ measured, period, clock }: SloStatus): boolean =>
+  measured !== undefined && period.to > clock.now.epochMilliseconds
+
+/** Adds the rest of a running period to its budget, as if the traffic so far went on. Time without data stays left out. */
+export function overWholePeriod(status: SloStatus): SloStatus {
+  if (!isMeasured(status) || !isPace(status)) return status
+  const { target, period, spent, measured } = status
+  const { from, to } = elapsedSpan(status)
+  const ahead = ratio(period.to - to, 1000)
+  if (!countsRequests(status))
+    return { ...status, ...budgetBalance(target, sum([ratio(measured.total), measured.estimated, ahead]), spent) }
+  const covered = ratio(Math.round(measured.coveredRatio * (to - from)), 1000)
+  const counted = mul(ratio(measured.bad), measured.secondsEach)
+  const forecast = mul(counted, div(ahead, add(covered, ahead)))
+  return { ...status, ...budgetBalance(target, ratio(period.to - period.from, 1000), most(ZERO, sub(spent, forecast))) }
+}
+
 /** The SLO's own window and target when an outage ended. Its cost is a share of that budget, whatever period is shown. */
 export function windowEnding({ slo, clock }: SloPeriod, end: Ms): Pick<SloPeriod, 'period' | 'target'> {
   const now = clock.now.epochMilliseconds

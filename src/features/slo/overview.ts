@@ -18,7 +18,7 @@ import { hasReview } from './pending/impact.ts'
 import { withFigures } from './pending/text.ts'
 import { assessmentOf } from './pending/verdict.ts'
 import { splitIntoPhases } from './phases.ts'
-import { estimateOf, inOrderOfResults, resultLabel, resultOf, type SloResult, usageOf } from './result.ts'
+import { inOrderOfResults, resultLabel, resultOf, type SloResult, spendingOf, usageOf } from './result.ts'
 
 const MOST_ROWS = 12
 const MOST_DAYS_NAMED = 8
@@ -26,6 +26,7 @@ const MOST_DAYS_NAMED = 8
 const TONES: Record<SloResult, OverviewRow['tone']> = {
   missed: 'bad',
   'probably-missed': 'bad',
+  'off-track': 'unsure',
   close: 'unsure',
   open: 'unsure',
   'probably-met': 'good',
@@ -41,8 +42,7 @@ const shareSpent = ({ spent, budget }: SloStatus): number =>
   sign(budget) > 0 ? toNumber(div(spent, budget)) : sign(spent) * OFF_THE_SCALE
 
 function barOf(status: SloStatus): OverviewBar {
-  const { best, worst } = assessmentOf(status)
-  const estimate = estimateOf(status)
+  const { best, estimate, worst } = spendingOf(status)
   return { least: shareSpent(best), estimate: estimate && shareSpent(estimate), most: worst && shareSpent(worst) }
 }
 

@@ -5,16 +5,17 @@ import { abs, compare, equal, mul, type Ratio, ratio, sign } from '../../math/ra
 import type { Size } from '../../store/slos.ts'
 import { bareAmountText } from './amounts.ts'
 import { isUntracked } from './ledger.ts'
-import { countsRequests } from './measured.ts'
+import { countsRequests, isPace, overWholePeriod } from './measured.ts'
 import { estimateBudget, twoDigits, wholeEstimate } from './pending/estimate.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { amountRangeText, atBound, isNarrow, percentRangeText, type SecondsRange, unitOf } from './range.ts'
 import { WIDE_END_MS } from './size.ts'
 
-/** The worst comes first. It's `open` if the range spans the budget and no estimate decides it. */
+/** The worst comes first. It's `open` if the range spans the budget and no estimate decides it, and `off-track` if only the pace so far misses. */
 export const RESULT_LABELS = {
   missed: 'Missed',
   'probably-missed': 'Probably missed',
+  'off-track': 'Off track',
   close: 'Too close to call',
   open: "Can't tell",
   'probably-met': 'Probably met',
@@ -66,9 +67,19 @@ function estimatedResult(status: SloStatus): SloResult {
   return likely.incidents.some(({ size }) => size && hasBlindEdge(size)) ? 'open' : 'probably-met'
 }
 
+/** For a pace that misses the target. More traffic than so far would make a budget in requests larger. */
+function resultOfPace(status: SloStatus): SloResult {
+  const whole = overWholePeriod(assessmentOf(status).certain)
+  if (whole.met) return 'off-track'
+  return countsRequests(status) && isClose(whole) ? 'probably-missed' : 'missed'
+}
+
 export function resultOf(status: BudgetStatus): SloResult {
   if ('problem' in status) return 'unknown'
   const holds = holdsEitherWay(assessmentOf(status))
+  if (holds === false && isPace(status)) return resultOfPace(status)
+  // Only a whole period's budget can be missed, so a pace in doubt has no estimate of that.
+  if (holds === undefined && isPace(status)) return 'open'
   if (holds === undefined) return estimatedResult(status)
   if (isUntracked(status)) return 'untracked'
   return holds ? 'met' : 'missed'
@@ -109,18 +120,32 @@ const exactCount = (seconds: Ratio, status: SloStatus): string =>
 const rangeCount = (range: SecondsRange, status: SloStatus): string =>
   isInShares(status) ? percentRangeText(range, status) : withoutUnit(amountRangeText(range, status))
 
-function usedText(status: SloStatus): string {
+/** The least, the estimate and the most that is spent, each against the budget of the whole period. */
+export function spendingOf(status: SloStatus) {
   const { best, worst } = assessmentOf(status)
-  if (!worst) return sign(best.spent) > 0 ? `at least ${rangeCount([best.spent, best.spent], status)}` : 'unknown'
-  if (isExact(status)) return exactCount(best.spent, status)
-  const range: SecondsRange = [best.spent, worst.spent]
   const estimate = estimateOf(status)
+  return {
+    best: overWholePeriod(best),
+    estimate: estimate && overWholePeriod(estimate),
+    worst: worst && overWholePeriod(worst),
+  }
+}
+
+function usedText(given: SloStatus): string {
+  const { best, estimate, worst } = spendingOf(given)
+  const status = overWholePeriod(given)
+  if (!worst) return sign(best.spent) > 0 ? `at least ${rangeCount([best.spent, best.spent], status)}` : 'unknown'
+  if (isExact(given)) return exactCount(best.spent, status)
+  const range: SecondsRange = [best.spent, worst.spent]
   if (!estimate || isNarrow(range, status) || isInShares(status)) return rangeCount(range, status)
   return `about ${twoDigits(mul(estimate.spent, unitOf(status).perSecond))} (${rangeCount(range, status)})`
 }
 
-export const usageOf = (status: SloStatus): Usage => ({
-  used: usedText(status),
-  allowed: exactCount(status.budget, status),
-  unit: isInShares(status) ? '' : unitOf(status).name,
-})
+export function usageOf(status: SloStatus): Usage {
+  const whole = overWholePeriod(status)
+  return {
+    used: usedText(status),
+    allowed: exactCount(whole.budget, whole),
+    unit: isInShares(whole) ? '' : unitOf(whole).name,
+  }
+}

@@ -182,7 +182,7 @@ export function limitsText({ slos, filter, mainTime, among, entries }: Listing):
   const uncounted = entries.filter((each) => !('owner' in each || each.isDismissed)).length
   return compact([
     slos.some(({ indicator }) => indicator) &&
-      `I only count what was ${entries.some(unloggedOf) ? 'reported' : 'logged'}.`,
+      `These totals are of ${entries.some(unloggedOf) ? 'reported' : 'logged'} outages. The budget counts all that Prometheus measured.`,
     uncounted > 0 && `I can't count ${plural(uncounted, 'unconfirmed outage')} in that.`,
     ...unjudgedText(among, filter),
     mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),

@@ -4,14 +4,15 @@ import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { countText, plural } from '../../../format/numbers.ts'
+import { aboutShare, countText, plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
+import { div, sign } from '../../../math/rational.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { EXCLUDED } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { tookText } from '../../slo/incident.ts'
 import { type BudgetStatus, isLogged, trackedSince } from '../../slo/ledger.ts'
-import { isMeasured } from '../../slo/measured.ts'
+import { isMeasured, spentDuringGaps } from '../../slo/measured.ts'
 import { coverageText } from '../../slo/measured-text.ts'
 import { withFigures } from '../../slo/pending/text.ts'
 import { RESULTS, resultOf, type SloResult } from '../../slo/result.ts'
@@ -81,6 +82,7 @@ function resultClause(result: SloResult, names: readonly string[], isSoFar: bool
   const clauses: Record<SloResult, string> = {
     missed: `${subject} missed ${target}`,
     'probably-missed': `${subject} probably missed ${target}`,
+    'off-track': `${who} ${is} off track but ${has} budget left`,
     close: `${who} ${is} too close to call`,
     open: `${who} may have missed ${target}`,
     // Early in a period, the uptime so far may be below the target although the budget still holds.
@@ -106,13 +108,27 @@ export function headline(report: ReliabilityReport): string {
 }
 
 /** Says once where the figures come from, with a space before it. */
-export function originText({ incidents }: ReliabilityReport): string {
+export function originText(report: ReliabilityReport): string {
+  const measured = report.budgetStatuses.filter(isMeasured).map(({ slo }) => slo)
+  const source = measured[0] ? ` Prometheus measured ${fewText(measured.map(({ name }) => name))}.` : ''
+  // On a measured SLO, an outage only adds to the figure if there's a gap in the data.
+  const statuses = withFigures(report.budgetStatuses)
+  const addsToFigure = (incident: PastIncident): boolean => {
+    const { owner } = incident
+    const status = statuses.find(({ slo }) => slo.place === owner.place && slo.key === owner.key)
+    if (!status?.measured) return !owner.indicator
+    return sign(spentDuringGaps({ ...status, incidents: [incident] }, status.measured.blind)) > 0
+  }
+  return `${chatOriginText(report.incidents.filter(addsToFigure), measured.length > 0)}${source}`
+}
+
+function chatOriginText(incidents: readonly PastIncident[], isPartlyMeasured: boolean): string {
   const unconfirmed = incidents.filter(({ proposed, planned }) => proposed && !planned)
   if (unconfirmed.length === 0) return ''
   const what = unconfirmed.every(isLogged) ? 'unconfirmed update' : 'unconfirmed outage'
   const outages = plural(countedOnce(unconfirmed).length, what)
   if (!unconfirmed.some(({ size }) => size?.isVague)) return ` That counts ${outages} from chat.`
-  const isAll = incidents.every(({ proposed, planned }) => proposed || planned)
+  const isAll = !isPartlyMeasured && incidents.every(({ proposed, planned }) => proposed || planned)
   return ` That's ${isAll ? '' : 'partly '}estimated from ${outages} that came up in chat.`
 }
 
@@ -140,6 +156,14 @@ function partialText({ budgetStatuses, clock }: ReliabilityReport): string {
       `Prometheus has just a part of the period for ${fewText(data)}, and the budget and result are for that part.`,
     late.length > 0 && `Earlier outages may be missing, since I only began the record ${fewText(late)}.`,
   ]).join(' ')
+}
+
+/** Such as "At the pace so far, checkout uses 123% of the month's budget." */
+function paceText({ budgetStatuses, unit }: ReliabilityReport): string {
+  const paces = withFigures(budgetStatuses)
+    .filter((each) => resultOf(each) === 'off-track')
+    .map((each) => `${each.slo.name} uses ${aboutShare(div(each.spent, each.budget))}`)
+  return paces[0] ? `At the pace so far, ${fewText(paces)} of the ${unit}'s budget.` : ''
 }
 
 export function summaryLines(report: ReliabilityReport): readonly string[] {
@@ -175,6 +199,7 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
   // The first line has counted those from chat already.
   const isNews = count === 0 || figures.began.some(isLogged) || down(figures) || compared || trends[0]
   return compact([
+    paceText(report),
     partialText(report),
     isNews && `${logged}${compared}.${trends.join('')}`,
     owed.length > 0 && `${listText(owed)}.`,

@@ -1,0 +1,48 @@
+// What reports and lists say of a period that a real Prometheus measures.
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
+import { openMeasuredTeam, samples } from './team.ts'
+
+describe.skipIf(!hasPrometheus)('a measured period', () => {
+  let server: PrometheusServer
+  beforeAll(async () => {
+    server = await startPrometheus([samples()])
+  })
+  afterAll(() => server?.stop())
+
+  // By noon on 3 May, 6,000 of 3.6 million requests have failed, and May will have 44.6 million.
+  test.each([
+    ['one', '99 30d', 'is within budget', 'Met so far .* 1.3% \\| 100%'],
+    ['one', '99.9 30d', 'is off track but has budget left', 'Off track .* 13% \\| 100%'],
+    ['one', '99.988 30d', 'has probably missed', 'Probably missed .* 112% '],
+    ['one', '99.99 30d', 'has missed', 'Missed .* 134% '],
+    ['probe', '99.9 30d', 'is off track but has budget left', 'Off track .* 6.7 \\| 44.6 '],
+    ['probe', '99.99 30d', 'has missed', 'Minutes used.*\\n.*\\n.*Missed .* 6.7 \\| 4.5 '],
+  ])('is only missed once its whole budget is spent: %s at %s', async (job, slo, headline, row) => {
+    const team = await openMeasuredTeam(server, job, slo)
+    team.setClock('05-03 12:00')
+    const page = await team.page('/slo report')
+
+    expect(page).toContain(`So far in May 2027, checkout ${headline}`)
+    expect(page).toMatch(new RegExp(row))
+    expect(/At the pace so far, checkout uses 1\d\d% of the month's budget/.test(page)).toBe(headline.includes('off'))
+  })
+
+  test("isn't said to be estimated from chat", async () => {
+    const team = await openMeasuredTeam(server)
+    await team.tell('05:00..06:00-10m ?')
+    const report = await team.ask('/slo report')
+
+    expect(report).toContain('within budget. Prometheus measured checkout.')
+    expect(report).not.toMatch(/estimated|from chat/)
+    expect(await team.ask('/slo incidents')).toContain('The budget counts all that Prometheus measured')
+  })
+
+  test('names an outage from chat that counts in a gap', async () => {
+    const team = await openMeasuredTeam(server, 'dies')
+    await team.tell('09:00-09:55 100%')
+
+    expect(await team.ask('/slo report')).toMatch(/1 unconfirmed outage.* Prometheus measured checkout/)
+  })
+})
