@@ -90,23 +90,31 @@ async function sharePictures(client: webApi.WebClient, { blocks }: Reply, where:
   )
 }
 
-const withoutPictures = (reply: Reply): Reply => ({
-  ...reply,
-  blocks: reply.blocks.filter(({ kind }) => kind !== 'picture'),
-})
+const isUpload = ({ kind }: Block): boolean => kind === 'file' || kind === 'picture'
 
-/** Posts a scheduled reply, and then its pictures. The text alone decides the outcome. */
+/**
+ * Posts a scheduled reply, and then its pictures and files. The text alone decides the outcome, so a retry uploads nothing twice. Files
+ * that Slack doesn't take are shown as code in the post's thread.
+ */
 export async function postWithPictures(
   client: webApi.WebClient,
   reply: Reply,
   place: string,
   thread?: string,
 ): Promise<PostOutcome> {
-  const posted = await post(withoutPictures(reply), postTo(client, place, thread))
+  const posted = await post(
+    { ...reply, blocks: reply.blocks.filter((block) => !isUpload(block)) },
+    postTo(client, place, thread),
+  )
   if (posted.outcome !== 'posted') return posted
-  const [channel = place] = posted.reference.split('/')
-  // Other posts are waiting, so nothing is tried twice.
+  const [channel = place, ts] = posted.reference.split('/')
+  // Other posts are waiting, so no picture is tried twice.
   await sharePictures(client, reply, sharedIn(channel, thread), 0)
+  if (!(await shareFiles(client, reply, sharedIn(channel, thread))))
+    await post(
+      { ...reply, blocks: reply.blocks.filter(({ kind }) => kind === 'file') },
+      postTo(client, channel, thread ?? ts),
+    )
   return posted
 }
 
@@ -123,8 +131,7 @@ async function shareFiles(client: webApi.WebClient, { blocks }: Reply, where: De
   }
 }
 
-export const hasUploads = ({ blocks }: Reply): boolean =>
-  blocks.some(({ kind }) => kind === 'file' || kind === 'picture')
+export const hasUploads = ({ blocks }: Reply): boolean => blocks.some(isUpload)
 
 export interface Uploaded {
   /** What is left to say. */

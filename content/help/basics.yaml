@@ -91,7 +91,7 @@ noise:
   title: What I post unasked
   answer: >-
     I post a greeting, one question about an unconfirmed outage, a warning before a review expires, and what you've set up, such as the quiz, a watch's cards and reminders, which ping only an action's owner.
-    Stop those with `/quiz off`, `/slo weekly off`, `/slo watch off` and `/slo reminders off`.
+    Stop those with `/quiz off`, `/slo weekly off`, `/slo monthly off`, `/slo watch off` and `/slo reminders off`.
   keywords: [noisy, annoying]
   asked: [how do I mute you, will you spam the channel, you are too noisy, do you post on your own, how do I turn off notifications,
     can you be quiet in this channel, stop posting here, will you ping everyone, how do I make you less chatty, shut up,

@@ -164,8 +164,8 @@ weekly:
 report:
   title: A monthly report
   answer: >-
-    `/slo report last month` gives you a picture and a file with each SLO, its outages, their causes and the open actions.
-    It takes a quarter or a year too.
+    `/slo report last month` gives you a picture and a file with each SLO, its outages, their causes and the open actions,
+    and takes a quarter or a year too. `/slo monthly on` posts it here on the 1st.
   buttons: [Last month's report: /slo report last month]
   keywords: [monthly, quarterly, qbr]
   asked: [can you make a monthly report, I need a reliability report for leadership, quarterly summary for my boss,

@@ -1,6 +1,6 @@
 // The bot's interface for adapters. `answer` takes what somebody typed, said or pressed, and returns a reply and where it goes.
 
-import { asCall, type ForeignCall } from '../declarations/call.ts'
+import { asCall, type Call, type ForeignCall } from '../declarations/call.ts'
 import { type Commands, findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Asker, Context } from '../declarations/context.ts'
 import { heldMessageKey } from '../declarations/failed-message.ts'
@@ -18,6 +18,7 @@ import { ANY_TIME } from '../values/time.ts'
 import { targetsIn } from '../values/values.ts'
 import { answerInput } from './answer.ts'
 import { type CardDescription, createCards } from './deliver/cards.ts'
+import { restsOnOtherChannels } from './deliver/outsiders.ts'
 import { loadTeamBudgets, type TeamBudgets } from './deliver/team-budgets.ts'
 import { offeringModel } from './layout/file-offer.ts'
 import { createNotation } from './layout/notation.ts'
@@ -56,6 +57,11 @@ export interface Bot extends Autocomplete {
    * call that would change something is refused.
    */
   read(call: ForeignCall, asker: Asker): Promise<Reply>
+  /**
+   * Answers a call for a scheduled post. Undefined if the answer rests on another channel, and another company may be reading along.
+   * Throws if the call is refused, or the store is down.
+   */
+  renderPost(call: Call, asker: Asker): Promise<Reply | undefined>
   /** Gives a watch's reading its context, with the language model. */
   runUnasked<T>(asker: Asker, work: (context: Context) => Promise<T>): Promise<T>
   /** Explains how a message would be read, without changing anything. */
@@ -183,6 +189,15 @@ export function createBot(options: BotOptions): Bot {
       }).catch((error: unknown) => bug(error, { call }))
       onEvent({ ...event, ms: performance.now() - began })
       return withNames(outcome.reply, (people) => namesOf(asker, people))
+    },
+
+    async renderPost(call, asker) {
+      let isInternal = false
+      const reply = await renderCall(call, asker, core, (made, context) => {
+        isInternal = restsOnOtherChannels(made.answer, context)
+        return made
+      })
+      return isInternal && (await asker.hasOutsiders()) ? undefined : reply
     },
 
     async teamBudgets(asker) {

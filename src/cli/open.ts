@@ -22,6 +22,7 @@ import {
   askAboutUnconfirmed,
   askStillDown,
   createWatcher,
+  monthlyReport,
   type RunningWatcher,
   sendExpiryNotices,
   sendReminders,
@@ -32,7 +33,7 @@ import { type PrometheusConfig, prometheusConfig } from '../prometheus/config.ts
 import { openPrometheus } from '../prometheus/prometheus.ts'
 import { coreConfig, misspelt, readConfig } from '../runtime/config.ts'
 import { CONTENT } from '../runtime/paths.ts'
-import { sendWeeklyPosts } from '../schedule/weekly.ts'
+import { sendScheduledPosts } from '../schedule/send-posts.ts'
 import { type StoreConfig, storeConfig } from '../store/config.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
 import { readExport } from './chat-exports.ts'
@@ -49,6 +50,8 @@ export interface PartsOptions {
   readonly folder?: Folder | undefined
   /** Where questions are posted; nowhere where there is none. */
   readonly poster?: Poster
+  /** The bot's, which is made from these parts. Without it, no monthly report is posted. */
+  readonly renderPost?: Bot['renderPost']
   /** Of this process alone. */
   readonly replica?: string
   readonly log?: LogProblem
@@ -103,9 +106,11 @@ export function openParts(given: PartsOptions): Parts {
     await opened.deleteExpired(ms).catch(failed('deleting expired rows'))
   }
 
+  const posts = [weeklySlos, weeklyReports, ...(given.renderPost ? [monthlyReport(given.renderPost)] : [])]
+
   async function tickWeekly(now: Temporal.Instant): Promise<void> {
-    await sendWeeklyPosts([weeklySlos, weeklyReports], { store: await store(), poster, log, prometheus }, now).catch(
-      failed('sending weekly posts'),
+    await sendScheduledPosts(posts, { store: await store(), poster, log, prometheus }, now).catch(
+      failed('sending scheduled posts'),
     )
     await askStillDown(await store(), poster, now).catch(failed('asking about running incidents'))
     if (Math.abs(now.epochMilliseconds - remindedAt) < REMIND_EVERY_MS) return
@@ -224,7 +229,7 @@ export async function open(
   const warn = more.log ? more.log.bind(undefined, 'warn') : more.onProgress
   const folder = documents && (await import('../features/documents/folder.ts')).openFolder(documents, warn)
   if (!scansLater) await folder?.scan()
-  const parts = openParts({
+  const parts: Parts = openParts({
     library,
     content,
     caches,
@@ -232,6 +237,7 @@ export async function open(
     prometheus,
     folder,
     replica: randomUUID().slice(0, 8),
+    renderPost: (call, asker) => bot.renderPost(call, asker),
     ...more,
   })
   const translator = model && (await import('../llm/model.ts'))

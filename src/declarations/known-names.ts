@@ -125,6 +125,7 @@ export interface KnownCalls {
     'move-lines': Words<'lines times review told incident name'>
     'move-on': 'guessed'
     'my-actions-page': 'page'
+    monthly: 'turn'
     'name-it': Words<'text cause'>
     note: Words<'text kind time owner due ticket incident name'>
     offer: Words<'name target window'>
@@ -290,8 +291,8 @@ type OtherAnswerType = Words<
   | 'quiz-mark quiz-no-mistakes quiz-paused quiz-person quiz-posted quiz-privacy quiz-question quiz-reveal quiz-schedule'
   | 'quiz-topics quiz-why quotes redundancy refusal reminder reminders repair report reports reports-weekly'
   | 'retracted review review-card review-form review-lines review-measure review-offer runway similar-incidents'
-  | 'since-last-incident slo slo-discovered slo-export slo-import slo-policy slo-report slo-review slo-weekly'
-  | 'slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
+  | 'since-last-incident slo slo-discovered slo-export slo-import slo-monthly slo-policy slo-report slo-review'
+  | 'slo-weekly slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
   | 'topics unknown zone'
   | 'audit decision gate tokens tracker watch watch-notice'
 >

@@ -8,6 +8,7 @@ import type { Context } from '../declarations/context.ts'
 const WRITES_WITH: Readonly<Record<string, readonly string[]>> = {
   'slo policy': ['text', 'min'],
   'slo weekly': ['when'],
+  'slo monthly': ['turn'],
   'slo times': ['start', 'detected', 'end'],
   'quiz privacy': ['choice'],
   'nines privacy': ['choice'],

@@ -28,6 +28,7 @@ export const VERBS: Readonly<Record<string, string>> = {
 const ORDERS: Readonly<Record<string, string>> = {
   policy: 'Set the policy',
   weekly: 'Change the weekly post',
+  monthly: 'Change the monthly report',
   tracker: 'Set the tracker',
   note: 'Add a line to the review',
   import: 'Import that',

@@ -1,31 +1,26 @@
-// Weekly posts: the subcommand that schedules one in a channel, and the job that sends those that are due. Features supply the content.
-//
-// A schedule moves on to next week before its post is sent, and only one replica can move it. So a post goes out once, or not at all
-// and with a reason.
+// The subcommand that schedules a weekly post in a channel.
 
 import { z } from 'zod'
-import { type LogProblem, mayHaveOutsiders, type Poster, type PostOutcome } from '../declarations/adapter.ts'
 import type { Overwrite, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { AnswerType } from '../declarations/known-names.ts'
 import { type Option, optional, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { code, type Reply, text } from '../declarations/reply.ts'
+import { code, text } from '../declarations/reply.ts'
 import { goAhead, subcommand } from '../declarations/subcommand.ts'
 import { zoneLabel } from '../format/zone.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { unlessSlow } from '../store/attempt.ts'
-import type { Ms, WeeklyRow } from '../store/schema.ts'
-import type { Store } from '../store/store.ts'
+import type { WeeklyRow } from '../store/schema.ts'
 import { inFigures, SPOKEN_TIME } from '../values/clock-time.ts'
 import { limitIn } from '../values/dates.ts'
 import { readDays, readTimeOfDay, refuseOtherRhythm } from '../values/schedule.ts'
 import { zoneNamed } from '../values/time-zones.ts'
-import { nextAfter, nextDatesText, nextOccurrence, type Occurrence, type Recurrence } from './recurrence.ts'
+import { nextAfter, nextDatesText, nextOccurrence, type Occurrence } from './recurrence.ts'
+import { type PostTime, weeklyRecurrence } from './rhythms.ts'
+import type { ScheduledPost } from './send-posts.ts'
 
-export interface WeeklyPost {
-  /** Stored with the schedule, and the `type` of the subcommand's answer. */
-  readonly kind: AnswerType
+export interface WeeklyPost extends ScheduledPost {
   /** Completes "I post ... here every week". */
   readonly subject: string
   /** Describes the subcommand in help and menus. */
@@ -33,17 +28,9 @@ export interface WeeklyPost {
   readonly example: string
   /** Only people who manage the workspace may change the schedule. */
   readonly managersOnly?: true
-  /** Resolves to the post, or to the reason why there's none this week. */
-  write(
-    store: Store,
-    schedule: WeeklyRow,
-    now: Temporal.Instant,
-    prometheus: Context['prometheus'],
-    hasOutsiders: () => Promise<boolean>,
-  ): Promise<Reply | string>
 }
 
-export const weeklyAnswerOf = <K extends string>(kind: K) =>
+export const scheduleAnswerOf = <K extends string>(kind: K) =>
   z.strictObject({
     type: z.literal(kind),
     day: z.string().nullable(),
@@ -52,6 +39,13 @@ export const weeklyAnswerOf = <K extends string>(kind: K) =>
     next: z.string().nullable(),
     reason: z.string().nullable(),
   })
+
+/** A schedule as JSON. Every field but `type` is null if there's none. */
+export function scheduleAnswer<K extends AnswerType>(type: K, row: WeeklyRow | undefined) {
+  const { day = null, time = null, zone = null, nextAt = null, reason = null } = row ?? {}
+  const next = nextAt === null ? null : Temporal.Instant.fromEpochMilliseconds(nextAt).toString()
+  return { type, day, time, zone, next, reason }
+}
 
 /** Platforms wait three seconds for an answer. */
 const STORE_TIMEOUT_MS = 1800
@@ -106,9 +100,9 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
         return weeklyPosts.get(key)
       })
       const saved = await unlessSlow(STORE_TIMEOUT_MS, saving)
-      const { day = null, time = null, zone = null, nextAt = null, reason = null } = saved ?? {}
-      const next = nextAt === null ? null : Temporal.Instant.fromEpochMilliseconds(nextAt).toString()
-      const answer = { type: kind, day, time, zone, next, reason }
+      const answer = scheduleAnswer(kind, saved)
+      const { day, reason } = answer
+      const nextAt = saved?.nextAt ?? null
       const last = reason === null ? '' : ` Last time: ${reason}.`
       if (change === 'off') return { answer, blocks: [text(`Okay, I won't post ${post.subject} here.`)] }
       if (nextAt === null && day !== null) {
@@ -129,14 +123,12 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
   })
 }
 
-type WeeklyTime = Pick<WeeklyRow, 'day' | 'time' | 'zone'>
-
 /** Throws a Refusal if the asker may not change the schedule, or if a word is neither the day, the time nor the zone. */
 async function readChange(
   post: WeeklyPost,
   when: string,
   context: Context,
-): Promise<WeeklyTime | 'off' | 'pause' | 'resume'> {
+): Promise<PostTime | 'off' | 'pause' | 'resume'> {
   const { asker } = context
   if (post.managersOnly && !asker.manager && !(await ifAnswered(asker.manages?.())))
     throw new Refusal('not-yours', `Only an admin can choose where I post ${post.subject}.`, '/nines help')
@@ -177,65 +169,9 @@ function readWeeklyTime(written: string, example: string): { day: string; time?:
 }
 
 /** Reads a word as a day, or else a time, or else a zone. A word such as "weekdays" is several days. */
-function readScheduleWord(word: string): { part: keyof WeeklyTime; value: string | undefined; isSeveral?: boolean } {
+function readScheduleWord(word: string): { part: keyof PostTime; value: string | undefined; isSeveral?: boolean } {
   const [day, another] = readDays(word) ?? []
   if (day) return { part: 'day', value: day, isSeveral: another !== undefined }
   const time = readTimeOfDay(word)
   return time ? { part: 'time', value: time } : { part: 'zone', value: zoneNamed(word) }
-}
-
-const weeklyRecurrence = ({ day, time, zone }: WeeklyTime): Recurrence => ({ time, zone, days: readDays(day) ?? [] })
-
-const HOUR = 3_600_000
-/** A post that is later than this is skipped. */
-const MAX_LATE = 12 * HOUR
-/** A week, plus room for daylight saving time. A post that is further away was scheduled while the clock was ahead. */
-const MAX_AHEAD = (7 * 24 + 3) * HOUR
-const BATCH = 20
-/** The schedule ends after this many refusals in a row. */
-const MAX_REFUSALS = 3
-
-type Sending = Pick<Context, 'prometheus'> & {
-  readonly store: Store
-  readonly poster: Poster
-  readonly log: LogProblem
-}
-
-/** Sends the posts that are due. An error in one channel doesn't affect the others. */
-export async function sendWeeklyPosts(
-  posts: readonly WeeklyPost[],
-  { store, poster, log, prometheus }: Sending,
-  instant: Temporal.Instant,
-): Promise<void> {
-  const now = instant.epochMilliseconds
-  const { due, updateIf } = store.weeklyPosts
-
-  async function send(row: WeeklyRow, post: WeeklyPost): Promise<unknown> {
-    const nextAt = nextAfter(weeklyRecurrence(row), now).at
-    const { at, date } = nextAfter(weeklyRecurrence(row), now - MAX_LATE)
-    if (Number(row.nextAt) > now)
-      return updateIf(row, { nextAt, reason: null, coveredUntil: Math.min(row.coveredUntil, now) })
-    if (at === row.sentAt) return updateIf(row, { nextAt })
-    if (at > now) return updateIf(row, { nextAt, reason: "I couldn't post it in time" })
-    if (!(await updateIf(row, { nextAt, sentAt: at, reason: 'I was interrupted while posting, and it may be there' })))
-      return
-    const reply = await post.write(store, row, instant, prometheus, () => mayHaveOutsiders(poster, row))
-    if (typeof reply === 'string') return updateIf({ ...row, nextAt }, { reason: reply })
-    const posted = await poster.post(row.workspace, row.place, reply, `${row.kind}-${date}`)
-    return updateIf({ ...row, nextAt }, afterSending(posted, row, now))
-  }
-
-  for (const row of await due(now, now + MAX_AHEAD, BATCH)) {
-    const post = posts.find(({ kind }) => kind === row.kind)
-    if (post) await send(row, post).catch((error: unknown) => log('error', 'a weekly post failed', error))
-  }
-}
-
-function afterSending(posted: PostOutcome, before: WeeklyRow, now: Ms): Partial<WeeklyRow> {
-  if (posted.outcome === 'posted') return { reason: null, failures: 0, coveredUntil: now }
-  if (posted.outcome === 'unknown') return { reason: `${posted.reason}, and it may be there` }
-  if (posted.outcome === 'later')
-    return { reason: null, sentAt: before.sentAt, nextAt: now + Math.min(posted.seconds * 1000, MAX_LATE) }
-  const failures = before.failures + 1
-  return { reason: posted.reason, failures, ...(failures >= MAX_REFUSALS && { nextAt: null }) }
 }

@@ -1,4 +1,4 @@
-// Schedules of weekly posts: one row for each channel and kind of post.
+// Schedules of weekly and monthly posts: one row for each channel and kind of post.
 
 import { type Db, HAS_THE_APP, type Ms, type WeeklyRow } from './schema.ts'
 import { table } from './table.ts'
@@ -14,12 +14,18 @@ export function storedWeeklyPosts(db: Db) {
     put: (row: Omit<WeeklyRow, 'sentAt' | 'coveredUntil'>): Promise<unknown> =>
       posts.put({ ...row, sentAt: 0, coveredUntil: 0 }, row),
     remove: ({ workspace, place, kind }: WeeklyKey): Promise<unknown> => posts.remove({ workspace, place, kind }),
-    /** Schedules of all workspaces that are due at `now`, or not until after `horizon`. The longest due comes first. */
-    due: (now: Ms, horizon: Ms, limit: number): Promise<WeeklyRow[]> =>
+    /** Schedules of all workspaces that are due at `now`, or not until after their kind's horizon. The longest due comes first. */
+    due: (now: Ms, kinds: readonly { kind: string; horizon: Ms }[], limit: number): Promise<WeeklyRow[]> =>
       db
         .selectFrom('weeklyPosts')
         .selectAll()
-        .where((eb) => eb.or([eb('nextAt', '<=', now), eb('nextAt', '>', horizon)]))
+        .where((eb) =>
+          eb.or(
+            kinds.map(({ kind, horizon }) =>
+              eb('kind', '=', kind).and(eb('nextAt', '<=', now).or('nextAt', '>', horizon)),
+            ),
+          ),
+        )
         .where(HAS_THE_APP)
         .orderBy('nextAt')
         .limit(limit)

@@ -462,11 +462,11 @@ export async function openWorkspace(
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes)
   const posts = vi.spyOn(poster, 'post')
-  const parts = remembering({ poster })
+  const parts = remembering({ poster, renderPost: (call, asker) => bot.renderPost(call, asker) })
   await parts.store()
   const cards = { poster, settleMs: 0 }
   const watcher = watching?.(poster, parts, (asker, work) => bot.runUnasked(asker, work))
-  const bot = await openBot({
+  const bot: Bot = await openBot({
     ...parts,
     readsThreads: true,
     overhears: true,

@@ -190,6 +190,13 @@ describe('in a Slack Connect channel', () => {
     expect(textOf(await team.ask('team', '/slo weekly'))).toContain('another company')
   })
 
+  test("the monthly report says nothing of another channel's SLO", async () => {
+    await using team = await openConnect()
+    await team.ask('team', '/slo monthly on')
+    expect(textOf(await team.tick(NOW.add({ months: 1 }).with({ day: 3 }).toInstant()))).not.toMatch(SECRET)
+    expect(textOf(await team.ask('team', '/slo monthly show'))).toContain('another company')
+  })
+
   test('with a model, the member still gets the figure, and the model none of it', async () => {
     const model = await serveModel()
     const parts = remembering()

@@ -34,7 +34,7 @@ test("on Slack, a report's text arrives even if its uploads are confirmed and ne
   expect(textAt).toBeLessThan(sent.findIndex((each) => ALT.test(JSON.stringify(each))))
 })
 
-describe.each(PLATFORMS)('on %s', (_, open) => {
+describe.each(PLATFORMS)('on %s', (platform, open) => {
   test.each(['say', 'command'] as const)('a report has one picture with alt text, and its file (%s)', async (how) => {
     await using team = await open()
     await withOutage(team)
@@ -43,6 +43,19 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     expect(await pictures(team)).toHaveLength(1)
     expect(await team.file()).toContain('| checkout | Missed |')
     expect(JSON.stringify(team.payloads())).toMatch(ALT)
+  })
+
+  test('the monthly report has its picture and its file, once', async () => {
+    await using team = await open()
+    await withOutage(team)
+    await team.command(platform === 'Discord' ? '/slo-more monthly turn:on' : '/slo monthly on')
+    // By the 3rd, it's due in every time zone.
+    const due = Temporal.Now.zonedDateTimeISO('UTC').add({ months: 1 }).with({ day: 3 })
+    const posts = [...(await team.tick(due.toInstant())), ...(await team.tick(due.add({ hours: 1 }).toInstant()))]
+
+    expect(posts.filter(({ text }) => text.includes('checkout'))).toHaveLength(1)
+    expect(await pictures(team)).toHaveLength(1)
+    expect(await team.file()).toContain('# Reliability report')
   })
 
   test('the weekly post has its picture, once', async () => {

@@ -1,6 +1,7 @@
 // A team in one thread of Slack or Discord, through the real SDK, with a bot that posts cards and may read threads.
 
 import { expect } from 'vitest'
+import type { Bot } from '../../src/bot/bot.ts'
 import { createPoster, type Route } from '../../src/declarations/adapter.ts'
 import type { Prometheus } from '../../src/declarations/domain/prometheus.ts'
 import type { WithModel } from '../../src/declarations/model.ts'
@@ -87,13 +88,12 @@ async function botAndParts(
 ) {
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes)
-  const parts = { ...remembering({ poster, folder }), ...(measures && { prometheus: () => measures }) }
+  const renderPost: Bot['renderPost'] = (call, asker) => bot.renderPost(call, asker)
+  const parts = { ...remembering({ poster, folder, renderPost }), ...(measures && { prometheus: () => measures }) }
   await parts.store()
-  return {
-    routes,
-    parts,
-    bot: await openBot({ ...parts, readsThreads, overhears: readsThreads, withModel, cards: { poster, settleMs: 0 } }),
-  }
+  const cards = { poster, settleMs: 0 }
+  const bot = await openBot({ ...parts, readsThreads, overhears: readsThreads, withModel, cards })
+  return { routes, parts, bot }
 }
 
 export async function onSlack(

@@ -31,6 +31,7 @@ const WHOLE: ReadonlySet<AnswerType> = new Set([
   'incident',
   'slo-policy',
   'slo-weekly',
+  'slo-monthly',
   'slo-export',
   'slo-discovered',
   'burns',

@@ -7,7 +7,8 @@ import { bold, code, list, type Reply, spans, text } from '../../declarations/re
 import { subcommand } from '../../declarations/subcommand.ts'
 import { cut } from '../../format/text.ts'
 import { reportCall } from '../../replies/calls.ts'
-import { type WeeklyPost, weeklyAnswerOf, weeklySubcommand } from '../../schedule/weekly.ts'
+import { WEEKLY } from '../../schedule/rhythms.ts'
+import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../schedule/weekly.ts'
 import type { ReportRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { plainText } from '../../values/literals.ts'
@@ -81,7 +82,8 @@ export const weeklyReports: WeeklyPost = {
   about: 'Posts the mistakes people report in this channel once a week (admins only)',
   example: '/nines reports mon 09:00 Europe/Berlin',
   managersOnly: true,
-  async write(store, { workspace, coveredUntil }, now) {
+  rhythm: WEEKLY,
+  async write({ workspace, coveredUntil }, { store, now }) {
     const all = await store.reports.between(workspace, coveredUntil, now.epochMilliseconds)
     if (all.length === 0) return 'there were no new reports'
     const shown = all.slice(-MOST_POSTED)
@@ -100,7 +102,7 @@ export const weeklyReports: WeeklyPost = {
   },
 }
 export const reports = weeklySubcommand(weeklyReports)
-export const reportsAnswer = weeklyAnswerOf('reports-weekly')
+export const reportsAnswer = scheduleAnswerOf('reports-weekly')
 
 function oneLine(words: string, most: number): string {
   const line = words.replace(/\s+/g, ' ')

@@ -60,6 +60,7 @@ import { withThreadBurns } from './heard/thread-burn.ts'
 import { addLines, offerLines } from './heard/thread-lines.ts'
 import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
+import { monthly, monthlyAnswer } from './history/monthly.ts'
 import { report, reportAnswer } from './history/report.ts'
 import { sinceLast, sinceLastAnswer } from './history/since-last.ts'
 import { importDocuments } from './imports/documents.ts'
@@ -217,6 +218,7 @@ export const sloWithReviews = command({
     'log-review': logReview,
     'log-listed': logListed,
     confirm: logNumbered,
+    monthly,
     'log-form': logForm,
     lowered: answerLowered,
     'watch-first': watchFirst,
@@ -285,6 +287,7 @@ export const sloWithReviews = command({
     actionsAnswer,
     incidentsAnswer,
     reportAnswer,
+    monthlyAnswer,
     remindersAnswer,
     catchUpAnswer,
     timesAnswer,

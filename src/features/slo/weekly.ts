@@ -7,10 +7,12 @@ import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, listText } from '../../format/text.ts'
 import { actionText, isOverdue } from '../../replies/action-text.ts'
-import { type WeeklyPost, weeklyAnswerOf, weeklySubcommand } from '../../schedule/weekly.ts'
+import { WEEKLY } from '../../schedule/rhythms.ts'
+import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../schedule/weekly.ts'
 import { withDueTarget } from '../../store/revisions.ts'
-import type { Ms } from '../../store/schema.ts'
+import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import type { Store } from '../../store/store.ts'
 import { readable } from '../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
@@ -55,16 +57,27 @@ function weekText(incidents: readonly Incident[], { now, zone }: Clock): string 
     : 'No incident was logged in the last 7 days.'
 }
 
+/** The SLOs that a scheduled post in this channel is about. */
+export async function loadPostedSlos(
+  store: Store,
+  { workspace, place }: InPlace,
+  now: Temporal.Instant,
+): Promise<readonly SloRow[]> {
+  const slos = readable(await store.slos.list(workspace, place), place)
+  return usualSlos(
+    slos.map((slo) => withDueTarget(slo, now.epochMilliseconds)),
+    place,
+  )
+}
+
 export const weeklySlos: WeeklyPost = {
   kind: 'slo-weekly',
   subject: 'your error budgets',
   about: 'A weekly post on the SLOs of this channel: set, show, pause or end it',
   example: '/slo weekly mon 09:00 Europe/Berlin',
-  async write(store, { workspace, place, zone }, now, prometheus, hasOutsiders) {
-    const slos = usualSlos(
-      readable(await store.slos.list(workspace, place), place).map((slo) => withDueTarget(slo, now.epochMilliseconds)),
-      place,
-    )
+  rhythm: WEEKLY,
+  async write({ workspace, place, zone }, { store, now, prometheus, hasOutsiders }) {
+    const slos = await loadPostedSlos(store, { workspace, place }, now)
     if (slos.length === 0) return 'there was no SLO here'
     if (slos.some((slo) => slo.place !== place) && (await hasOutsiders()))
       return "I only had other channels' SLOs, and another company may be reading along"
@@ -120,4 +133,4 @@ export const weeklySlos: WeeklyPost = {
   },
 }
 export const weekly = weeklySubcommand(weeklySlos)
-export const weeklyAnswer = weeklyAnswerOf('slo-weekly')
+export const weeklyAnswer = scheduleAnswerOf('slo-weekly')

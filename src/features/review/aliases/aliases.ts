@@ -12,6 +12,7 @@ import {
   SHOW,
   slot,
   TEXT,
+  TURN_OFF,
   TURN_ON,
   WORD,
   wordOf,
@@ -51,7 +52,11 @@ export const JOBS = [
     example: '/slo postmortem checkout',
   },
   { title: 'Follow up', names: ['action', 'actions', 'reminders'], example: '/slo action add Test the failover' },
-  { title: 'Look back', names: ['incidents', 'report', 'weekly', 'export'], example: '/slo report last month' },
+  {
+    title: 'Look back',
+    names: ['incidents', 'report', 'weekly', 'monthly', 'export'],
+    example: '/slo report last month',
+  },
   {
     title: 'Measure with Prometheus',
     names: ['discover', 'connect', 'burns', 'graph', 'disconnect'],
@@ -109,6 +114,13 @@ const SETTINGS: readonly Alias[] = [
   alias(['policy', 'default'], '/slo policy default'),
   alias(['weekly', 'end'], '/slo weekly off'),
   alias(['weekly', TURN_ON], '/slo weekly resume'),
+  // By itself, "monthly" is a period: the last 30 days.
+  alias(['monthly', ['report', ''], TURN_ON], () => sloCall('monthly', { turn: 'on' })),
+  alias(['monthly', ['report', ''], TURN_OFF], () => sloCall('monthly', { turn: 'off' })),
+  alias(['monthly', ['report', ''], wordOf(['on', 'off', 'pause', 'resume']), REST], (...words) =>
+    sloCall('monthly', { turn: words.join(' ').trim() }),
+  ),
+  alias(['monthly', unlessSlo(wordOf(SHOW))], () => sloCall('monthly')),
   alias(['reminders', TURN_ON], '/slo reminders on'),
   ...setting('policy', 'default'),
   ...setting('weekly', 'off'),
