@@ -50,6 +50,14 @@ export async function auditIncident(db: Db, before: IncidentRow | undefined, aft
   await audit(db, { workspace, place, act, slo, incident: number, details, changedAt: before?.changedAt })
 }
 
+/** For a row that an import has added, or that its Undo has removed. Nobody has changed it in between. */
+export async function auditImported(db: Db, act: 'log' | 'remove', row: IncidentRow): Promise<void> {
+  const { workspace, place, slo, number, changedAt } = row
+  const after = figuresOf(row)
+  const details = act === 'log' ? { after } : { before: after, after, knownAt: changedAt }
+  await audit(db, { workspace, place, act, slo, incident: number, details, changedAt, isOfImport: true })
+}
+
 /** What an entry keeps of an SLO. `measuredBy` is a digest of its queries. */
 export type SloFigures = Pick<SloRow, 'target' | 'window' | 'traffic' | 'scheduled' | 'shared'> & {
   readonly measuredBy: string | null

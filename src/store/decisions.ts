@@ -9,12 +9,14 @@ import type { Act, Db, DecisionRow, InPlace, Ms } from './schema.ts'
 import { addNumbered, Conflict, inTransaction, table } from './table.ts'
 import { readOnce } from './turn-reads.ts'
 
-/** An entry that is about to be written. Its last two fields aren't stored. */
+/** An entry that is about to be written. The fields that it adds aren't stored. */
 export interface Draft extends Omit<DecisionRow, 'id'> {
   /** When its outage was last changed before this. */
   readonly changedAt?: Ms | undefined
   /** The same write keeps the outage's old cost in the worst case. */
   readonly isHeld?: boolean | undefined
+  /** It's one row of an import or of its Undo. Those have one entry for all rows, so this is only written if the judge wants it. */
+  readonly isOfImport?: boolean | undefined
 }
 
 /** Completes an entry, or leaves it out. If it throws a Veto, the entry's change is rolled back. */
@@ -46,7 +48,9 @@ export function actingWith<T>(more: Partial<Omit<Actor, 'person' | 'place' | 'at
   return actingAs(actor && { ...actor, ...more }, work)
 }
 
-export interface Entry extends InPlace, Partial<Pick<Draft, 'slo' | 'outage' | 'incident' | 'changedAt' | 'isHeld'>> {
+export interface Entry
+  extends InPlace,
+    Partial<Pick<Draft, 'slo' | 'outage' | 'incident' | 'changedAt' | 'isHeld' | 'isOfImport'>> {
   readonly act: Act
   readonly details?: object
   /** The actor is in a channel that this one mustn't learn of. */
@@ -57,11 +61,12 @@ export interface Entry extends InPlace, Partial<Pick<Draft, 'slo' | 'outage' | '
 export async function audit(db: Db, entry: Entry): Promise<number | undefined> {
   const actor = currentActor()
   if (!actor) return undefined
-  const { workspace, place, act, slo = null, outage = null, incident = null } = entry
+  const { workspace, place, act, slo = null, outage = null, incident = null, changedAt, isHeld, isOfImport } = entry
   const { person = '', reason = '' } = entry.isAnonymous ? {} : actor
   const details = JSON.stringify({ ...entry.details, isUndo: actor.isUndo || undefined })
   const row = { workspace, place, at: actor.at, person, act, slo, outage, incident, reason, details, governs: null }
-  const judged = actor.judge ? actor.judge({ ...row, changedAt: entry.changedAt, isHeld: entry.isHeld }) : row
+  if (isOfImport && !actor.judge) return undefined
+  const judged = actor.judge ? actor.judge({ ...row, changedAt, isHeld, isOfImport }) : row
   return judged && addNumbered(db, 'decisions', 'id', { ...row, details: judged.details })
 }
 

@@ -2,11 +2,12 @@
 
 import { setImmediate as turn } from 'node:timers/promises'
 import { sql } from 'kysely'
+import { auditImported } from './audit-ledger.ts'
 import { audit } from './decisions.ts'
 import { DAY_MS } from './expiring.ts'
 import type { NewLine } from './reviews.ts'
 import type { Db, IncidentRow, InPlace, Ms, SloRow, UploadRow } from './schema.ts'
-import { storedSlos, withPrintedPhases } from './slos.ts'
+import { storedSlos, withParsedPhases, withPrintedPhases } from './slos.ts'
 import { allOrNothing, Conflict, inTransaction, table } from './table.ts'
 
 export const UPLOAD_RETENTION_MS = DAY_MS
@@ -23,6 +24,13 @@ export const IMPORTED = 'import-'
 const hasWrittenLines = sql<boolean>`exists (
   select 1 from review_lines l where l.workspace = incidents.workspace and l.incident_place = incidents.place
     and l.incident = incidents.number and l.removed = 0 and (l.revision > 1 or l.review not like ${`${IMPORTED}%`}))`
+
+async function auditRows(db: Db, act: 'log' | 'remove', rows: readonly IncidentRow[]): Promise<void> {
+  for (const [at, row] of rows.entries()) {
+    await auditImported(db, act, row)
+    if (at % BATCH === 0) await turn()
+  }
+}
 
 export function storedImports(db: Db) {
   const uploads = table(db, 'uploads', 'place', 'id')
@@ -55,6 +63,7 @@ export function storedImports(db: Db) {
               act: 'import',
               details: { count: 1 + others.length },
             })
+        await auditRows(step, 'log', rows)
         const [first] = lines
         if (!first) return
         const stored = table(step, 'reviewLines', 'id')
@@ -92,6 +101,10 @@ export function storedImports(db: Db) {
     /** Removes the incidents from `first` to `last` that nobody has changed. Resolves to how many it removed. */
     removeIncidents: (place: InPlace, first: number, last: number, by: Changer): Promise<number> =>
       inTransaction(db, async (step) => {
+        const rows = await table(step, 'incidents')
+          .select({ ...place, revision: 1 })
+          .where((eb) => eb.between('number', first, last))
+          .execute()
         const { numUpdatedRows } = await table(step, 'incidents')
           .updating({ ...place, revision: 1 })
           .set({ ...by, removed: 1, revision: 2, history: JSON.stringify([{ removed: 0 }]) })
@@ -99,6 +112,7 @@ export function storedImports(db: Db) {
           .executeTakeFirst()
         const count = Number(numUpdatedRows)
         if (count > 0) await audit(step, { ...place, act: 'unimport', details: { count } })
+        if (count > 0) await auditRows(step, 'remove', rows.map(withParsedPhases))
         return count
       }),
     /** False, and nothing is stored, if somebody has changed one of them. */

@@ -142,7 +142,7 @@ export const withPrintedPhases = (row: IncidentRow): StoredIncident => ({
   phases: row.phases && JSON.stringify(row.phases),
 })
 
-const withParsedPhases = (row: StoredIncident): IncidentRow => ({
+export const withParsedPhases = (row: StoredIncident): IncidentRow => ({
   ...row,
   phases: row.phases ? (JSON.parse(row.phases) as Phase[]) : null,
 })

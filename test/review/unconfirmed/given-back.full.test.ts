@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
 import { openTeam as openWatchedTeam } from '../watch/team.ts'
-import { LOGGED, TOLD, teamAfter } from './decisions.ts'
+import { actsOf, LOGGED, TOLD, teamAfter } from './decisions.ts'
 import { firstLine } from './team.ts'
 
 const JUST_MET = /within budget\.(?! But)/
@@ -50,6 +50,47 @@ test.each([
   [LOGGED, '/slo remove 1 || /slo log checkout yesterday 09:00-11:00'],
 ])('“%s” and then “%s” gives nothing back', async (first, acts) => {
   expect((await reportAfter(first, 2, acts)).text).not.toMatch(/But checkout|leaves out|spends less/)
+})
+
+describe('an import', () => {
+  const csv = (planned: string): string =>
+    `/slo import service,start,end,planned\ncheckout,2026-11-19 12:00,2026-11-19 14:00,${planned}\ncheckout,2026-11-02 03:00,2026-11-02 03:01,${planned}`
+
+  async function importAfter(hours: number, planned: string, ...lines: string[]) {
+    const team = await teamAfter(...lines)
+    await team.wait(hours)
+    const thread = team.thread()
+    const imported = await thread.press(await thread.say(csv(planned)), 'Import')
+    return { team, thread, imported, lead: async () => firstLine(await team.aside('/slo report')) }
+  }
+
+  test.each([
+    [2, /only made it without #2 \(2 hours.* logged as planned/, ['set', 'report', 'import', 'log']],
+    [0.5, JUST_MET, ['set', 'report', 'import']],
+  ])('of planned work over an outage that was told %d hours before', async (hours, expected, acts) => {
+    const { team, lead } = await importAfter(hours, 'yes', TOLD)
+    expect(await lead()).toMatch(expected)
+    expect(await actsOf(team)).toEqual(acts)
+  })
+
+  test.each([
+    [2, /only made it without #2 \(2 hours.* removed/, ['set', 'import', 'unimport', 'remove', 'remove']],
+    [0.5, JUST_MET, ['set', 'import', 'unimport']],
+  ])('that is undone after %d hours', async (hours, expected, acts) => {
+    const { team, thread, imported, lead } = await importAfter(0, 'no')
+    await team.wait(hours)
+    await thread.press(imported, 'Undo')
+    expect(await lead()).toMatch(expected)
+    expect(await actsOf(team)).toEqual(acts)
+  })
+
+  test('that is undone late and made again gives nothing back', async () => {
+    const { team, thread, imported, lead } = await importAfter(0, 'no')
+    await team.wait(2)
+    await thread.press(imported, 'Undo')
+    await thread.press(await thread.say(csv('no')), 'Import')
+    expect(await lead()).toMatch(/missed its target\.$/)
+  })
 })
 
 test('taking back a typo at once gives nothing back', async () => {

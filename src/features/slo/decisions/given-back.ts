@@ -140,14 +140,15 @@ function givesBack(entry: Draft): boolean {
   return entry.at - knownAt > SLIP_MS && (entry.act === 'exclude' || isLowered(entry, 'least'))
 }
 
-/** Adds `gaveBack` to the entry of a change to an outage. */
-export function markGivenBack(draft: Draft, around: Surroundings = { slos: [], pending: [] }): Draft {
+/** Adds `gaveBack` to the entry of a change to an outage. A row of an import only gets an entry if a report has to know of it. */
+export function markGivenBack(draft: Draft, around: Surroundings = { slos: [], pending: [] }): Draft | undefined {
   const entry = draft.act === 'log' ? withDetails(draft, forerunnerOf(draft, around)) : draft
-  return changeIn(entry).knownAt === undefined ? entry : withDetails(entry, { gaveBack: givesBack(entry) })
+  const gaveBack = changeIn(entry).knownAt === undefined ? undefined : givesBack(entry)
+  return draft.isOfImport && !gaveBack ? undefined : withDetails(entry, { gaveBack })
 }
 
 /** What a language model has read is nobody's act, so it only gets an entry if a report has to know of it. */
 export const onlyIfGivenBack: Judge = (draft) => {
   const entry = markGivenBack(draft)
-  return changeIn(entry).gaveBack ? entry : undefined
+  return entry && changeIn(entry).gaveBack ? entry : undefined
 }
