@@ -50,6 +50,17 @@ export interface KnownTrouble {
   /** Null while it has no end. */
   readonly to: Ms | null
   readonly isTimed: boolean
+  /** Its whole outage at the most. Missing if that has no size, for a burn, and in an override of 1.12. */
+  readonly extent?: Extent | undefined
+}
+
+export interface Extent {
+  readonly from: Ms
+  /** Null while it has no end. */
+  readonly lengthMs: Ms | null
+  /** The worst one, from 0 to 1. */
+  readonly share: number
+  readonly failed: number | null
 }
 
 export interface Period {

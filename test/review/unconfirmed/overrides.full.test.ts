@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/declarations/call.ts'
 import { FRIDAY } from '../../support/chat.ts'
 import { calls } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
 import { asker } from '../../support/world.ts'
+import { openTeam as openWatchedTeam } from '../watch/team.ts'
 import { actsOf, HOLDS, LATER_FIGURES, LOGGED, OVERRIDE, TOLD, teamAfter, WITHOUT_SIZE } from './decisions.ts'
 import { firstLine, GUEST, openTeam } from './team.ts'
 
@@ -26,7 +28,11 @@ describe('an override', () => {
     ['checkout was down for 2 minutes on Monday', false],
     ['/slo edit U1 phases="yesterday 12:00-14:00; today 17:05-17:10"', false],
     ['/slo log U1', true],
-    ['/slo edit U1 end=14:10', true],
+    ['/slo edit U1 end=13:50', true],
+    ['/slo edit U1 share=60%', true],
+    ['/slo edit U1 12:30-14:30', true],
+    ['/slo edit U1 end=14:10', false],
+    ['/slo edit U1 start=11:00', false],
   ])('after “%s”, it holds: %s', async (line, holds) => {
     const team = await teamAfter(TOLD, OVERRIDE)
     await team.wait(0.5)
@@ -115,4 +121,32 @@ test('an override covers no second outage of the same length', async () => {
   await team.wait(1.5)
   await team.aside('/slo log checkout 50m today')
   expect([await team.logged(), await team.gate()]).toEqual([100, 'budget'])
+})
+
+test.each([
+  [LOGGED, 'end=13:00', false],
+  ['/slo log checkout yesterday 50m', '2h', false],
+  ['/slo log checkout yesterday 50m', '45m', true],
+  [`${LOGGED} 50%`, 'share=100%', false],
+  ['/slo log checkout since 16:00', 'start=12:00', false],
+  ['/slo log checkout since 16:00', 'end=17:20', true],
+])('an override after “%s” covers the correction “%s”: %s', async (logged, correction, isCovered) => {
+  const team = await teamAfter(logged, OVERRIDE)
+  await team.wait(0.5)
+  expect((await team.aside(`/slo edit 1 ${correction}`)).answer.type).not.toBe('refusal')
+  expect((await team.gate()) === 'override').toBe(isCovered)
+  await team.aside(OVERRIDE)
+  expect(await team.gate()).toBe('override')
+})
+
+test.each([
+  ['08:00-10:00 share=100%', true],
+  ['07:00-10:00 share=100%', false],
+])("an override covers a vague outage's known range, so for “%s” it's %s", async (figures, isCovered) => {
+  const team = await openWatchedTeam()
+  await team.say('05-03 10:00', 'checkout failed from 08:00 until 10:00, 100%', { thread: 't1' })
+  team.model.reads(finds({ outages: ['08:00..09:40-10:00 10%..100%'] }), '{}')
+  await team.tickAt('05-03 10:16', '05-03 10:31')
+  for (const line of [OVERRIDE, `/slo edit U1 ${figures}`]) await team.send(line)
+  expect((await team.gate()).allowed).toBe(isCovered)
 })

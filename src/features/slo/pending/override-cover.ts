@@ -1,16 +1,17 @@
 // Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
 
-import type { KnownTrouble, Override, SloStatus } from '../../../declarations/domain/budget.ts'
+import type { Extent, KnownTrouble, Override, SloStatus } from '../../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { toNumber } from '../../../math/rational.ts'
 import { isFastBurn } from '../../../prometheus/burns.ts'
 import { STEP_MS } from '../../../prometheus/indicator.ts'
 import type { DecisionRow, Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { isLogged } from '../ledger.ts'
+import { incidentLength, isLogged } from '../ledger.ts'
 import { allowedErrorRate, isMeasured, notableBurns } from '../measured.ts'
-import { splitIntoPhases } from '../phases.ts'
+import { shareAsRatio, splitIntoPhases } from '../phases.ts'
 import { isEndless } from '../size.ts'
 import type { Assessment } from './assessment.ts'
 import { hasReview, isListed, type UnloggedOutage } from './impact.ts'
@@ -24,12 +25,30 @@ export function findOverride(slo: SloRow, inForce: readonly DecisionRow[], now: 
   return override && override.until > now ? override : undefined
 }
 
+function extentOf(incident: Incident): Extent {
+  const most = incident.size?.most ?? incident
+  return {
+    from: most.startsAt,
+    lengthMs: isEndless(incident) ? null : incidentLength(most, 0),
+    share: toNumber(shareAsRatio(most)),
+    failed: most.failed ? Number(most.failed) : null,
+  }
+}
+
+/** An outage that had no end may go on, but not begin earlier. */
+function hasGrown({ extent: now }: KnownTrouble, { extent: then }: KnownTrouble): boolean {
+  if (!now || !then) return false
+  const isLonger = then.lengthMs === null ? now.from < then.from : (now.lengthMs ?? Infinity) > then.lengthMs
+  return isLonger || now.share > then.share || (now.failed ?? 0) > (then.failed ?? Infinity)
+}
+
 /** A change of share goes on from the phase before, while a relapse begins anew. */
 function stretchesOf(incident: Incident, id: string): KnownTrouble[] {
   const stretches: KnownTrouble[] = []
+  const extent = extentOf(incident)
   for (const { startsAt, endsAt, clocked } of splitIntoPhases(incident)) {
     const from = stretches.at(-1)?.to === startsAt ? (stretches.pop()?.from ?? startsAt) : startsAt
-    stretches.push({ id, from, to: endsAt, isTimed: clocked === 1 })
+    stretches.push({ id, from, to: endsAt, isTimed: clocked === 1, extent })
   }
   const last = stretches.at(-1) as KnownTrouble
   return isEndless(incident) ? stretches.with(-1, { ...last, to: null }) : stretches
@@ -67,13 +86,14 @@ export function knownBurns(status: SloStatus): KnownTrouble[] {
 }
 
 /**
- * Whether it's the known trouble, perhaps logged or corrected since.
+ * Whether it's the known trouble, perhaps logged or corrected since, and no worse than it could be then.
  * @param isGone nothing has the known trouble's number any more, as when it has been logged
  */
 function isSameTrouble(now: KnownTrouble, then: KnownTrouble, since: Ms, isGone: boolean): boolean {
   const lengthOf = ({ from, to }: KnownTrouble): Ms => (to ?? Number.NaN) - from
   const isAlike = lengthOf(now) === lengthOf(then) && Math.abs(now.from - then.from) < DAY_MS / 2
   const isItself = now.id === then.id || (isGone && isAlike)
+  if (hasGrown(now, then)) return false
   if (!now.isTimed) return isItself
   const hasComeBack = then.to !== null && (now.to ?? Infinity) > Math.max(since, then.to)
   if (now.from > since || hasComeBack) return false
@@ -89,7 +109,7 @@ function hasNewFastBurn(status: SloStatus, since: Ms): boolean {
   return burning.some(({ isFast, from }, at) => isFast && from >= since && !burning[at - 1]?.isFast)
 }
 
-/** Whether another outage, a relapse or a new fast burn has come up since. */
+/** Whether another outage, a relapse, more of a known outage or a new fast burn has come up since. */
 export function hasNewTrouble(assessment: Assessment, { known, since }: Override): boolean {
   const all = knownTrouble(assessment)
   const isGone = ({ id }: KnownTrouble): boolean => all.every((each) => each.id !== id)
