@@ -44,6 +44,10 @@ export interface ListedOutage extends Omit<StoredOutage, 'workspace' | 'remindAt
 
 const isOfReview = sql`workspace = r.workspace and place = r.place and review = r.review`
 const isReviewRow = sql`r.kind in ('review', 'sum')`
+const runsUncounted = sql`outages.kind in ('review', 'sum') and exists (select 1 from unlogged_incidents u
+  where u.workspace = outages.workspace and u.place = outages.place and u.review = outages.review and u.number = outages.part
+    and u.removed = 0 and u.outages like '%"running":true%' and (outages.is_counted = 0 or u.outages like '%"planned":true%'))`
+
 export function storedOutages(db: Db) {
   const reviews = table(db, 'outages', 'place', 'review')
   const listed = readOnce(
@@ -92,6 +96,16 @@ export function storedOutages(db: Db) {
       const moved = reviews.updating({ workspace, place, review, remindAt: from }).set({ remindAt: to })
       return (await moved.executeTakeFirst()).numUpdatedRows > 0n
     },
+    /** Up to `limit` rows of all workspaces whose outage still runs and spends nothing, with no change since `before` and no question yet. */
+    leftRunning: (before: Ms, limit: number): Promise<StoredOutage[]> =>
+      db
+        .selectFrom('outages')
+        .selectAll()
+        .where(sql<boolean>`state = 'open' and audience = 'channel' and changed_at < ${before}`)
+        .where(sql<boolean>`subject not like '%"isAskedIfOver":true%' and ${runsUncounted}`)
+        .where(HAS_THE_APP)
+        .limit(limit)
+        .execute(),
     /** Replaces a row's JSON. False if somebody else has changed that first. */
     amend: async ({ workspace, place, review, subject }: OutageRow, to: string): Promise<boolean> =>
       (await reviews.update({ workspace, place, review, subject }, { subject: to })) > 0,

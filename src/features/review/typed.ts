@@ -1,7 +1,7 @@
 // Reads what follows /slo on a typed line: picks the subcommand, and says how each subcommand of a review reads the values that have no name.
 
 import type { Opening } from '../../declarations/alias.ts'
-import { asCall, type Call, type SubcommandName, sloCall } from '../../declarations/call.ts'
+import { asCall, type Call, type SubcommandName, sloCall, withArguments } from '../../declarations/call.ts'
 import { type Command, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -12,6 +12,7 @@ import { noPlaceFor, readNamedOptions } from '../../typed/named-options.ts'
 import { GuessedName, nearestSubcommand, unknownSubcommand } from '../../typed/subcommand-names.ts'
 import { type Label, labelsIn } from '../../typed/tokenize.ts'
 import { namesFigure } from '../../values/asked-figure.ts'
+import { outageNumberIn } from '../../values/pointer.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
@@ -25,6 +26,7 @@ import {
   LEDGER_READERS,
   leadingName,
   loggingOnce,
+  nameFirst,
   type Readers,
   takeWord,
   whichIncident,
@@ -57,6 +59,12 @@ const READERS: Readers = {
   write({ text, given }) {
     const { incident, rest } = incidentFirst(text)
     return sloCall('write', { incident, ...(given.for ? { wish: rest } : READER_FIRST.exec(rest)?.groups) })
+  },
+  end(words) {
+    const { incident, rest } = incidentFirst(words.text)
+    const isUnconfirmed = outageNumberIn(incident) !== undefined
+    const [name, when] = nameFirst(isUnconfirmed ? { ...words, text: rest } : words)
+    return withArguments(sloCall('end', { name, when }), isUnconfirmed ? { incident } : {})
   },
   confirm({ text }) {
     const [incident, share] = firstWord(text)

@@ -30,6 +30,9 @@ export function excludedTimes(phases: readonly Phase[], incidents: readonly Inci
   return phases.map((phase) => ({ ...(incidents[0] as Incident), ...phase, endsAt: endOf(phase), phases: null }))
 }
 
+/** A relapse that begins this instant has no length yet. */
+export const aMinuteLater = (clock: Clock): Clock => ({ ...clock, now: clock.now.add({ minutes: 1 }) })
+
 export interface Split {
   /** What still spends nothing. */
   readonly covered: Incident
@@ -52,8 +55,7 @@ function coveredTimes(old: readonly Incident[], next: Incident, { now }: Clock):
 export function splitGainedTime(old: readonly Incident[], next: Incident, clock: Clock): Split | undefined {
   const isAnnounced = next.planned !== EXCLUDED && next.clocked && (next.endsAt ?? 0) > clock.now.epochMilliseconds
   if (!next.planned || isAnnounced || old.length === 0 || old.some(({ planned }) => !planned)) return undefined
-  // A relapse that begins this instant has no length yet.
-  const later = { ...clock, now: clock.now.add({ minutes: 1 }) }
+  const later = aMinuteLater(clock)
   const whole: Incident = { ...next, clocked: 1 }
   const gained = uncoveredPart(whole, coveredTimes(old, next, clock), later, FULLY_COVERED)
   const covered = gained && uncoveredPart(whole, [gained], later, FULLY_COVERED)

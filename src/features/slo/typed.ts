@@ -86,10 +86,6 @@ export const LEDGER_READERS: Readers = {
     const [name, values] = nameFirst(words)
     return readValues(values, words.clock, (report) => logCall(name, report, words.clock))
   }),
-  end(words) {
-    const [name, when] = nameFirst(words)
-    return sloCall('end', { name, when })
-  },
   edit: withSeverity(readEdit),
   remove(words) {
     const { name, incident } = whichIncident(words)
@@ -372,7 +368,7 @@ export function leadingName(text: string, slos: readonly SloName[]): LeadingValu
  * Splits the text into an SLO's name and the rest. If the text begins with no saved name, its first word is taken as
  * the name, unless that word is a value.
  */
-function nameFirst({ text, given, isTail, slos }: Words): NameAndRest {
+export function nameFirst({ text, given, isTail, slos }: Words): NameAndRest {
   const named = (given.name ? undefined : quotedName(text)) ?? savedName(text, slos)
   // "Last month" is a period, even if an SLO is called "last".
   const isOnePeriod = scan(text).some((value) => value.kind === 'period' && value.text === text)

@@ -199,6 +199,20 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     }),
     shows: [],
   },
+  'the question whether planned work is over': {
+    play: remindedAt('05-01 18:30', /planned work.* over/, inThread('/slo log checkout since 13:50 planned')),
+    shows: ["It's over"],
+    values: { when: '16:00' },
+  },
+  'the same for unconfirmed work': {
+    play: remindedAt(
+      '05-01 18:30',
+      /planned work.* over/,
+      inThread('/slo tell when="since 13:50"', '/slo exclude U1 planned'),
+    ),
+    shows: ["It's over"],
+    values: { when: '16:00' },
+  },
   'the notice that a review expires': {
     play: remindedAt('05-29 15:00', /the pool ran dry/, inThread('/slo note cause: the pool ran dry')),
     shows: [],

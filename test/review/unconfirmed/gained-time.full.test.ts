@@ -46,6 +46,18 @@ describe.each(['/slo exclude 1 the CDN', '/slo exclude 1 planned', '/slo edit 1 
       expect(await team.logged()).toBe(0)
     })
 
+    test.each([
+      [BLIP, '14:00-16:30', '14:00-16:30', 145, 2],
+      [BLIP, '14:00-15:00', '14:00-16:30', 145, 3],
+      [BLIP, 'end=15:05 share=50%', 'end=15:05 share=100%', 60, 3],
+      ['/slo log checkout yesterday 30m', '60m', '60m', 30, 2],
+    ])('“%s”, changed to %s and to %s, logs no time twice', async (logged, first, second, minutes, count) => {
+      const { team } = await decided(logged)
+      for (const edit of [first, second]) await team.aside(`/slo edit 1 ${edit}`)
+      expect(await team.logged()).toBe(minutes)
+      expect((await team.aside('/slo incidents')).text.match(/^- #\d/gm)).toHaveLength(count)
+    })
+
     test('a relapse holds deploys before and after its yes, and can be ended', async () => {
       const { team, thread } = await decided()
       await thread.say("it's down again since 16:50")
@@ -89,6 +101,13 @@ test('planned work that is still to come can be extended', async () => {
   expect(await team.logged()).toBe(0)
 })
 
+test('the same correction of unconfirmed planned work adds its new time once', async () => {
+  const longer = '/slo edit U1 12:00-16:00'
+  const team = await teamAfter(TOLD, '/slo edit U1 planned=yes', longer)
+  expect((await team.aside(longer)).text).toMatch(/nothing changed.*counts as an outage of its own/s)
+  expect((await team.aside('/slo remove U3')).text).toContain("I don't have an outage U3")
+})
+
 test("an exclusion doesn't follow a logged incident to another SLO", async () => {
   const team = await teamAfter('/slo set search 99.9', BLIP, '/slo exclude 1 the CDN', '/slo edit 1 move=search')
   expect((await team.readGate('search')).spentSeconds).toBe(300)
@@ -113,6 +132,29 @@ test('planned work asks once whether it is over, after four hours', async () => 
   await team.thread().fill(asked()[0] as never, "It's over", { when: '18:00' })
   expect((await team.aside('/slo incidents')).text).toContain('70 minutes')
   expect(await team.logged()).toBe(0)
+})
+
+test.each([
+  ['/slo exclude U1 planned', 1],
+  ['/slo edit U1 planned=yes', 1],
+  ['/slo exclude U1 the CDN', 0],
+  ['/slo edit U1 planned=yes || /slo end U1 16:55', 0],
+  ['/slo edit U1 planned=yes || /slo log U1', 1],
+])('after “%s”, unconfirmed work asks %d times whether it is over', async (acts, times) => {
+  const team = await teamAfter('/slo tell name=checkout when="since 16:50"', ...acts.split(' || '))
+  const asked = () => team.posts.filter(({ text }) => text.startsWith('Is the planned work on checkout over?'))
+  await team.wait(3.5)
+  expect(asked()).toHaveLength(0)
+  await team.wait(1, [await team.openReplica(), await team.openReplica()])
+  await team.aside('/slo edit U1 share=50%')
+  await team.wait(5)
+  expect(asked()).toHaveLength(times)
+  for (const question of asked()) {
+    await team.thread().fill(question, "It's over", { when: '18:00' })
+    expect((await team.aside('/slo incidents')).text).toContain('70 minutes')
+    expect((await team.thread().press(question, "It's over")).text).toContain('has already ended')
+    expect(await team.gate()).toBe('enough')
+  }
 })
 
 describe.each([[[]], [['/slo log U1']]])('in a watched channel, after %j', (logging) => {
@@ -151,4 +193,14 @@ describe.each([[[]], [['/slo log U1']]])('in a watched channel, after %j', (logg
   ])('an excluded %s that is later read as %s stays out', async (first, later) => {
     expect(await isAllowedAfter(first, later)).toBe(true)
   })
+})
+
+test('/slo end takes the outage that it names, and otherwise the only one that runs', async () => {
+  const running = (name: string): string => `/slo tell name=${name} when="since 16:00"`
+  const team = await teamAfter('/slo set search 99.9', TOLD, running('checkout'), running('search'))
+  expect((await team.aside('/slo end U9 16:10')).text).toContain("I don't have an outage U9")
+  await team.aside('/slo end U2 16:10')
+  const { text } = await team.aside('/slo incidents')
+  expect([text.includes('U2 on checkout: 10 minutes'), text.includes('U3 on search: down since')]).toEqual([true, true])
+  expect((await team.aside('/slo end 16:20')).text).toContain('after 20 minutes')
 })

@@ -8,6 +8,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { cut } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { type Period, readPeriod } from '../../../values/period.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
@@ -17,6 +18,7 @@ import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { exclusiveEnd } from '../../slo/ledger.ts'
 import { hasReview, isInPeriod, numberedOutageText, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { isEndless } from '../../slo/size.ts'
 import { withConditions } from '../offers/conditions.ts'
 import {
   loadListed,
@@ -51,15 +53,21 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
   const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1
   const isNeeded = history[0] || call.raw.incident === 'last'
   const incidents = isNeeded ? await loadUnplannedIncidents(meant, period?.from ?? 0, until, context) : []
-  const logged = incidents.slice(-MOST_CHOICES).map(({ slo, incident }) => ({
-    label: incidentLine({ ...incident, note: '' }, clock, slo.name),
-    call: withArguments(call, { name: slo.name, incident: `${incident.number}` }),
-    startsAt: incident.startsAt,
-    isLogged: true,
-  }))
+  // Only what has no end yet can be ended.
+  const mayBeMeant = ({ incident }: { incident?: Incident | undefined }): boolean =>
+    call.form !== 'end' || !incident || isEndless(incident)
+  const logged = incidents
+    .filter(mayBeMeant)
+    .slice(-MOST_CHOICES)
+    .map(({ slo, incident }) => ({
+      label: incidentLine({ ...incident, note: '' }, clock, slo.name),
+      call: withArguments(call, { name: slo.name, incident: `${incident.number}` }),
+      startsAt: incident.startsAt,
+      isLogged: true,
+    }))
   // A drill is only meant if somebody asks for its day.
   const fitting = history.filter((each) => (period ? isInPeriod(each, period) : !each.isDismissed))
-  const unlogged = onePerReview(fitting).map((each) => ({
+  const unlogged = onePerReview(fitting.filter(mayBeMeant)).map((each) => ({
     label: `Unconfirmed: ${outageText(each, clock)}`,
     call: withArguments(call, { incident: referenceTo(each) }),
     startsAt: each.startsAt,

@@ -1,14 +1,16 @@
 // Plans a save in which no excluded or planned incident grows. The time that one gains becomes an incident of its own, which counts.
 
+import { compare } from '../../../math/rational.ts'
 import { detailsOf, type IncidentRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { writableSlo } from '../../slo/command-context.ts'
-import { type Split, splitGainedTime } from '../../slo/gained-time.ts'
+import { aMinuteLater, type Split, splitGainedTime } from '../../slo/gained-time.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
-import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
+import { barePhase, haveSameCost, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { FULLY_COVERED, uncoveredPart } from '../../slo/same-outage.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { incidentId, type Rows } from '../record/load.ts'
 import { affectedService, type Review, type ReviewedIncident } from '../record/review.ts'
@@ -39,10 +41,25 @@ function bareIncident(gained: Incident): Incident {
   return { ...barePhase(gained), ...detailsOf(gained), number: 0, slo, outage, phases, planned: 0, note: '' }
 }
 
-function editsFor({ of, covered, gained }: Gain): Edit[] {
+/** Leaves out the time that counts already, as after the same correction. Without times of day, only a later twin is that time. */
+async function uncountedGain({ of, gained }: Gain, review: Review, store: Store): Promise<Incident | undefined> {
+  const { slo, name } = affectedService(review, of)
+  const { startsAt, endsAt } = gained
+  const others =
+    slo && isLogged(of)
+      ? await store.slos.incidents(slo.workspace, slo.place, slo.key, startsAt, endsAt ?? Number.MAX_SAFE_INTEGER)
+      : review.incidents.filter((each) => affectedService(review, each).name === name)
+  const isAsBad = (phase: Incident): boolean => compare(shareAsRatio(phase), shareAsRatio(gained)) >= 0
+  if (others.some((each) => each.number >= of.number && haveSameCost(each, gained))) return undefined
+  const counted = others.filter((each) => !each.planned && splitIntoPhases(each).every(isAsBad))
+  const timed = counted.filter(({ clocked, failed }) => clocked && gained.clocked && !failed)
+  return uncoveredPart(gained, timed, aMinuteLater(review.clock), FULLY_COVERED)
+}
+
+function editsFor({ of, covered }: Gain, gained: Incident | undefined): Edit[] {
   const set = of.failed ? { failed: covered.failed } : {}
   const trim: Edit = { op: 'change-incident', id: of.id, set, phases: { all: splitIntoPhases(covered) } }
-  if (isLogged(of)) return [trim]
+  if (isLogged(of) || !gained) return [trim]
   return [trim, { op: 'add-incident', incident: { ...bareIncident(gained), service: of.service }, hasShare: true }]
 }
 
@@ -88,7 +105,12 @@ export async function planSaveWithGains(
 ): Promise<SavePlan> {
   const gains = findGains(before, edits)
   for (const { gained } of gains) checkTime(gained, before.clock.now.epochMilliseconds)
-  let plan = planSave(rows, before, [...edits, ...gains.flatMap(editsFor), ...editsForMoves(before, edits)], saving)
-  for (const gain of gains) plan = await withLoggedGain(plan, gain, rows, saving, store)
+  const uncounted = await Promise.all(gains.map((gain) => uncountedGain(gain, before, store)))
+  const splits = gains.flatMap((gain, at) => editsFor(gain, uncounted[at]))
+  let plan = planSave(rows, before, [...edits, ...splits, ...editsForMoves(before, edits)], saving)
+  for (const [at, gain] of gains.entries()) {
+    const gained = uncounted[at]
+    if (gained) plan = await withLoggedGain(plan, { ...gain, gained }, rows, saving, store)
+  }
   return { ...plan, hasGains: gains.length > 0 }
 }

@@ -96,6 +96,8 @@ const review = common.extend({
   hasLostSlo: maybe(z.literal(true)),
   /** Its card has asked for its size in a way that notifies people. */
   isAsked: maybe(z.literal(true)),
+  /** It has had its one turn for "Is the planned work over?". */
+  isAskedIfOver: maybe(z.literal(true)),
   askedIn: maybe(z.array(z.string()).readonly()),
   /**
    * A reply below its card has had its answer. With `unknown`, nobody is asked for its size again. With `disputed`, two members have
@@ -165,5 +167,6 @@ export const listingColumns = ({ kind, ...fields }: Listing): Columns => ({ kind
 export function gatheredIn(old: Partial<ReviewListing>): Partial<ReviewListing> {
   const { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo } = old
   const lengths = { toldLengths: old.toldLengths, doubtedLength: old.doubtedLength }
-  return { watched, isAsked, askedIn, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo, ...lengths }
+  const asked = { isAsked, askedIn, isAskedIfOver: old.isAskedIfOver }
+  return { watched, ...asked, answered, toExclude, dismissed, revivesAfter, retoldAt, hasLostSlo, ...lengths }
 }
