@@ -20,10 +20,11 @@ export async function benchLedger(): Promise<readonly Row[]> {
   for (const days of [365, 30]) {
     const who = { ...asker, place: `C${days}` }
     await bot.answer({ command: '/slo set checkout 99.9 30d' }, who)
+    const [slo] = await slos.list(who.workspace, who.place)
     const common = {
       workspace: who.workspace,
       place: who.place,
-      slo: 'checkout',
+      slo: slo?.id ?? '',
       clocked: 1,
       planned: 0,
       removed: 0,

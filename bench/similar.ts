@@ -24,7 +24,8 @@ async function fill({ slos, reviews }: Store, describe: () => string): Promise<v
   const { workspace, place, person } = asker
   const now = asker.now.epochMilliseconds
   const common = { workspace, place, removed: 0, revision: 1, history: '[]' } as const
-  const logged = { slo: 'checkout', clocked: 1, planned: 0, share: '1/1', loggedBy: person, changedAt: now } as const
+  const [slo] = await slos.list(workspace, place)
+  const logged = { slo: slo?.id ?? '', clocked: 1, planned: 0, share: '1/1', loggedBy: person, changedAt: now } as const
   const written = { incidentPlace: place, happenedAt: null, zone: null, role: null, done: 0, at: null } as const
   for (let incident = 1; incident <= INCIDENTS; incident++) {
     const startsAt = now - (INCIDENTS + 1 - incident) * 3_600_000

@@ -80,10 +80,10 @@ async function offerLog(call: Call, readerContext: ReaderContext): Promise<Confi
   const slo = name === undefined ? (slos[1] ? undefined : slos[0]) : findName(name, slos)
   const raw = await pinSome(findSubcommand(context.commands, call)?.options ?? {}, call.raw, context)
   // Two presses log it once. Without a time of day, an earlier incident of the same length is another one.
-  const keys = slos.map(({ key }) => key)
+  const ids = slos.map(({ id }) => id)
   const last =
     !stampsIn(when)[0] &&
-    (await withStore(context, (store) => store.slos.lastLogged(context.asker.workspace, placeOf(context.asker), keys)))
+    (await withStore(context, (store) => store.slos.lastLogged(context.asker.workspace, placeOf(context.asker), ids)))
   const on = (each: SloRow): Call => sloCall('once', { ...raw, name: each.name, after: String(last ? last.number : 0) })
   const isOpen =
     !call.raw.share && withAssumptions(readOutages(when, clock), context, slo?.name).some(({ openShare }) => openShare)

@@ -13,7 +13,7 @@ export const RENEW_AFTER_MS = 7 * DAY_MS
 const RENEW_FOR_MS = 365 * DAY_MS - THREAD_RETENTION_MS
 
 const isAction = sql<boolean>`kind = 'action' and removed = 0 and (incident is null or exists (
-  select 1 from incidents i join slos s on s.workspace = i.workspace and s.place = i.place and s.key = i.slo
+  select 1 from incidents i join slos s on s.workspace = i.workspace and s.id = i.slo
   where i.workspace = review_lines.workspace and i.place = review_lines.incident_place and i.number = review_lines.incident
     and i.removed = 0 and s.removed = 0))`
 const isOpen = sql<boolean>`done = 0 and ${isAction}`

@@ -79,7 +79,7 @@ function objectiveOf(slo: SloRow | undefined): SloFigures | undefined {
 export async function auditSlo(db: Db, stored: SloRow | undefined, row: SloRow): Promise<void> {
   const before = objectiveOf(stored && withDueTarget(stored, currentActor()?.at ?? 0))
   const after = objectiveOf(row)
-  const { workspace, place, key } = row
+  const { workspace, place, id, key } = row
   if (!isDeepStrictEqual(before, after))
-    await audit(db, { workspace, place, slo: key, act: after ? 'set' : 'forget', details: { before, after } })
+    await audit(db, { workspace, place, slo: id, act: after ? 'set' : 'forget', details: { before, after, key } })
 }

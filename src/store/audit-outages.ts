@@ -3,14 +3,16 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { type Actor, actingAs, audit, currentActor, type Entry } from './decisions.ts'
-import { NUMBERED, type OutageKey } from './outage-writes.ts'
-import type { Act, Db, StoredOutage, UnloggedRow } from './schema.ts'
+import { findBudgetPlace, NUMBERED, type OutageKey } from './outage-writes.ts'
+import type { Act, Db, SloRow, StoredOutage, UnloggedRow } from './schema.ts'
 import { table } from './table.ts'
 
 /** A row as far as it can change a verdict. */
 interface Standing {
   readonly row: StoredOutage
+  /** What it's on, by name and, if that's an SLO, by id. */
   readonly service: string | undefined
+  readonly sloId: string | undefined
   readonly namesake: string | undefined
   /** Its outages, with nothing but their times and shares. */
   readonly figures: readonly { readonly planned?: true }[] | undefined
@@ -25,7 +27,7 @@ interface Standing {
 
 const FIGURES = ['from', 'day', 'seconds', 'percent', 'running', 'continues', 'planned', 'failed', 'openShare']
 
-function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 'service'>>): Standing {
+function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 'service' | 'sloId'>>): Standing {
   const {
     subject = {},
     namesake,
@@ -45,7 +47,8 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
   const steady = told?.map((each) => (each.running ? { ...each, seconds: 0 } : each))
   return {
     row: isWithdrawn && !told ? { ...row, state: 'dropped' } : row,
-    service: row.service ?? namesake ?? subject.slo ?? subject.service,
+    service: row.service ?? subject.slo ?? subject.service,
+    sloId: row.service ? (row.sloId ?? undefined) : (namesake ?? subject.sloId),
     namesake,
     figures: steady && JSON.parse(JSON.stringify(steady, FIGURES)),
     isVague: told?.[0]?.ranges !== undefined,
@@ -55,7 +58,10 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
       isPartial,
       stranger,
       ranges,
-      parts,
+      parts?.map((part: { subject?: { sloId?: string } }) => ({
+        ...part,
+        subject: part.subject?.sloId ?? part.subject,
+      })),
       !joined,
       subject.target,
       told ? [told[0]?.openShare, told[0]?.ranges] : about,
@@ -66,7 +72,7 @@ function standingOf(row: StoredOutage & Partial<Pick<UnloggedRow, 'outages' | 's
 async function loadStandings(db: Db, keys: readonly OutageKey[]): Promise<Map<string, Standing>> {
   const { workspace, place } = keys[0] as OutageKey
   const { rows } =
-    await sql<StoredOutage>`select r.*, u.outages, u.service from outages r left join unlogged_incidents u
+    await sql<StoredOutage>`select r.*, u.outages, u.service, u.slo_id from outages r left join unlogged_incidents u
       on u.workspace = r.workspace and u.place = r.place and u.review = r.review and u.number = r.part and u.removed = 0
     where r.workspace = ${workspace} and r.place = ${place} and r.audience <> 'thread'
       and r.review in (${sql.join([...new Set(keys.map(({ review }) => review))])})`.execute(db)
@@ -78,8 +84,10 @@ async function loadStandings(db: Db, keys: readonly OutageKey[]): Promise<Map<st
 
 const isOpen = (standing: Standing | undefined): standing is Standing => standing?.row.state === 'open'
 const isPlanned = ({ figures }: Standing): boolean => figures?.[0]?.planned === true
+const haveSameService = (a: Standing, b: Standing | undefined): boolean =>
+  a.sloId && b?.sloId ? a.sloId === b.sloId : a.service === b?.service && a.namesake === b?.namesake
 const haveSameCost = (a: Standing, b: Standing): boolean =>
-  isDeepStrictEqual([a.figures, a.doubts, a.service], [b.figures, b.doubts, b.service])
+  haveSameService(a, b) && isDeepStrictEqual([a.figures, a.doubts], [b.figures, b.doubts])
 
 function actOnOpenOutage(before: Standing, after: Standing): Act | undefined {
   if (before.row.isCounted !== after.row.isCounted) return after.row.isCounted ? 'include' : 'exclude'
@@ -105,26 +113,26 @@ function actOnAmendment(before: Standing | undefined, after: Standing | undefine
 }
 
 /** The entry goes to the SLO's channel if that can see the outage. It only learns who acted if its SLO is open to others. */
-async function placeEntry(db: Db, { row, service, namesake }: Standing): Promise<Omit<Entry, 'act'>> {
-  const { workspace, place, countsIn, number, numberedIn } = row
-  const slos = await table(db, 'slos')
-    .select({ workspace, place: countsIn ?? place, removed: 0 })
-    .execute()
-  const slo = slos.find(({ name }) =>
-    service === undefined ? slos.length === 1 : name.toLowerCase() === service.toLowerCase(),
-  )
+async function placeEntry(db: Db, { row, service, sloId, namesake }: Standing): Promise<Omit<Entry, 'act'>> {
+  const { workspace, place, number, numberedIn } = row
+  const owner = await findBudgetPlace(db, row)
+  const slos = await table(db, 'slos').select({ workspace, place: owner, removed: 0 }).execute()
+  const isNamed = ({ name }: SloRow): boolean =>
+    service === undefined ? slos.length === 1 : name.toLowerCase() === service.toLowerCase()
+  const slo = slos.find((each) => (sloId ? each.id === sloId : isNamed(each)))
   const isOpenSlo = slo?.shared === 2
-  const home = countsIn && (isOpenSlo || namesake) ? countsIn : place
-  const which = { slo: slo?.place === home ? slo.key : null, outage: numberedIn === home ? number : null }
+  const home = isOpenSlo || namesake ? owner : place
+  const which = { slo: slo?.place === home ? slo.id : null, outage: numberedIn === home ? number : null }
   return { workspace, place: home, ...which, isAnonymous: home !== place && !isOpenSlo }
 }
 
 /** The outage whose old cost a row holds, whatever has become of it. */
-async function findHeldOutage(db: Db, { row, service }: Standing): Promise<Standing | undefined> {
+async function findHeldOutage(db: Db, held: Standing): Promise<Standing | undefined> {
+  const { row } = held
   if (row.kind !== 'held-cost' || !row.ofReview) return undefined
   const all = [...(await loadStandings(db, [{ ...row, review: row.ofReview }])).values()]
   const isNamed = (each: Standing): boolean => row.review.endsWith(`/${each.row.part}`)
-  return all.find(isNamed) ?? all.find((each) => each.service === service) ?? all[0]
+  return all.find(isNamed) ?? all.find((each) => haveSameService(each, held)) ?? all[0]
 }
 
 /** Settling a held cost is what lowers its outage, so that entry has the outage's number and its new figures. */
@@ -137,8 +145,12 @@ async function describeChange(
   const standing = (changed ?? before) as Standing
   const held = act === 'settle' ? await findHeldOutage(db, standing) : undefined
   const after = held ?? changed
-  const placed = await placeEntry(db, held && before ? { ...held, service: before.service } : standing)
-  const { slo: oldSlo } = before && before.service !== after?.service ? await placeEntry(db, before) : placed
+  const placed = await placeEntry(
+    db,
+    held && before ? { ...held, service: before.service, sloId: before.sloId } : standing,
+  )
+  const isMoved = before !== undefined && !haveSameService(before, after)
+  const { slo: oldSlo } = isMoved ? await placeEntry(db, before) : placed
   const hasFigures = held !== undefined || NUMBERED.includes(standing.row.kind)
   const details = {
     kind: standing.row.kind,
@@ -148,8 +160,7 @@ async function describeChange(
     isPartial: { before: before?.isPartial, after: after?.isPartial },
     ranges: { before: before?.ranges, after: after?.ranges },
     knownAt: hasFigures ? (held ?? before)?.row.listedAt : undefined,
-    movedFrom:
-      oldSlo && after && after.service !== before?.service && (held || oldSlo !== placed.slo) ? oldSlo : undefined,
+    movedFrom: oldSlo && after && isMoved && (held || oldSlo !== placed.slo) ? oldSlo : undefined,
   }
   return { ...placed, act, details, changedAt: before?.row.changedAt }
 }

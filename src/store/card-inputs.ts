@@ -112,7 +112,7 @@ export function withTraces({ slos, reviews, outages }: Tables): Tables {
       put: noting(slos.put, async (trace, row) => {
         const before = await slos.list(row.workspace, row.place)
         trace.places.add(row.place)
-        trace.isShared ||= [row, ...before].some((slo) => slo.place === row.place && slo.key === row.key && slo.shared)
+        trace.isShared ||= [row, ...before].some((slo) => slo.id === row.id && slo.shared)
       }),
       rename: noting(slos.rename, (trace, row) => {
         trace.places.add(row.place)

@@ -117,7 +117,7 @@ async function removeDirectMessages(db: Db, workspace: string, place: string) {
   const incidents = await db
     .deleteFrom('incidents')
     .where((eb) => eb.and(here))
-    .where('slo', 'not in', table(db, 'slos').select(here).clearSelect().select('key'))
+    .where('slo', 'not in', table(db, 'slos').select(here).clearSelect().select('id'))
     .returning('removed')
     .execute()
   const keptIncidents = table(db, 'incidents').select(here).clearSelect().select('number')

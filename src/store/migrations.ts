@@ -2,6 +2,7 @@
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
 import { oneRowForEachOutage } from './migrate-outages.ts'
+import { sloIds } from './migrate-slo-ids.ts'
 import type { Db, Types } from './schema.ts'
 
 type Step = (db: Db, types: Types) => Promise<void>
@@ -32,6 +33,7 @@ export const STEPS: readonly Step[] = [
   watchGaps,
   oneRowForEachOutage,
   sloSchedule,
+  sloIds,
 ]
 
 /** The version of the schema that this program reads and writes. */

@@ -3,7 +3,7 @@
 // A review has one row for each outage that it tells of, or a single one until it has figures.
 
 import { sql } from 'kysely'
-import type { Db, Ms, OutageKind, OutageRow, StoredOutage } from './schema.ts'
+import { type Db, type Ms, type OutageKind, type OutageRow, SEVERAL, type StoredOutage } from './schema.ts'
 import { addNumbered, table } from './table.ts'
 
 export type OutageKey = Pick<OutageRow, 'workspace' | 'place' | 'review'>
@@ -82,21 +82,29 @@ async function matchRowsToFigures(db: Db, rows: readonly StoredOutage[], parts: 
 
 /** The kinds that are outages, and not amendments. */
 export const NUMBERED: readonly OutageKind[] = ['review', 'sum', 'report', 'guess', 'counted']
-const budgetPlaceOf = ({ countsIn, place }: OutageRow): string => countsIn ?? place
 
-const lacksNumber = (row: StoredOutage): boolean =>
-  row.state === 'open' &&
-  row.audience === 'channel' &&
-  NUMBERED.includes(row.kind) &&
-  row.numberedIn !== budgetPlaceOf(row)
+/** The channel whose budget it spends, which is the one that gives it a number. */
+export async function findBudgetPlace(db: Db, row: StoredOutage): Promise<string> {
+  const { workspace, place, review, part, countsIn } = row
+  if (countsIn !== SEVERAL) return countsIn ?? place
+  const { rows } = await sql<{ place: string }>`
+    select s.place from unlogged_incidents u join slos s on s.workspace = u.workspace and s.id = u.slo_id
+    where u.workspace = ${workspace} and u.place = ${place} and u.review = ${review} and u.number = ${part}`.execute(db)
+  return rows[0]?.place ?? place
+}
+
+const needsNumber = ({ state, audience, kind }: StoredOutage): boolean =>
+  state === 'open' && audience === 'channel' && NUMBERED.includes(kind)
 
 /** @param inherited the row whose number the first of them takes */
 async function giveNumbers(db: Db, key: OutageKey, inherited: StoredOutage | undefined): Promise<void> {
-  for (const [at, row] of (await rowsOf(db, key)).filter(lacksNumber).entries()) {
-    const place = budgetPlaceOf(row)
+  let heir = inherited
+  for (const row of (await rowsOf(db, key)).filter(needsNumber)) {
+    const place = await findBudgetPlace(db, row)
+    if (row.numberedIn === place) continue
     const unused = { workspace: row.workspace, place, incidentPlace: null, incident: null }
-    const inherits = at === 0 && inherited?.numberedIn === place
-    const number = inherits ? inherited.number : await addNumbered(db, 'outageNumbers', 'number', unused)
+    const number = heir?.numberedIn === place ? heir.number : await addNumbered(db, 'outageNumbers', 'number', unused)
+    heir = undefined
     await change(db, row, { number, numberedIn: place })
   }
 }

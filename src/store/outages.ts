@@ -21,6 +21,7 @@ import {
   type OutageNumberRow,
   type OutageRow,
   type ReviewLine,
+  SEVERAL,
   type StoredOutage,
 } from './schema.ts'
 import { inTransaction, table } from './table.ts'
@@ -38,6 +39,7 @@ export interface OwnThread {
 export interface ListedOutage extends Omit<StoredOutage, 'workspace' | 'remindAt' | 'state' | 'alias'> {
   readonly hasLines: 0 | 1
   readonly service: string | null
+  readonly sloId: string | null
   readonly outages: string | null
   readonly title: string | null
 }
@@ -57,13 +59,14 @@ export function storedOutages(db: Db) {
       select r.place, r.review, r.kind, r.of_review as "ofReview", r.counts_in as "countsIn", r.thread, r.subject,
         r.audience, r.part, r.number, r.numbered_in as "numberedIn",
       r.told_by as "toldBy", r.is_counted as "isCounted", r.is_lasting as "isLasting",
-        r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.outages,
+        r.listed_at as "listedAt", r.changed_at as "changedAt", u.service, u.slo_id as "sloId", u.outages,
         (select max(text) from review_lines where ${isOfReview} and ${isPublicLine} and kind = 'title') as title,
       cast(exists (select 1 from review_lines where ${isOfReview} and ${isPublicLine}
         and (r.is_lasting = 1 or at >= ${oldest})) as integer) as "hasLines"
       from outages r left join unlogged_incidents u on ${isReviewRow} and u.workspace = r.workspace
         and u.place = r.place and u.review = r.review and u.number = r.part and u.removed = 0 and (r.is_lasting = 1 or u.at >= ${oldest})
-      where r.workspace = ${workspace} and (r.place = ${place} or r.counts_in = ${place})
+      where r.workspace = ${workspace} and (r.place = ${place} or r.counts_in = ${place} or (r.counts_in = ${SEVERAL}
+          and (u.slo_id is null or u.slo_id in (select id from slos where workspace = ${workspace} and place = ${place}))))
         and r.state = 'open' and (${isReviewRow} or r.is_lasting = 1 or r.listed_at >= ${oldest})
     order by r.changed_at desc, r.review, r.part desc`,
   )

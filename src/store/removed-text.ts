@@ -17,7 +17,7 @@ export async function emptyLog(db: Db, engine: Engine): Promise<void> {
 /** Erases what was removed before `before`, in all workspaces. Resolves to how many histories it rewrote, at most `limit`. */
 export async function eraseRemovedText(db: Db, engine: Engine, before: Ms, limit: number): Promise<number> {
   const isGone = sql<boolean>`((incidents.removed = 1 and incidents.changed_at < ${before}) or (incidents.workspace, incidents.place, incidents.slo) in (
-    select workspace, place, key from slos where removed = 1 and since < ${before}))`
+    select workspace, place, id from slos where removed = 1 and since < ${before}))`
   await db.updateTable('incidents').set({ note: '' }).where('note', '!=', '').where(isGone).execute()
   await sql`delete from review_lines where (workspace, incident_place, incident) in (
     select workspace, place, number from incidents where ${isGone})`.execute(db)

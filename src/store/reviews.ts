@@ -87,7 +87,7 @@ async function handOver(db: Db, { workspace, place, slo, number }: Leaving): Pro
   const heir = sql`
     select heir.place, heir.number from incidents gone
       join incidents heir on heir.workspace = gone.workspace and heir.outage = gone.outage and heir.removed = 0
-      join slos s on s.workspace = heir.workspace and s.place = heir.place and s.key = heir.slo and s.removed = 0
+      join slos s on s.workspace = heir.workspace and s.id = heir.slo and s.removed = 0
     where gone.workspace = ${workspace} and gone.place = ${place} and gone.number = review_lines.incident and gone.slo = ${slo}
       ${number === undefined ? sql`and not (heir.place = ${place} and heir.slo = ${slo})` : sql``}
     order by heir.place = ${place} desc, heir.number limit 1`
@@ -189,7 +189,7 @@ export type PastLine = Pick<ReviewLine, 'incident' | 'review' | 'kind' | 'text' 
 
 /** A channel, and the SLOs that it may read (at least one). */
 export interface Reader extends Audience {
-  readonly slos: readonly { readonly place: string; readonly key: string }[]
+  readonly slos: readonly { readonly place: string; readonly id: string }[]
 }
 
 export function storedReviews(db: Db, engine: Engine) {
@@ -324,7 +324,7 @@ const hasNoIncident = sql<boolean>`not exists (
     and i.number = review_lines.incident and i.removed = 0)`
 
 function isReadable({ workspace, slos }: Reader): RawBuilder<boolean> {
-  const ofSlos = slos.map(({ place, key }) => sql`(i.place = ${place} and i.slo = ${key})`)
+  const ofSlos = slos.map(({ place, id }) => sql`(i.place = ${place} and i.slo = ${id})`)
   return sql`i.workspace = ${workspace} and i.removed = 0 and (${sql.join(ofSlos, sql` or `)})`
 }
 

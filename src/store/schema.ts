@@ -167,8 +167,12 @@ export interface ReportRow extends InPlace {
 
 /** An SLO of a channel, as it is now. */
 export interface SloRow extends InPlace, RevisedRow {
+  /** Unique in its workspace. It never changes, and every other row refers to the SLO by it. */
+  readonly id: string
   /** The name without case and accents: `findName` compares by it. */
   readonly key: string
+  /** Its key in its own channel, if the reader's channel has given it a number. It's never stored. */
+  readonly plainKey?: string
   /** As the team writes it. */
   readonly name: string
   /** Percent, such as '99.9'. */
@@ -222,7 +226,7 @@ export interface IncidentRow extends InPlace, RevisedRow, Phase, Details {
   readonly linesFrom?: string | null | undefined
   /** Its number in the lists of the channel. */
   readonly number: number
-  /** The key of its SLO. */
+  /** The id of its SLO. */
   readonly slo: string
   /** Only if there are several. */
   readonly phases?: readonly Phase[] | null | undefined
@@ -248,6 +252,8 @@ export interface UnloggedRow extends InPlace, RevisedRow {
   /** What it hit and, if that has no saved SLO, its target in percent. Null while the review has only one service. */
   readonly service: string | null
   readonly target: string | null
+  /** The id of that service's SLO. `slo-ids.ts` sets it. */
+  readonly sloId?: string | null | undefined
   /** JSON of its phases as they were told, since its day or its zone may still be unknown. */
   readonly outages: string
   /** When its review was last added to. */
@@ -287,6 +293,9 @@ export type OutageKind =
   | 'larger-share'
   | 'unread'
 
+/** The `countsIn` of a row that is on the SLOs of several channels, or may be on any of them. */
+export const SEVERAL = '*'
+
 /** An unconfirmed outage, or an amendment to an outage, as its writer gives it. The outages of one review share these values. */
 export interface OutageRow extends InPlace {
   /** The row's key, which buttons hold. For a `review` or a `sum`, it's the key of that review. */
@@ -296,7 +305,7 @@ export interface OutageRow extends InPlace {
   readonly ofReview?: string | null | undefined
   /** Who may see it, and whose verdicts count it. */
   readonly audience: 'channel' | 'direct' | 'thread'
-  /** Another channel that counts it too, because the SLO is there. */
+  /** Another channel that counts it too, because the SLO is there. With `SEVERAL`, each SLO that it names counts it. */
   readonly countsIn?: string | null | undefined
   /** 1 if it never expires. It's null for a row from before 1.9, which keeps the date that people were given. */
   readonly isLasting: Flag | null
@@ -342,7 +351,7 @@ export interface DecisionRow extends InPlace {
   /** Empty if it's from before 1.12, or that person has had their data deleted. */
   readonly person: string
   readonly act: Act
-  /** The key of its SLO, the number of its unconfirmed outage, and that of its logged incident. */
+  /** The id of its SLO, the number of its unconfirmed outage, and that of its logged incident. */
   readonly slo: string | null
   readonly outage: number | null
   readonly incident: number | null

@@ -6,7 +6,6 @@
 import { sql } from 'kysely'
 import { auditIncident, auditSlo } from './audit-ledger.ts'
 import { audit } from './decisions.ts'
-import { renameSlo } from './rename-slo.ts'
 import {
   type Db,
   DETAILS,
@@ -20,7 +19,8 @@ import {
   type SloRow,
   type StoredIncident,
 } from './schema.ts'
-import { allOrNothing, inTransaction, table } from './table.ts'
+import { SloNames } from './slo-names.ts'
+import { allOrNothing, Conflict, inTransaction, table } from './table.ts'
 import { forgetReads, noteUseOf, readOnce, turnSources } from './turn-reads.ts'
 
 /** What answers need of an incident. Reading thousands of them takes time for each column. */
@@ -126,7 +126,7 @@ export interface BurnMatch {
   readonly found: 'burn' | 'choice' | 'declined' | 'nothing' | 'no-data'
   /** `bad` and `total` are requests, or seconds for a gauge. */
   readonly burns: readonly { readonly from: Ms; readonly to: Ms; readonly bad: number; readonly total: number }[]
-  /** The key of the SLO that was asked about. */
+  /** The name of the SLO that was asked about. */
   readonly slo: string
   /** Chat's figures, while the outage has those of a burn. */
   readonly told?: Pick<ReadMark, 'rough'> & {
@@ -173,6 +173,16 @@ async function putSlo(db: Db, row: SloRow): Promise<boolean> {
   return isSaved
 }
 
+/** Throws a Conflict if the new name is taken, or the SLO has changed. It keeps its revision, so an earlier change can still be undone. */
+async function renameSlo(db: Db, slo: SloRow, to: Pick<SloRow, 'key' | 'name'>): Promise<void> {
+  const { workspace, place, id, key, name, revision } = slo
+  const slos = table(db, 'slos')
+  if (to.key !== key && (await slos.find({ workspace, place, key: to.key }))) throw new Conflict()
+  const formerKeys = [...(slo.formerKeys?.split('\n') ?? []), key].filter((each) => each && each !== to.key).join('\n')
+  if ((await slos.update({ workspace, id, name, revision }, { ...to, formerKeys })) === 0) throw new Conflict()
+  await audit(db, { workspace, place, slo: id, act: 'rename', details: { from: name, to: to.name } })
+}
+
 async function putPolicy(db: Db, row: PolicyRow): Promise<void> {
   const { workspace, place, minimum, text } = row
   await table(db, 'policies', 'place').put(row)
@@ -186,7 +196,7 @@ export function storedSlos(db: Db) {
   const policies = table(db, 'policies', 'place')
 
   const listed = readOnce(db, ['slos'], (workspace: string, place: string) =>
-    slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key'),
+    slos.select({ workspace }).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').orderBy('place'),
   )
   const policyOf = readOnce(db, ['policies'], (workspace: string, place: string) =>
     policies.select({ workspace, place }),
@@ -224,6 +234,9 @@ export function storedSlos(db: Db) {
       for (const row of rows) if (row.place !== place) noteUseOf(row)
       return rows
     },
+    /** What each name means in a channel. Nothing counts as used by this. */
+    namesIn: async ({ workspace, place }: InPlace): Promise<SloNames> =>
+      new SloNames(await listed(workspace, place), place),
     /** Those of all channels, private ones too. */
     ofWorkspace: (workspace: string): Promise<SloRow[]> =>
       slos.select({ workspace, removed: 0 }).orderBy('key').execute(),
@@ -252,10 +265,10 @@ export function storedSlos(db: Db) {
     async ofOutages(workspace: string, outages: readonly string[]): Promise<IncidentRow[]> {
       return (await byOutage(workspace, ...outages)).map(withParsedPhases)
     },
-    /** The incident that was logged last, of the SLOs with these keys (at least one). */
-    async lastLogged(workspace: string, place: string, keys: readonly string[]): Promise<IncidentRow | undefined> {
+    /** The incident that was logged last, of the SLOs with these ids (at least one). */
+    async lastLogged(workspace: string, place: string, ids: readonly string[]): Promise<IncidentRow | undefined> {
       turnSources().places.add(place)
-      const logged = incidents.select({ workspace, place, removed: 0 }).where('slo', 'in', keys)
+      const logged = incidents.select({ workspace, place, removed: 0 }).where('slo', 'in', ids)
       const row = await logged.orderBy('number', 'desc').limit(1).executeTakeFirst()
       return row && withParsedPhases(row)
     },

@@ -43,6 +43,7 @@ import { CARD_RETENTION_MS, storedReviewCards } from './review-cards.ts'
 import { storedReviewExpiry } from './review-expiry.ts'
 import { storedReviews } from './reviews.ts'
 import type { Db, Ms, Tables } from './schema.ts'
+import { cardsWithIds, outagesWithIds, reviewsWithIds, threadsWithIds, watchesWithIds } from './slo-ids.ts'
 import { storedSlos } from './slos.ts'
 import { storedTerms } from './terms.ts'
 import { storedThreads, THREAD_RETENTION_MS } from './threads.ts'
@@ -74,10 +75,12 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   }
   const actions = withStoreErrors(storedActions(db))
   const documents = withStoreErrors(storedDocuments(db, engine))
+  const ledger = withStoreErrors(storedSlos(db))
+  const { namesIn } = ledger
   const { slos, reviews, outages } = withTraces({
-    slos: withStoreErrors(storedSlos(db)),
-    reviews: withStoreErrors(storedReviews(db, engine)),
-    outages: withStoreErrors(storedOutages(db)),
+    slos: ledger,
+    reviews: reviewsWithIds(withStoreErrors(storedReviews(db, engine)), namesIn),
+    outages: outagesWithIds(withStoreErrors(storedOutages(db)), namesIn),
   })
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
@@ -89,7 +92,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     zones: withStoreErrors(storedZones(db)),
     claims: withStoreErrors(storedClaims(db)),
     calls: withStoreErrors(storedCalls(db)),
-    threads: withStoreErrors(storedThreads(db)),
+    threads: threadsWithIds(withStoreErrors(storedThreads(db)), namesIn),
     messages: withStoreErrors(storedMessages(db)),
     schedules: withStoreErrors(storedSchedules(db, engine)),
     posts: withStoreErrors(storedPosts(db)),
@@ -102,7 +105,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     outages,
     decisions: withStoreErrors(storedDecisions(db)),
     reviewExpiry: withStoreErrors(storedReviewExpiry(db)),
-    reviewCards: withStoreErrors(storedReviewCards(db)),
+    reviewCards: cardsWithIds(withStoreErrors(storedReviewCards(db)), namesIn),
     uncheckedThreads: withStoreErrors(storedUncheckedThreads(db)),
     actions,
     weeklyPosts: withStoreErrors(storedWeeklyPosts(db)),
@@ -112,7 +115,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     leases: withStoreErrors(storedLeases(db, engine)),
     imports: withStoreErrors(storedImports(db)),
     documents,
-    watches: withStoreErrors(storedWatches(db)),
+    watches: watchesWithIds(withStoreErrors(storedWatches(db)), namesIn),
     pastReadings: withStoreErrors(storedPastReadings(db)),
     watchGaps: withStoreErrors(storedWatchGaps(db)),
     places: withStoreErrors(storedPlaces(db, engine)),

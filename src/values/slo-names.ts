@@ -5,6 +5,7 @@ import { distance } from '../format/distance.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import type { SloRow } from '../store/schema.ts'
+import { readable } from '../store/slo-names.ts'
 import { matchesOf } from './scan/patterns.ts'
 
 /** Names of five letters and more may have a letter wrong, missing, added or swapped. */
@@ -62,16 +63,9 @@ export function mentionsIn(text: string, slos: readonly SloName[]): readonly { f
 /** SLOs belong to a channel, whichever of its threads they are said in. */
 export const placeOf = ({ place, channel }: Asker): string => channel ?? place
 
-/** Those of a place, and those that other places share under names which this one doesn't have itself. */
-export function readable(rows: readonly SloRow[], place: string): readonly SloRow[] {
-  const inChannel = rows.filter((row) => row.place === place && row.removed === 0)
-  const names = new Set(inChannel.map(({ key }) => key))
-  const shared = rows.filter((row) => row.place !== place && row.removed === 0 && row.shared > 0)
-  return [
-    ...inChannel,
-    ...shared.filter(({ key }, at) => !names.has(key) && shared.findIndex((other) => other.key === key) === at),
-  ]
-}
+/** The SLOs of other channels that a name may mean, if it means no one of them. */
+export const rivalsFor = (name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] =>
+  name && !findName(name, slos) ? slos.filter(({ plainKey }) => plainKey === nameKey(name)) : []
 
 /** Another company's user in a shared channel reads only that channel's own. */
 export const readableBy = (asker: Asker, rows: readonly SloRow[]): readonly SloRow[] =>

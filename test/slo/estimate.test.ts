@@ -16,7 +16,7 @@ import type { SloRow } from '../../src/store/schema.ts'
 import type { ToldPhase } from '../../src/store/slos.ts'
 
 const clock = { now: Temporal.Instant.from('2027-05-10T12:00Z'), zone: 'UTC' }
-const slo = { place: 'team', key: 'api', name: 'api', target: '99.9', window: '30d', zone: 'UTC' } as SloRow
+const slo = { place: 'team', id: 'api', key: 'api', name: 'api', target: '99.9', window: '30d', zone: 'UTC' } as SloRow
 const at = (minute: number): number => Date.parse('2027-05-03T00:00Z') + minute * 60_000
 
 const LOGGED = { number: 1, slo: 'api', note: '', planned: 0, clocked: 1, share: '1/10' } as const

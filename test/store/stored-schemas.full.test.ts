@@ -164,7 +164,8 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       await expectAll('terms', async (row) =>
         (await store.terms.ofWorkspace(row.workspace)).find(({ key }) => key === row.key),
       )
-      await expectAll('threads', async (row) => ({ ...row, question: await store.threads.find(row, row.at) }))
+      for (const row of rows('threads'))
+        expect(await store.threads.find(row, row.at)).toBe(row.question.replace(/,"sloId":"[^"]*"/g, ''))
       await expectAll('messages', async ({ workspace, place, room, thread, at }) =>
         (await store.messages.latest({ workspace, place, room, thread }, 1, at)).at(0),
       )

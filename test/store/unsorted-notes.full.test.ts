@@ -59,7 +59,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('no file has them and no search finds them, even in their own thread', async () => {
     const { say, whole, store } = await open()
     await say('log it')
-    const reader = { ...HERE, thread: 'T0', slos: [{ place: 'C1', key: 'checkout' }] }
+    const reader = { ...HERE, thread: 'T0', slos: await store.slos.list('W1', 'C1') }
 
     expect(await store.reviews.containing(reader, ['%zebra%', '%Berlin%', '%retry%'], 9)).toMatchObject([
       { kind: 'cause' },

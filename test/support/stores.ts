@@ -214,9 +214,19 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
   const card = { workspace, place, id: 'r', names: '', room: '', thread: null, zone: 'UTC', call: '{}', ref: null }
   await store.reviewCards.add({ ...card, shown: '', revision: 0, dueAt: null, claimedAt: null, at: 1 })
   await store.actions.mute(workspace, place, true)
-  const slo = { workspace, place, key: 'api', name: 'API', target: '99.9', window: '30d', zone: 'UTC', since: 1 }
+  const slo = {
+    workspace,
+    place,
+    id: `api-${place}`,
+    key: 'api',
+    name: 'API',
+    target: '99.9',
+    window: '30d',
+    zone: 'UTC',
+    since: 1,
+  }
   await store.slos.put({ ...slo, shared: 0, setBy: 'U1', removed: 0, revision: 1, history: '[]' })
-  const incident = { workspace, place, slo: 'api', startsAt: 1, endsAt: 60_001, share: '1/1', note: 'dns' }
+  const incident = { workspace, place, slo: slo.id, startsAt: 1, endsAt: 60_001, share: '1/1', note: 'dns' }
   const logged = {
     loggedBy: 'U1',
     changedAt: 1,

@@ -22,11 +22,10 @@ import { isLastChangeBy } from '../deliver/last-change.ts'
 import { callOf } from '../deliver/stale-cards.ts'
 import type { Core } from '../open/core.ts'
 import { createTurn, type Incoming, renderCall } from '../open/turns.ts'
-import { checkLength, parsePress } from '../read/input.ts'
+import { checkLength, loadPress } from '../read/input.ts'
 import { typedPress } from '../read/typed-buttons.ts'
 import { loadThread, saveThread } from '../thread/conversation.ts'
 import type { Input } from '../turn/input.ts'
-import { findStoredCall } from '../turn/stored-calls.ts'
 import type { Turn } from '../turn/turn.ts'
 import { readIn, relationTo, standsAlone } from './relation.ts'
 
@@ -54,9 +53,8 @@ export interface Route extends Incoming {
 /** The call that a button or a form makes. Throws a Refusal if it can't be read. */
 export async function pressedCall({ input, context, lookups }: Turn): Promise<Call | undefined> {
   if (!('press' in input || 'fill' in input)) return undefined
-  const press = parsePress(input)
-  if (press.act === 'take-back') return undefined
-  return press.act === 'kept' ? findStoredCall(lookups, context.asker, press) : press.call
+  const press = await loadPress(input, context.asker, lookups)
+  return press.act === 'take-back' ? undefined : press.call
 }
 
 export const inConversation = (asker: Asker, id: string): Asker => ({ ...asker, conversation: { id } })

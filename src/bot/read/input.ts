@@ -3,7 +3,7 @@
 import { badButton, decodePress, isBorrowed, type Press, type StoredPress } from '../../declarations/buttons.ts'
 import { asCall, homeCall } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, isCalculation } from '../../declarations/command.ts'
-import type { Context } from '../../declarations/context.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { UNSAID } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
@@ -19,6 +19,7 @@ import { missingOf } from '../../values/take-values.ts'
 import { filledIn } from '../turn/form-fields.ts'
 import { type Input, type Request, readableFiles } from '../turn/input.ts'
 import type { Lookups } from '../turn/lookups.ts'
+import { withSloName } from '../turn/slo-buttons.ts'
 import { findStoredCall } from '../turn/stored-calls.ts'
 import type { CallRequest } from '../turn/turn.ts'
 import { ownWords, quotesStranger } from './alerts.ts'
@@ -60,11 +61,13 @@ const isSentence = (line: string, { call }: Candidate, { question }: Thread): bo
   (/^\w+ (?:left )?(?:of|for|on) \D+$/i.test(line) ||
     (question !== undefined && Object.keys(call.raw).length < 2 && call.form !== 'compose'))
 
+type Pressed = Exclude<Input, { say: string } | { command: string }>
+
 /**
  * Decodes any input that isn't text (a button, a form, named options or a menu item) into its call and what to do with
  * that. A call that was too long for its button comes back as a reference (`kept`). Throws a Refusal for a bad token.
  */
-export function parsePress(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
+export function parsePress(input: Pressed): Press | StoredPress {
   if ('call' in input) return { act: 'call', call: asCall(input.call) }
   if ('explain' in input) return { act: 'call', call: homeCall('explain', { text: input.explain }) }
   const token = 'press' in input ? input.press : input.fill
@@ -73,6 +76,17 @@ export function parsePress(input: Exclude<Input, { say: string } | { command: st
   if ('press' in input) return press
   if (['call', 'answer'].includes(press.act === 'kept' ? press.as : press.act)) return press
   throw badButton('form')
+}
+
+/** The same with its whole call, in the names that SLOs have by now. */
+export async function loadPress(input: Pressed, asker: Asker, lookups: Lookups): Promise<Press> {
+  const found = parsePress(input)
+  if (found.act === 'take-back') return found
+  const press =
+    found.act === 'kept'
+      ? { act: found.as, call: await findStoredCall(lookups, asker, found), digest: found.digest }
+      : found
+  return { ...press, call: await withSloName(press.call, asker, lookups) }
 }
 
 /**
@@ -100,11 +114,7 @@ function mayNameSlo({ call, ask, unread = [] }: Candidate, { commands }: Context
 export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
   const { asker } = context
   if (!('say' in input || 'command' in input)) {
-    const found = parsePress(input)
-    const press: Press =
-      found.act === 'kept'
-        ? { act: found.as, call: await findStoredCall(lookups, asker, found), digest: found.digest }
-        : found
+    const press = await loadPress(input, asker, lookups)
     if (press.act === 'take-back') return press
     if ('fill' in input)
       return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }

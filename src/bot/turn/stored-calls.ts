@@ -17,6 +17,7 @@ import { hasMention } from '../../format/mentions.ts'
 import type { StoreBreaker } from '../../store/lazy-store.ts'
 import { hasUsedOtherThan } from '../../store/turn-reads.ts'
 import type { Lookups } from './lookups.ts'
+import { withSloId } from './slo-buttons.ts'
 
 /** The workspace that a stored call belongs to, and the time at which it's stored or read. */
 type Where = Pick<Asker, 'workspace' | 'now'>
@@ -56,8 +57,9 @@ export function createButtonMaker(
     return made
   }
   function token(press: CallPress): string {
-    const isBorrowed = holdsFigures(press.call) && hasUsedOtherThan(asker.channel ?? asker.place ?? '')
-    const made = encode({ ...press, isBorrowed })
+    const here = asker.channel ?? asker.place ?? ''
+    const isBorrowed = holdsFigures(press.call) && hasUsedOtherThan(here)
+    const made = encode({ ...press, call: withSloId(press.call, here), isBorrowed })
     presses.set(made, press)
     return made
   }

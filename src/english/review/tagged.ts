@@ -31,7 +31,9 @@ export interface Tagged extends ReaderContext {
 /** The saved SLOs and the review's services that a text names. */
 export function servicesIn(text: string, { slos, review }: Pick<Tagged, 'slos' | 'review'>): string[] {
   const unsaved = byService(review).flatMap(({ name, slo }) => (name && !slo ? { name, key: nameKey(name) } : []))
-  const known = [...slos, ...unsaved]
+  // A name that several other channels' SLOs have is a service too, until somebody says whose.
+  const unclear = slos.flatMap(({ plainKey: key }) => (key && !findName(key, slos) ? { name: key, key } : []))
+  const known = [...slos, ...unsaved, ...unclear]
   return [...new Set(namesIn(text, known).flatMap(({ from, to }) => findName(text.slice(from, to), known)?.name ?? []))]
 }
 

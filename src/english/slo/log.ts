@@ -16,7 +16,7 @@ import { otherServiceIn } from '../../values/outage/extent.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { foreignWords, isPlainReport } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
-import { findName } from '../../values/slo-names.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { hasTime, isTimed } from '../../values/values.ts'
@@ -64,7 +64,10 @@ export function logTold(name: string | undefined, report: OutageReport, readerCo
   // The review itself knows the times of each of its services.
   if (thread.subject?.hasOthers) return { call: sloCall('log', { name, note: report.note }) }
   const threadOutages = thread.subject?.told ?? []
-  const isOther = !isSameSlo(thread.about?.raw.name, thread.subject?.slo, readerContext)
+  // An SLO that has just taken the name of the thread's own doesn't get its outage.
+  const tookName =
+    findName(thread.subject?.slo ?? '', readerContext.slos)?.plainKey === nameKey(thread.about?.raw.name ?? '')
+  const isOther = !tookName && !isSameSlo(thread.about?.raw.name, thread.subject?.slo, readerContext)
   // After a what-if, it's still what really happened.
   const told =
     (threadOutages[0] && !isOther && !thread.scenario?.isGuess ? threadOutages : outagesAside(readerContext)) ??
@@ -133,7 +136,7 @@ export async function hasRunningIncident(
   const now = clock.now.epochMilliseconds
   const meant = name === undefined ? slos : [findName(name, slos) ?? []].flat()
   const rows = await withStore(context, (store) =>
-    Promise.all(meant.map(({ workspace, place, key }) => store.slos.incidents(workspace, place, key, now, now + 1))),
+    Promise.all(meant.map(({ workspace, place, id }) => store.slos.incidents(workspace, place, id, now, now + 1))),
   )
   return rows.flat().some((row) => row.endsAt === null && !(mustCover && isLeftRunning(row, now)))
 }

@@ -62,9 +62,9 @@ export async function loadIncidents(
   period: Period,
   context: Pick<Context, 'store'> & Partial<Pick<Context, 'thread'>>,
 ): Promise<Incident[]> {
-  const { workspace, place, key } = slo
+  const { workspace, place, id } = slo
   const found = await withStore(context, ({ slos }) =>
-    slos.incidents(workspace, place, key, period.from, exclusiveEnd(period)),
+    slos.incidents(workspace, place, id, period.from, exclusiveEnd(period)),
   )
   const { subject } = context.thread ?? {}
   const all = subject?.corrected

@@ -3,12 +3,13 @@
 import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, buttons } from '../../declarations/reply.ts'
+import { listText } from '../../format/text.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { turnSources } from '../../store/turn-reads.ts'
-import { findName, isCalled, placeOf, readableBy } from '../../values/slo-names.ts'
+import { findName, isCalled, placeOf, readableBy, rivalsFor } from '../../values/slo-names.ts'
 
 /** Platforms wait three seconds for an answer. */
 const STORE_TIMEOUT_MS = 1800
@@ -52,6 +53,17 @@ export function usualSlos(slos: readonly SloRow[], place: string): readonly SloR
   return ofChannel.length > 0 ? ofChannel : slos
 }
 
+const MOST_NAME_CHARACTERS = 2000
+
+/** The SLOs whose names fit into a request to the model, the channel's own first. */
+export function slosForReading(all: readonly SloRow[], place: string): SloRow[] {
+  let room = MOST_NAME_CHARACTERS
+  return [...new Set([...usualSlos(all, place), ...all])].filter(({ name }) => {
+    room -= name.length + 2
+    return room >= 0
+  })
+}
+
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */
 export async function slosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
   const slos = await loadSlos(context)
@@ -77,6 +89,11 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): Sl
   if (name === undefined && only && others.length === 0) return only
   const found = name === undefined ? undefined : findName(name, slos)
   if (found) return found
+  const rivals = rivalsFor(name, slos).map((slo) => slo.name)
+  if (rivals.length > 0) {
+    const question = `Several channels have an SLO called ${quoted(name ?? '')}. Here I call them ${listText(rivals)}. Which one do you mean?`
+    throw new Refusal('which-slo', question, '/slo', rivals, 'name')
+  }
   const asked =
     name === undefined ? 'Which SLO do you mean?' : `There's no SLO called ${quoted(name)} here. Which one do you mean?`
   throw new Refusal('which-slo', asked, SET_EXAMPLE, namesNear(name, slos), 'name')

@@ -244,7 +244,7 @@ export async function findIncident(
   const meant = guest ? [guest] : await slosMeant(name, context)
   const { workspace, place } = meant[0] as SloRow
   const slos = meant.filter((slo) => slo.place === place)
-  const keys = slos.map(({ key }) => key)
+  const ids = slos.map(({ id }) => id)
   const number = /^#?(\d{1,9})$/.exec(which)?.[1]
   const isDated = valuesIn(which).some(({ kind }) => kind === 'day' || kind === 'period')
   if (number === undefined && !isDated && !/^last$/i.test(which))
@@ -253,12 +253,12 @@ export async function findIncident(
   const rows = await withStore(context, async (store) => {
     if (period) return store.slos.incidents(workspace, place, undefined, period.from, exclusiveEnd(period))
     const row = await (number === undefined
-      ? store.slos.lastLogged(workspace, place, keys)
+      ? store.slos.lastLogged(workspace, place, ids)
       : store.slos.incident(workspace, place, Number(number)))
     return row && !row.removed ? [row] : []
   })
   const found = rows.flatMap((incident) =>
-    slos.filter(({ key }) => key === incident.slo).map((slo) => ({ incident, slo })),
+    slos.filter(({ id }) => id === incident.slo).map((slo) => ({ incident, slo })),
   )
   const [first, second] = found
   if (!first) throw noIncident(period?.text ?? (number === undefined ? 'logged' : `#${number}`))

@@ -194,8 +194,8 @@ async function incidentCells(slos: readonly SloRow[], period: string, context: C
     : await readPeriod(period, context, zone)
   const all = await withStore(context, (store) =>
     Promise.all(
-      slos.map(async ({ workspace, place, key, name }) =>
-        (await store.slos.incidents(workspace, place, key, from, to)).map((row) => ({ row, name })),
+      slos.map(async ({ workspace, place, id, name }) =>
+        (await store.slos.incidents(workspace, place, id, from, to)).map((row) => ({ row, name })),
       ),
     ),
   )

@@ -31,7 +31,7 @@ async function restoreIncidents(name: string, numbers: string, context: Context)
     Promise.all(numbers.split(',').map((each) => slos.incident(slo.workspace, slo.place, Number(each) | 0))),
   )
   const incidents = found
-    .flatMap((row) => (row?.removed && row.slo === slo.key ? row : []))
+    .flatMap((row) => (row?.removed && row.slo === slo.id ? row : []))
     .map(
       (row): IncidentRow => ({
         ...row,

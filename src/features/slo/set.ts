@@ -1,5 +1,6 @@
 // Saves, changes and forgets the SLOs of a channel.
 
+import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../declarations/command.ts'
@@ -148,6 +149,7 @@ export function nextRevision(
     ...(before ?? {
       workspace,
       place,
+      id: stored?.id ?? randomBytes(5).toString('hex'),
       key,
       name,
       window: '30d',
@@ -185,13 +187,14 @@ export async function saveSlo(name: string, change: SloChange, context: Context)
   )
 }
 
-/** Says that another channel shares an SLO of the same name, which this channel doesn't see. Empty if none does. */
+/** Says that another channel shares an SLO of the same name. Empty if none does. */
 export async function hiddenSloText({ key, name, place }: SloRow, context: Context): Promise<string> {
   const { asker } = context
-  if (place !== placeOf(asker) || asker.isOutsider) return ''
-  const all = await withStore(context, ({ slos }) => slos.list(asker.workspace, place))
-  const isHiding = all.some((other) => other.key === key && other.place !== place && !other.removed)
-  return isHiding ? ` Another channel shares an SLO called ${name} too, but here I use this channel's own.` : ''
+  if (place !== placeOf(asker)) return ''
+  const all = await loadSlos(context)
+  const other = all.find(({ plainKey }) => plainKey === key)
+  if (!other) return ''
+  return ` Another channel shares an SLO called ${name} too, but here I use this channel's own, and call theirs ${other.name}.`
 }
 
 /** Tells the channel of a change, with an Undo and maybe one more button. */
@@ -426,7 +429,7 @@ export const offer = subcommand({
 
 /** Stands for an SLO's incidents and their lines as they are now. Empty if it has none. */
 export const loggedWork = (slo: SloRow, context: Context): Promise<number[]> =>
-  withStore(context, ({ reviews }) => reviews.checksums(slo, { slo: slo.key }))
+  withStore(context, ({ reviews }) => reviews.checksums(slo, { slo: slo.id }))
 
 export const WITH_INCIDENTS = ' Its incidents and their reviews went with it.'
 
@@ -449,8 +452,8 @@ export const forget = subcommand({
   },
   async run({ name }, context) {
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
-    const { workspace, place, key } = slo
-    await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: key })))
+    const { workspace, place, id } = slo
+    await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: id })))
     const along = (await loggedWork(slo, context)).length > 0 ? WITH_INCIDENTS : ''
     const headline = text(
       'Forgotten: ',

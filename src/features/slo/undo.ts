@@ -96,7 +96,7 @@ async function undone(
     slos.incident(asker.workspace, channelSlos[0]?.place ?? placeOf(asker), number),
   )
   const next = row && { ...earlier(row), ...auditColumns(asker) }
-  const slo = channelSlos.find(({ key }) => key === next?.slo)
+  const slo = channelSlos.find(({ id }) => id === next?.slo)
   if (!row || !next || !slo) throw noIncident(`#${number}`)
   if (slo.removed) throw changedSince(slo.name, 'forgotten')
   if (!isAsLeftBy(row, revision))
@@ -179,9 +179,9 @@ export async function doubtAbout(
 
 /** Returns the reason to ask for confirmation before an SLO's last change is undone, if there is one. */
 export async function doubtAboutSlo(row: SloRow, context: Context): Promise<string | undefined> {
-  const { workspace, place, key, name } = row
+  const { workspace, place, id, name } = row
   const next = earlier(row)
-  if (next.removed && (await withStore(context, ({ slos }) => slos.lastLogged(workspace, place, [key]))))
+  if (next.removed && (await withStore(context, ({ slos }) => slos.lastLogged(workspace, place, [id]))))
     return `That would forget ${name}, which has incidents by now.`
   const late = await lateText(row.since, context)
   return late && `${late} ${name} would be ${next.removed ? 'forgotten' : promiseText(next)}.`
@@ -225,7 +225,9 @@ async function backInReview(all: readonly Undone[], review: string, context: Con
 
 /** An SLO as it was before its last change. If that forgets it, its reviews are kept for 30 days from now. */
 export function earlierSlo(row: SloRow, { asker }: Context): SloRow {
-  const next = { ...earlier(row), setBy: asker.person }
+  const before = earlier(row)
+  // A renaming is no revision, so Undo leaves it alone.
+  const next = { ...before, ...(!row.removed && { name: row.name }), setBy: asker.person }
   return next.removed ? { ...next, since: asker.now.epochMilliseconds } : next
 }
 

@@ -11,9 +11,9 @@ import { WEEKLY } from '../../schedule/rhythms.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../schedule/weekly.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
+import { readable } from '../../store/slo-names.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Store } from '../../store/store.ts'
-import { readable } from '../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { usualSlos } from './command-context.ts'
@@ -90,7 +90,7 @@ export const weeklySlos: WeeklyPost = {
     const period = periodAt({ window: '7d', zone }, now)
     const weeks = await Promise.all(
       all.map(async (status) => {
-        const logged = await store.slos.incidents(workspace, status.slo.place, status.slo.key, period.from, at)
+        const logged = await store.slos.incidents(workspace, status.slo.place, status.slo.id, period.from, at)
         const unconfirmed = countedAmong(pending, logged, status.slo, period, status.clock)
         const week = inOrder([...logged, ...unconfirmed.map(({ incident }) => incident)])
         const back = backText(status, at + 7 * DAY_MS)

@@ -355,7 +355,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('the weekly post counts it', async () => {
     const { parts } = await open()
     const channel = { workspace: 'W1', place: 'C1', zone: 'UTC' }
-    const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined, async () => false)
+    const post = await weeklySlos.write(
+      channel as never,
+      { store: await parts.store(), now: FRIDAY.now, poster: {} } as never,
+    )
     expect(JSON.stringify(post)).toMatch(
       /over budget by 7 minutes.*50 minutes on Thursday \(unconfirmed\).*43 minutes left/,
     )
@@ -409,7 +412,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       await direct(old.config, `drop table ${name}`)
     await direct(old.config, 'alter table review_lines drop column reading')
     await direct(old.config, 'alter table unlogged_incidents drop column changed_at')
-    for (const column of ['former_keys', 'scheduled', 'schedule'])
+    await direct(old.config, 'alter table unlogged_incidents drop column slo_id')
+    await direct(old.config, 'update incidents set slo = (select key from slos where slos.id = incidents.slo)')
+    await direct(old.config, 'drop index slos_by_id')
+    for (const column of ['former_keys', 'scheduled', 'schedule', 'id'])
       await direct(old.config, `alter table slos drop column ${column}`)
     await direct(old.config, 'alter table policies drop column minimum')
     await direct(old.config, 'update nines_schema set version = 17')

@@ -27,7 +27,7 @@ async function loggedOrigin(
 ): Promise<string | undefined> {
   const { asker } = context
   const incident = await withStore(context, ({ slos }) => slos.incident(asker.workspace, place, number))
-  const slo = (await loadSlos(context)).find((each) => each.place === place && each.key === incident?.slo)
+  const slo = (await loadSlos(context)).find((each) => each.id === incident?.slo)
   if (!incident || !slo) return undefined
   const lines = await withStore(context, ({ reviews }) => reviews.lines({ ...placeKey(asker), review: '' }, [incident]))
   const title = titleIn(lines.filter((line) => isShown(line, asker))) ?? incident.note

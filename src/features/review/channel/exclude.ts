@@ -157,7 +157,7 @@ async function explain(found: NumberedOutage, reason: string, context: Context):
     const last = (await decisions.latest(channel, which, 100)).find(({ act }) => act === 'exclude')
     if (last?.reason === reason) return false
     if (last?.person === person && last.reason === '') return decisions.explain(last, reason)
-    await decisions.add({ ...channel, ...which, slo: slo?.key ?? null, act: 'exclude' })
+    await decisions.add({ ...channel, ...which, slo: slo?.id ?? null, act: 'exclude' })
     return true
   })
 }

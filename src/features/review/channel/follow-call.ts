@@ -24,12 +24,14 @@ async function removeSettledTalk(settledAt: Ms, context: Context): Promise<void>
   if (row && (parseListing(row).seenAt ?? 0) <= settledAt) await removeRow(row.review, context)
 }
 
-async function followSubject(subject: Subject, call: Call, before: Thread, context: Context): Promise<void> {
+async function followSubject(given: Subject, call: Call, before: Thread, context: Context): Promise<void> {
   const { commands } = context
   const isNewlyLogged =
-    subject.review === before.subject?.review && `${subject.incidents}` !== `${before.subject?.incidents}`
-  if (isNewlyLogged) await tellOtherThreads(subject, context)
-  const stored = parseReviewListing(await findRow(subject.review ?? '', context))
+    given.review === before.subject?.review && `${given.incidents}` !== `${before.subject?.incidents}`
+  if (isNewlyLogged) await tellOtherThreads(given, context)
+  const stored = parseReviewListing(await findRow(given.review ?? '', context))
+  // The call may have saved or forgotten an SLO, and then the name that the thread was loaded with means another.
+  const subject = given === before.subject && given.slo ? { ...given, slo: stored?.subject.slo ?? given.slo } : given
   const isRescoped = stored !== undefined && subject.incidents.length === 0 && !haveSameScope(stored.subject, subject)
   const isRestored = hasTrait(commands, call, 'undoes') || hasTrait(commands, call, 'switchesReview')
   if (!isNewlyLogged && !isRescoped && !isRestored) return

@@ -43,7 +43,7 @@ function isAboutAction({ form, raw: { line = '', to = '', kind, owner, due, tick
 /** The options that find a logged action's incident, which may be on another channel's SLO. */
 async function incidentOf({ workspace, incidentPlace: place, incident }: ReviewLine, context: Context) {
   const row = await withStore(context, ({ slos }) => slos.incident(workspace, place ?? '', incident ?? 0))
-  const slo = (await loadSlos(context)).find((each) => each.place === place && each.key === row?.slo)
+  const slo = (await loadSlos(context)).find((each) => each.id === row?.slo)
   return { incident: `${incident}`, name: slo?.name }
 }
 

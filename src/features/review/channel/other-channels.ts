@@ -18,6 +18,7 @@ import { changedSince } from '../record/edits.ts'
 import { factsOfIncident } from '../record/facts.ts'
 import { loadReview } from '../record/load.ts'
 import { NO_SUBJECT } from '../record/review.ts'
+import { withRivalsQuestion } from './rival-slos.ts'
 
 const REMARK = "That's from another channel's review, and it counts once."
 
@@ -73,6 +74,8 @@ export async function missingSloParts(context: Context, isNew = false): Promise<
 
 /** Adds that to the receipt of a review's first outage. The change is stored, so a failure here mustn't hide it. */
 export async function withMissingSlo(reply: Reply, context: Context): Promise<Reply> {
+  const asked = await withRivalsQuestion(reply, context).catch(unlessBug)
+  if (asked && asked !== reply) return asked
   const isFirst = reply.receipts?.some(({ before, after }) => !before.incidents[0] && after.incidents[0])
   return isFirst ? withParts(reply, ...((await missingSloParts(context, true).catch(unlessBug)) ?? [])) : reply
 }

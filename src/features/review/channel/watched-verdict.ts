@@ -2,15 +2,18 @@
 
 import type { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
+import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
+import { listText } from '../../../format/text.ts'
 import type { InPlace, Ms } from '../../../store/schema.ts'
+import { readable } from '../../../store/slo-names.ts'
 import type { Store } from '../../../store/store.ts'
 import { holdKey } from '../../../store/watches.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { placeKey, withStore } from '../../slo/command-context.ts'
+import { placeKey, slosForReading, withStore } from '../../slo/command-context.ts'
 import type { gateAnswer } from '../../slo/gate.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
@@ -47,6 +50,7 @@ async function hurryCards(team: InPlace, slos: readonly string[], store: Store, 
 }
 
 const MOST_ASKED_IN = 10
+const MOST_NAMED = 3
 
 /** Remembers the thread in which a verdict has asked about an outage, and has its card ask too if it hasn't yet. */
 export async function noteAsked({ state, impact }: Verdict, context: Context): Promise<void> {
@@ -63,6 +67,29 @@ export async function noteAsked({ state, impact }: Verdict, context: Context): P
     if (room && !asker.direct && !asker.isPrivateThread)
       await outages.amend(row, listingColumns({ ...listing, askedIn }).subject)
   })
+}
+
+/** A watch can't find an outage of an SLO whose name the model didn't get. */
+async function unwatchedText(
+  teams: readonly InPlace[],
+  statuses: readonly SloStatus[],
+  context: Context,
+): Promise<string | undefined> {
+  const watched = await withStore(context, ({ slos }) =>
+    Promise.all(
+      teams.map(async ({ workspace, place }) =>
+        slosForReading(readable(await slos.list(workspace, place), place), place).filter((slo) => slo.place === place),
+      ),
+    ),
+  )
+  const ids = new Set(watched.flat().map(({ id }) => id))
+  const names = statuses
+    .filter(({ slo }) => teams.some(({ place }) => place === slo.place) && !ids.has(slo.id))
+    .map(({ slo }) => slo.name)
+  const which = names.length > MOST_NAMED ? `${names.length} of these SLOs` : listText(names)
+  return (
+    names[0] && `I don't watch for outages of ${which}, because the team has more SLOs than I can name to the model.`
+  )
 }
 
 export async function withWatchedTalk(reply: Reply, context: Context): Promise<Reply> {
@@ -84,8 +111,9 @@ export async function withWatchedTalk(reply: Reply, context: Context): Promise<R
   })
   // Until then, the verdict itself says so.
   const since = Math.min(...compact(times))
-  if (now - since <= DAY_MS) return reply
-  const sentence = await lateText(since, context)
+  const late = now - since > DAY_MS && (await lateText(since, context))
+  const sentence = compact([late, await unwatchedText(teams, statuses, context)]).join(' ')
+  if (!sentence) return reply
   return withParts(
     { ...reply, answer: { ...answer, ...(gate && { message: `${gate.message} ${sentence}` }) } },
     caveat(sentence),

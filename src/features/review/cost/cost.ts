@@ -68,7 +68,15 @@ export function sloOfIncident(
   } = affectedService(review, incident)
   const target = asked ?? statedTarget
   if (slo || target === undefined) return slo
-  const unsaved = { workspace: key.workspace, place: key.place, key: '', setBy: '', since: 0, ...FIRST_REVISION }
+  const unsaved = {
+    workspace: key.workspace,
+    place: key.place,
+    id: '',
+    key: '',
+    setBy: '',
+    since: 0,
+    ...FIRST_REVISION,
+  }
   // The window is read as `/slo set` reads it, so saving the SLO changes no figure. A period such as "October" stays text.
   const { window: statedWindow = '30d' } = subject
   const window = unlessRefused(() => readWindow(inDays(statedWindow))) ?? statedWindow

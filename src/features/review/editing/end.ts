@@ -28,9 +28,9 @@ import { decodePhases } from './correction.ts'
 import { editReply } from './save-and-reply.ts'
 import { clockForOptions } from './zones.ts'
 
-async function runningIncidentNumbers({ workspace, place, key }: SloRow, context: Context): Promise<number[]> {
+async function runningIncidentNumbers({ workspace, place, id }: SloRow, context: Context): Promise<number[]> {
   const now = context.asker.now.epochMilliseconds
-  const rows = await withStore(context, ({ slos }) => slos.incidents(workspace, place, key, now, now + 1))
+  const rows = await withStore(context, ({ slos }) => slos.incidents(workspace, place, id, now, now + 1))
   return rows.flatMap(({ number, endsAt }) => (endsAt === null ? number : []))
 }
 

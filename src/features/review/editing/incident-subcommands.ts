@@ -207,7 +207,7 @@ async function moveIncident(
   ]
   const { incidents } = await saveEdits(
     review,
-    [{ op: 'change-incident', id: incident.id, set: { slo: to.key } }],
+    [{ op: 'change-incident', id: incident.id, set: { slo: to.id } }],
     context,
   )
   if (incidents.length === 0)

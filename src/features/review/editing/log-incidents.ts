@@ -91,7 +91,7 @@ function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | u
     return {
       slo,
       was: was?.id,
-      incident: { ...detailsOf(was ?? {}), ...incident, slo: slo.key, note: wholeNote(note) },
+      incident: { ...detailsOf(was ?? {}), ...incident, slo: slo.id, note: wholeNote(note) },
     }
   })
 }
@@ -233,9 +233,7 @@ async function logEntries(logging: Logging, context: Context): Promise<Reply> {
       const change = await ledgerChange('Logged', logged, slo, context, { undo, name })
       // Only whoever has really logged it tells the SLO's channel, and is named on the card.
       const { notices, changed, ...untold } = change.reply
-      return moved.added.some((row) => row.place === slo.place && row.slo === slo.key)
-        ? change
-        : { ...change, reply: untold }
+      return moved.added.some((row) => row.slo === slo.id) ? change : { ...change, reply: untold }
     }),
   )
   const reply = combinedReply(changes, undo, context)

@@ -13,7 +13,7 @@ import { monthOf } from '../../../values/day.ts'
 import { knownAmong } from '../../../values/outage/known.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { targetAnswer } from '../../../values/slo-answers.ts'
-import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
 import { target } from '../../../values/target.ts'
 import { mentionedShare } from '../../slo/assumptions.ts'
 import { loadSlos, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
@@ -76,9 +76,9 @@ const log = subcommand({
     } catch (error) {
       if (!(error instanceof Refusal) || error.code !== 'which-slo') throw error
       // The whole thread sees these buttons, and two people may press the same one.
-      const keys = error.likely.map(nameKey)
+      const ids = (await loadSlos(context)).map(({ id }) => id)
       const last = await withStore(context, ({ slos }) =>
-        slos.lastLogged(context.asker.workspace, placeOf(context.asker), keys),
+        slos.lastLogged(context.asker.workspace, placeOf(context.asker), ids),
       )
       const choices = error.likely
         .slice(0, 5)

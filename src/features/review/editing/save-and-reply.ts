@@ -198,7 +198,7 @@ async function loggedFigures(
 function channelNotices({ before, incidents }: SavedReview): NonNullable<Reply['notices']> {
   return byService(before).flatMap(({ slo }) => {
     const all = incidents
-      .filter((row) => row.place === slo?.place && row.slo === slo.key)
+      .filter((row) => row.slo === slo?.id)
       .map((row) => `#${row.number}: ${row.removed ? 'removed' : incidentText(row, before.clock)}`)
     return slo && all[0] ? { place: slo.place, blocks: [text(`Corrected on ${slo.name}, ${all.join('; ')}.`)] } : []
   })

@@ -5,6 +5,7 @@ import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { OutageRow } from '../../../store/schema.ts'
+import { SEVERAL } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { OPEN } from '../../slo/command-context.ts'
@@ -25,7 +26,8 @@ async function loadOpen(row: OutageRow, store: Store, clock: Clock): Promise<Unl
   if (await store.actions.isMuted(row.workspace, row.place)) return []
   const open = (await readChannelList(store, row, now)).filter(
     ({ key, slo, startsAt, incident, isDismissed, isJoined }) => {
-      const isOnItsSlo = slo?.place === row.place || (slo?.shared === OPEN && slo.place === row.countsIn)
+      const isOnItsSlo =
+        slo?.place === row.place || (slo?.shared === OPEN && [slo.place, SEVERAL].includes(row.countsIn ?? ''))
       return (
         key === row.review &&
         isOnItsSlo &&

@@ -68,7 +68,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
   if (outages.length === 0) return [...all]
   const readable = await loadSlos(context)
   const linked = await withStore(context, ({ slos }) => slos.ofOutages(asker.workspace, outages))
-  const rows = linked.filter((row) => readable.some(({ place, key }) => place === row.place && key === row.slo))
+  const rows = linked.filter((row) => readable.some(({ id }) => id === row.slo))
   const shared = new Map<unknown, Partial<PastIncident>>()
   for (const [outage, outageRows] of Map.groupBy(rows, (row) => row.outage)) {
     const found = await withStore(context, ({ reviews }) =>
@@ -132,8 +132,8 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
   const [from, to] = [period.from - REVIEW_SPAN_MS, exclusiveEnd(period) + REVIEW_SPAN_MS]
 
   async function load(owner: SloRow): Promise<PastIncident[]> {
-    const { workspace, place, key } = owner
-    const incidents = await withStore(context, (store) => store.slos.incidents(workspace, place, key, from, to))
+    const { workspace, place, id } = owner
+    const incidents = await withStore(context, (store) => store.slos.incidents(workspace, place, id, from, to))
     const lines = await withStore(context, ({ reviews }) => reviews.between({ ...audience, slos: [owner] }, from, to))
     const isElsewhere = owner.place !== audience.place || audience.isPrivate === true
     const inPrivate = await withStore(context, ({ reviewCards }) => reviewCards.privateNames(workspace, audience.place))

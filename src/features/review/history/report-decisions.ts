@@ -206,7 +206,7 @@ async function decisionsOn(
   const all = (await withStore(context, ({ decisions }) => decisions.ofActs(slo, ACTS))).map((each) =>
     maySeeNames(slo, context.asker) ? each : { ...each, person: '', reason: '' },
   )
-  const entries = all.filter((each) => (each.slo ?? slo.key) === slo.key)
+  const entries = all.filter((each) => (each.slo ?? slo.id) === slo.id)
   const isWithin = (at: Ms = 0): boolean => period.from <= at && at < period.to
   const { planned = [], excluded = [] } = Object.groupBy(excludedIn(status, pending, entries), ({ isPlannedWork }) =>
     isPlannedWork ? 'planned' : 'excluded',

@@ -5,7 +5,6 @@ import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import { compare } from '../../../math/rational.ts'
 import type { DecisionRow, OutageNumberRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { formerKeysOf } from '../../../values/slo-names.ts'
 import { numberIn } from '../../slo/decisions/entry-text.ts'
 import { changeIn, SLIP_MS, versionIn } from '../../slo/decisions/given-back.ts'
 import { computeSpending, spentAlone } from '../../slo/ledger.ts'
@@ -61,11 +60,7 @@ function gaveBack(entry: DecisionRow, entries: readonly DecisionRow[]): boolean 
 
 /** The entries that gave budget back to this SLO. */
 export const entriesGivingBack = ({ slo }: SloStatus, entries: readonly DecisionRow[]): DecisionRow[] =>
-  entries.filter(
-    (entry) =>
-      [slo.key, ...formerKeysOf(slo)].includes(changeIn(entry).movedFrom ?? entry.slo ?? '') &&
-      gaveBack(entry, entries),
-  )
+  entries.filter((entry) => slo.id === (changeIn(entry).movedFrom ?? entry.slo) && gaveBack(entry, entries))
 
 /**
  * Each outage at the most that it has been, unless it counts as much again by now.

@@ -24,7 +24,7 @@ export async function findCorrections(context: Context): Promise<PendingImpact[]
   ).thread
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   return slos.flatMap((slo) => {
-    const logged = (subject.corrected ?? []).filter((each) => each.slo === slo.key)
+    const logged = (subject.corrected ?? []).filter((each) => each.slo === slo.id)
     const outages = [...logged, ...incidentsOfOutages(toldOn(slo, subject), clock)]
     return outages.filter(({ proposed }) => proposed?.instead[0]).map((incident) => correctionTo(incident, slo))
   })

@@ -51,7 +51,7 @@ function buildQuestion({ number, name, startsAt, isPlanned }: Running, now: Ms):
 
 async function askAboutLogged(row: IncidentRow, store: Store, poster: Poster, now: Ms): Promise<void> {
   const { workspace, place, number, startsAt, planned } = row
-  const slo = (await store.slos.list(workspace, place)).find((each) => each.place === place && each.key === row.slo)
+  const slo = (await store.slos.list(workspace, place)).find((each) => each.id === row.slo)
   if (!slo || slo.removed || planned === EXCLUDED) return
   const question = buildQuestion({ number: `#${number}`, name: slo.name, startsAt, isPlanned: planned > 0 }, now)
   const posted = await poster.post(workspace, place, question, `still-down-${number}`)

@@ -13,9 +13,9 @@ import { findRow } from '../../slo/pending/channel-list.ts'
 import { type ListingPart, parseReviewListing } from '../../slo/pending/listing.ts'
 import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
-import { unloggedIncidents } from '../record/review.ts'
+import { byService, unloggedIncidents } from '../record/review.ts'
 import { figuresOf } from './counted.ts'
-import { audienceHere, buildRow, mayList, type OutageWrites } from './rows.ts'
+import { audienceHere, buildRow, findOwners, mayList, type OutageWrites } from './rows.ts'
 
 /** Words that Nines couldn't place in these slots may have made the outage longer by any amount. */
 const OF_LENGTH = ['relapse', 'start', 'end', 'length']
@@ -91,7 +91,14 @@ export async function planDoubts(review: Review, context: Context): Promise<Outa
   if (!(await mayList(context, asker.direct))) return {}
   const columns = { review: key.review, ofReview: review.key.review, audience: audienceHere(asker) }
   const parts = doubts.map((each) => toPart(each, review.clock))
-  const row = await buildRow(columns, { kind: 'doubt', zone: review.clock.zone, parts }, doubts[0]?.slo, context)
+  const named = byService(review).flatMap(({ slo }) => slo ?? [])
+  const owner = await findOwners(doubts[0]?.slo, named, context)
+  const row = await buildRow(
+    { ...columns, countsIn: owner.countsIn },
+    { kind: 'doubt', zone: review.clock.zone, parts },
+    doubts[0]?.slo,
+    context,
+  )
   // An exclusion covers its review's doubts, so one that comes up afterwards stands by itself.
   const isNews = isExcluded && (!old?.ofReview || partsOf(old) !== partsOf(row))
   return { listed: [isNews ? { ...row, ofReview: null } : row] }

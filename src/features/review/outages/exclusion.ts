@@ -82,7 +82,7 @@ export async function countRow(row: StoredOutage, counting: Counting, context: C
 export function auditEntryFor({ slo, label, numberedIn, kind }: UnloggedOutage, act: Act, { asker }: Context): Entry {
   const here = placeKey(asker)
   const outage = numberedIn === here.place ? outageNumberIn(label) : undefined
-  return { ...here, act, slo: slo?.place === here.place ? slo.key : null, outage: outage ?? null, details: { kind } }
+  return { ...here, act, slo: slo?.place === here.place ? slo.id : null, outage: outage ?? null, details: { kind } }
 }
 
 /** An open SLO's channel has the last word, so it can count again what another channel has excluded. False if none has. */

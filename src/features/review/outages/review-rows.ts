@@ -33,7 +33,7 @@ import { planDoubts } from './doubt-rows.ts'
 import {
   audienceHere,
   buildRow,
-  findOwner,
+  findOwnersOfReview,
   joinWrites,
   linkOf,
   movedGuess,
@@ -235,15 +235,13 @@ async function buildReviewRow(
 ): Promise<OutageWrite> {
   const { asker } = context
   const { after, act } = revision
-  const { key, subject, slo } = after
+  const { key, subject } = after
   const known = found && hasReview(found) ? found : undefined
   const listing = await buildListing(found, revision, context)
   const toldBy = revision.columns?.toldBy ?? (await findTeller(known, revision, context))
   const audience = toldBy === 'guests' ? 'thread' : chooseAudience(known, revision, listing, asker)
   const isPublic = audience === 'channel'
-  const owner = isPublic
-    ? await findOwner(subject.slo === undefined ? undefined : slo, context, subject.service)
-    : undefined
+  const owner = isPublic ? await findOwnersOfReview(after, context) : undefined
   const now = asker.now.epochMilliseconds
   return {
     ...key,

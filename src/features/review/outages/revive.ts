@@ -50,11 +50,11 @@ export async function reviveUnconfirmed(
 }
 
 export async function findExcludedRunning(
-  { workspace, place, key }: SloRow,
+  { workspace, place, id }: SloRow,
   context: Context,
 ): Promise<Incident | undefined> {
   const now = context.asker.now.epochMilliseconds
-  const current = await withStore(context, ({ slos }) => slos.incidents(workspace, place, key, now, now + 1))
+  const current = await withStore(context, ({ slos }) => slos.incidents(workspace, place, id, now, now + 1))
   return current.findLast(({ planned, endsAt }) => planned === EXCLUDED && endsAt === null)
 }
 

@@ -8,9 +8,9 @@ import { mayBeOfIncident, namesWhole } from '../../../declarations/history.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
-import type { Ms, OutageRow, SloRow } from '../../../store/schema.ts'
-import { placeOf } from '../../../values/slo-names.ts'
-import { isMember, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { type Ms, type OutageRow, SEVERAL, type SloRow } from '../../../store/schema.ts'
+import { placeOf, rivalsFor } from '../../../values/slo-names.ts'
+import { isMember, loadSlos, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import {
   type Listing,
@@ -23,7 +23,7 @@ import {
 import { figuresKey } from '../../slo/phases.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
-import type { Review, Snapshot } from '../record/review.ts'
+import { type Review, type Snapshot, unloggedIncidents } from '../record/review.ts'
 
 export type OutageWrites = Pick<Writes, 'listed' | 'unlisted'>
 
@@ -73,7 +73,31 @@ export async function findOwner(
   const texts = isWithout && mayBeOfIncident(channel.name) ? [channel.name, report] : []
   const [named] = texts.map(namedIn).find((found) => found.length === 1) ?? []
   // An SLO that is only shared gets to see the row if it's opened later.
-  return named ? { countsIn: named.place, namesake: named.name } : { countsIn: slo?.place ?? null }
+  return named ? { countsIn: named.place, namesake: named.id } : { countsIn: slo?.place ?? null }
+}
+
+/**
+ * The same for a row that may be on further SLOs. Each of their channels counts its own part.
+ * @param first the SLO that it's mainly about
+ */
+export async function findOwners(
+  first: SloRow | undefined,
+  others: readonly SloRow[],
+  context: Context,
+  report?: string,
+): ReturnType<typeof findOwner> {
+  const { asker } = context
+  if (others.every(({ place }) => place === (first?.place ?? placeOf(asker)))) return findOwner(first, context, report)
+  return { countsIn: (await asker.channelReader?.describe())?.isPrivate === false ? SEVERAL : null }
+}
+
+/** An outage whose name fits the SLOs of several channels counts in all of them, until somebody says which it was. */
+export async function findOwnersOfReview(review: Review, context: Context): ReturnType<typeof findOwner> {
+  const { subject, slo, service } = review
+  const slos = await loadSlos(context)
+  const further = unloggedIncidents(review).flatMap((each) => each.service?.slo ?? rivalsFor(each.service?.name, slos))
+  const others = [...further, ...rivalsFor(service, slos)]
+  return findOwners((subject.slo ?? subject.service) === undefined ? undefined : slo, others, context, subject.service)
 }
 
 export const linkOf = async ({ link }: Pick<Listing, 'link'>, asker: Asker): Promise<string | undefined> =>

@@ -31,7 +31,8 @@ function asLoaded({ before, after }: SavePlan, slos: readonly SloRow[]): Review 
     (field) => subject[field] === before.subject[field],
   )
   const slo = isSameObjective ? after.slo : findSubjectSlo(subject, slos, after.key.place)
-  return { ...after, slo, subject: { ...subject, hasOthers: hasSeveralServices(after) || undefined } }
+  const service = slo ? undefined : (subject.service ?? subject.slo)
+  return { ...after, slo, service, subject: { ...subject, hasOthers: hasSeveralServices(after) || undefined } }
 }
 
 /** Saves all of the edits, or throws a Refusal and saves none. */

@@ -47,7 +47,7 @@ async function uncountedGain({ of, gained }: Gain, review: Review, store: Store)
   const { startsAt, endsAt } = gained
   const others =
     slo && isLogged(of)
-      ? await store.slos.incidents(slo.workspace, slo.place, slo.key, startsAt, endsAt ?? Number.MAX_SAFE_INTEGER)
+      ? await store.slos.incidents(slo.workspace, slo.place, slo.id, startsAt, endsAt ?? Number.MAX_SAFE_INTEGER)
       : review.incidents.filter((each) => affectedService(review, each).name === name)
   const isAsBad = (phase: Incident): boolean => compare(shareAsRatio(phase), shareAsRatio(gained)) >= 0
   if (others.some((each) => each.number >= of.number && haveSameCost(each, gained))) return undefined

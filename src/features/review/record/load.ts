@@ -24,7 +24,7 @@ import {
   type UnloggedIncident,
   withUnloggedOutages,
 } from '../../../values/review/unlogged.ts'
-import { findName, placeOf } from '../../../values/slo-names.ts'
+import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
@@ -52,7 +52,7 @@ function keyFor({ incidents, told, round }: Subject, { conversation, person }: A
 /** Finds the logged incident that is the same outage as an unlogged one. */
 async function findLoggedTwin(
   row: UnloggedIncident,
-  { workspace, place, key }: SloRow,
+  { workspace, place, id }: SloRow,
   known: Rows['incidents'],
   clock: Clock,
   store: Store,
@@ -65,7 +65,7 @@ async function findLoggedTwin(
   const [from, to] = [unlogged.startsAt, unlogged.endsAt ?? clock.now.epochMilliseconds]
   const isSame = (other: Incident): boolean =>
     (goesByLength || Boolean(unlogged.clocked && other.clocked)) && isLoggedAs(unlogged, other, clock)
-  const twin = (await store.slos.incidents(workspace, place, key, from - DAY_MS, to + DAY_MS)).find(
+  const twin = (await store.slos.incidents(workspace, place, id, from - DAY_MS, to + DAY_MS)).find(
     (other) =>
       !other.planned && !known.some((each) => each.place === place && each.number === other.number) && isSame(other),
   )
@@ -84,7 +84,7 @@ export interface Rows {
 
 type Source = Pick<Review, 'key' | 'slo' | 'subject' | 'clock' | 'isReport'>
 
-const isOn = (slo: SloRow | undefined, row: IncidentRow): boolean => slo?.place === row.place && slo.key === row.slo
+const isOn = (slo: SloRow | undefined, row: IncidentRow): boolean => slo?.id === row.slo
 
 /** An id for a logged incident that is unique in its review. Each channel numbers its own incidents, so those of other channels get an offset. */
 export const incidentId = (
@@ -163,6 +163,10 @@ function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Inc
 
 export const UNKNOWN = 'none'
 
+/** The store gives a renamed service its present name, and the record goes by keys. */
+const parseFacts = (json: string | undefined): Review['facts'] =>
+  (JSON.parse(json || 'null') as Review['facts'])?.map((each) => ({ ...each, service: nameKey(each.service) }))
+
 /** Combines incidents and line rows into a review's record. Pass only the rows that the reader may see. */
 export function assembleRecord<T extends Row>(
   incidents: readonly (Incident & Partial<ReviewedIncident>)[],
@@ -178,7 +182,7 @@ export function assembleRecord<T extends Row>(
     lines: rows.filter(({ kind }) => !FIELDS.includes(kind)),
     title: fieldRow(rows, 'title')?.text,
     zone: fieldRow(rows, 'zone')?.text,
-    facts: JSON.parse(fieldRow(rows, 'facts')?.text || 'null') ?? undefined,
+    facts: parseFacts(fieldRow(rows, 'facts')?.text),
   }
 }
 
@@ -313,7 +317,7 @@ export async function loadUnplannedIncidents(
   const found = await withStore(context, (store) =>
     Promise.all(
       slos.map(async (slo) =>
-        (await store.slos.incidents(slo.workspace, slo.place, slo.key, from, to)).map((incident) => ({
+        (await store.slos.incidents(slo.workspace, slo.place, slo.id, from, to)).map((incident) => ({
           slo,
           incident,
         })),

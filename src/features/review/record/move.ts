@@ -61,7 +61,7 @@ async function findLoggedDuplicate(
   // An incident that has ended is only checked for duplicates if the plan sets `after`.
   if (incident.endsAt !== null && after === undefined) return undefined
   const [from, to] = [incident.startsAt - DAY_MS, (incident.endsAt ?? now) + DAY_MS]
-  return (await store.slos.incidents(slo.workspace, slo.place, slo.key, from, to)).find(
+  return (await store.slos.incidents(slo.workspace, slo.place, slo.id, from, to)).find(
     (other) =>
       (incident.endsAt === null || other.number > (after ?? 0)) &&
       // Skip incidents that earlier entries have taken, because "3 x 10 minutes" means three separate incidents.

@@ -136,7 +136,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
       ? { ...row, ...columns, planned: incident.planned && (row.planned || 1) }
       : { ...row, removed: 1 }
     if (changedColumns(row, next, INCIDENT_COLUMNS).length === 0) return []
-    writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
+    writableSlo(rows.slos.find(({ id }) => id === row.slo) as SloRow, asker)
     return { ...next, ...auditColumns(asker), ...nextRevisionColumns(row, INCIDENT_COLUMNS) }
   })
 

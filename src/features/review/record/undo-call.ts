@@ -59,7 +59,7 @@ export const changesUnlogged = ({ before, review, unlogged }: Omit<SavedReview, 
 
 /** The name of the SLO that a logged incident is on. */
 const findSloName = (row: SavedReview['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
-  reviews.flatMap(byService).find(({ slo }) => slo?.place === row.place && slo.key === row.slo)?.name
+  reviews.flatMap(byService).find(({ slo }) => slo?.id === row.slo)?.name
 
 /**
  * Builds the Undo call for a saved change. Returns undefined if nothing changed, or only one logged incident. The call

@@ -100,7 +100,7 @@ function loadSimilar(
   const { asker } = context
   return withStore(context, async (store) => {
     const incident = await store.slos.incident(asker.workspace, item.place, item.number)
-    const slo = slos.find((each) => each.place === incident?.place && each.key === incident.slo)
+    const slo = slos.find((each) => each.id === incident?.slo)
     if (!incident || !slo) return []
     const lines = await store.reviews.lines({ ...placeKey(asker), review: '' }, [item])
     const open = lines.filter((line) => isShown(line, asker) && line.kind === 'action' && !line.done)

@@ -9,7 +9,7 @@ import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadSlos, placeKey, usualSlos, withStore } from '../../slo/command-context.ts'
+import { loadSlos, placeKey, slosForReading, withStore } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
@@ -29,7 +29,7 @@ import {
 } from './record-outages.ts'
 
 /** No request has room for more. */
-const MOST = { reviews: 60, withActions: 20, slos: 30 }
+const MOST = { reviews: 60, withActions: 20 }
 const NEAR_MS = 3 * DAY_MS
 
 async function loadEntry(subject: Subject, slos: readonly SloRow[], context: Context, store: Store): Promise<Entry> {
@@ -64,7 +64,7 @@ async function subjectsByTime(near: readonly Ms[], { listed, slos, asker, store 
   const since = now - RECORD_DAYS * DAY_MS
   const from = Math.min(since, ...near.map((at) => at - NEAR_MS))
   const logged = slos.map(async (slo) => {
-    const incidents = await store.slos.incidents(slo.workspace, slo.place, slo.key, from, now + 1)
+    const incidents = await store.slos.incidents(slo.workspace, slo.place, slo.id, from, now + 1)
     return incidents.map(({ number, startsAt }) => ({ startsAt, subject: loggedSubject(slo, number) }))
   })
   const unlogged = listed.map((each) => ({ startsAt: each.startsAt, subject: listedSubject(each) }))
@@ -77,7 +77,7 @@ async function subjectsByTime(near: readonly Ms[], { listed, slos, asker, store 
 async function subjectOfLine(line: ReviewLine, { listed, slos, asker, store }: Channel): Promise<Subject | undefined> {
   const { incidentPlace: place, incident: number } = line
   const incident = place && number ? await store.slos.incident(asker.workspace, place, number) : undefined
-  const slo = slos.find((each) => each.place === place && each.key === incident?.slo)
+  const slo = slos.find((each) => each.id === incident?.slo)
   if (slo && number) return loggedSubject(slo, number)
   return listed.filter(({ review }) => review === line.review).map(listedSubject)[0]
 }
@@ -97,7 +97,7 @@ async function loadRemoved(since: Ms, clock: Clock, { slos, asker, store }: Chan
   const places = [...new Set(slos.map(({ place }) => place))]
   const rows = await Promise.all(places.map((place) => store.slos.removedSince({ ...placeKey(asker), place }, since)))
   return rows.flat().flatMap((row) => {
-    const slo = slos.find(({ place, key }) => place === row.place && key === row.slo)
+    const slo = slos.find(({ id }) => id === row.slo)
     // One without a history was taken back by Undo, and is unconfirmed again.
     return slo && row.history !== '[]' ? removedOutage(`#${row.number}`, slo.name, figuresOfIncident(row, clock)) : []
   })
@@ -114,7 +114,7 @@ export async function loadRecord(asked: Context, near: readonly Ms[] = []): Prom
   const { heardReview: _, ...context } = { ...asked, mayReport: false }
   const { asker, thread } = context
   const [all, list] = await Promise.all([loadSlos(context), loadChannelList(context)])
-  const slos = [...new Set([...usualSlos(all, placeOf(asker)), ...all])].slice(0, MOST.slos)
+  const slos = slosForReading(all, placeOf(asker))
   const { reviews = [], rows = [] } = Object.groupBy(
     list.filter((each) => !each.isJoined && (hasReview(each) || (each.kind === 'guess' && each.isDismissed))),
     ({ kind, isElsewhere }) => (isElsewhere || kind === 'counted' || kind === 'guess' ? 'rows' : 'reviews'),

@@ -68,7 +68,7 @@ function measuredOutagesOf(review: Review): ReadOutage[] {
 }
 
 const isFinalOn = (slo: SloRow, match: BurnMatch | undefined): boolean =>
-  match?.isFinal === true && match.slo === slo.key
+  match?.isFinal === true && match.slo === slo.name
 
 /** The times of the SLO's logged incidents, and of the burns that other reviews have taken. */
 async function otherOutages({ slo, told }: ReadOutage, span: TimeSpan, context: Context): Promise<TimeSpan[]> {
@@ -104,7 +104,7 @@ function matchEdits(outage: ReadOutage, { phases, ...found }: Matched, isFinal: 
   const rough = mark.match?.told?.rough ?? mark.rough
   const match: BurnMatch = {
     ...found,
-    slo: slo.key,
+    slo: slo.name,
     ...(phases && { told: { phases: figures.phases, failed: figures.failed, rough } }),
     ...(isFinal && { isFinal }),
   }

@@ -19,7 +19,7 @@ import {
 } from '../../slo/pending/listing.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
 import { listingOf } from '../outages/review-rows.ts'
-import { findOwner, nextWeekdayMorning, originOf } from '../outages/rows.ts'
+import { findOwner, findOwnersOfReview, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
 import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
 import { loadRecord } from './load-record.ts'
@@ -57,7 +57,7 @@ async function reviewRow(
   const found = await findRow(review.key.review, context)
   const listed = found?.kind === 'guess' ? undefined : found
   const old: Partial<ReviewListing> = parseReviewListing(listed) ?? {}
-  const { countsIn, namesake } = await findOwner(review.subject.slo === undefined ? undefined : review.slo, context)
+  const { countsIn, namesake } = await findOwnersOfReview(review, context)
   const isWithdrawn = (finding.isWithdrawn && !review.incidents[0]) || undefined
   const from = !review.incidents[0] && finding.phases[0]?.from
   const listing: Listing = {

@@ -47,11 +47,11 @@ async function filterFor(name: string | undefined, which: string | undefined, co
   const slo = name === undefined ? undefined : (findName(name, own) ?? (await sloMeant(name, context)))
   if (!maySeeNames(slo ?? placeKey(context.asker), context.asker))
     throw new Refusal('not-here', "Who decided what stays in the SLO's own channel, so ask me there.", EXAMPLE)
-  if (which === undefined) return { slo: slo?.key }
+  if (which === undefined) return { slo: slo?.id }
   // A day names its incident, but "December" is the time in which the changes were made.
   if (scan(which)[0]?.kind === 'period') {
     const period = await readPeriod(which, context, (await clockOf(context)).zone)
-    return { slo: slo?.key, during: { from: period.from, to: exclusiveEnd(period) } }
+    return { slo: slo?.id, during: { from: period.from, to: exclusiveEnd(period) } }
   }
   const outage = outageNumberIn(which)
   if (outage) return { outage }

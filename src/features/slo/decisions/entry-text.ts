@@ -140,7 +140,7 @@ export const AS_PLANNED = 'planned'
 
 /** Such as "6 May 17:00 UTC: @Kai excluded U3 on checkout (50 minutes, today) as planned". */
 export function entryText(entry: DecisionRow, slos: readonly SloRow[], clock: Clock): string {
-  const name = slos.find(({ key, place }) => key === entry.slo && place === entry.place)?.name ?? entry.slo ?? ''
+  const name = slos.find(({ id }) => id === entry.slo)?.name ?? ''
   const { isUndo } = JSON.parse(entry.details)
   const what = WORDS[entry.act]({ entry, name, clock })
   if (!entry.person && [STILL_FAILING, FROM_CHAT].includes(entry.reason))

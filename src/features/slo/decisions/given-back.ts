@@ -92,8 +92,7 @@ export interface Surroundings {
   readonly pending: readonly (UnloggedOutage & { readonly listedAt: Ms })[]
 }
 
-export const isOnSloOf = ({ slo }: UnloggedOutage, entry: Draft): boolean =>
-  !slo || (slo.place === entry.place && slo.key === entry.slo)
+export const isOnSloOf = ({ slo }: UnloggedOutage, entry: Draft): boolean => !slo || slo.id === entry.slo
 
 function asDetails({ size, ...incident }: Incident) {
   const { phases, planned, failed } = incident
@@ -102,7 +101,7 @@ function asDetails({ size, ...incident }: Incident) {
 
 /** Prometheus has counted the errors of planned work since it began. */
 function asMeasured(entry: Draft, logged: Incident, { slos }: Surroundings): object {
-  const slo = slos.find(({ place, key }) => place === entry.place && key === entry.slo)
+  const slo = slos.find(({ id }) => id === entry.slo)
   if (!slo?.indicator || !logged.planned || !logged.clocked) return {}
   return { ...asDetails({ ...logged, planned: 0 }), knownAt: logged.startsAt }
 }

@@ -64,8 +64,8 @@ const targetIn = (scheduled: SloFigures['scheduled']): number => Number(JSON.par
 
 /** A new SLO may take the name of a shared or a renamed one, which pipelines still ask for. */
 const loosensSlo: Rule = (entry, { slos }) => {
-  const { before, after }: { before?: SloFigures; after: SloFigures } = JSON.parse(entry.details)
-  if (!before) return findName(entry.slo ?? '', slos) !== undefined
+  const { before, after, key }: { before?: SloFigures; after: SloFigures; key: string } = JSON.parse(entry.details)
+  if (!before) return findName(key, slos) !== undefined
   const { target, shared, scheduled } = after
   const least = Math.max(Number(before.target), targetIn(before.scheduled))
   const isLaterLower = scheduled !== before.scheduled && targetIn(scheduled) < least

@@ -74,10 +74,10 @@ type Terms = Pick<Override, 'since' | 'until' | 'known'>
 
 /** Puts an override in force, or without terms ends the one that is. */
 async function decideOverride(slo: SloRow, terms: Terms | undefined, reason: string, context: Context): Promise<Reply> {
-  const { workspace, place, key, name } = slo
+  const { workspace, place, name } = slo
   const replaces = await loadRow(slo, context)
   const act = terms ? 'override' : 'end-override'
-  const entry = { workspace, place, slo: key, act, details: { ...terms, replaces: replaces?.id } } as const
+  const entry = { workspace, place, slo: slo.id, act, details: { ...terms, replaces: replaces?.id } } as const
   const ruling = { governs: overrideKey(slo), replaces, isEnd: !terms }
   const id = await actingWith({ reason }, () => withStore(context, ({ decisions }) => decisions.decide(entry, ruling)))
   if (!id) return alreadyDecided(`Somebody has just decided that for ${name}.`)

@@ -52,7 +52,7 @@ export const rename = subcommand({
       )
     const words = `${mention(context.asker.person)} has renamed ${slo.name} to ${name}. It keeps its record, and the old name still works here and in the gate.`
     const reply = decisionReply(words, { act: 'rename', name }, sloCall('rename', { name, to: slo.name }), context)
-    // This thread was loaded before the store renamed the SLO in all of them.
+    // This thread was loaded under the old name.
     const { subject } = context.thread
     return subject?.slo === slo.name
       ? { ...reply, thread: { ...reply.thread, subject: { ...subject, slo: name } } }

@@ -43,7 +43,7 @@ export async function planIncidents(file: string, answers: Answers, context: Con
   const clock = await clockOf({ ...context, thread: {} })
   const read = await readIncidents(table, slos, clock, answers)
   const picked = answers.columns ? [`I read ${listText(pickedTexts(table, answers.columns))}.`] : []
-  const withNotes = slos.filter(({ key }) => read.incidents.some(({ slo, note }) => slo === key && note))
+  const withNotes = slos.filter(({ id }) => read.incidents.some(({ slo, note }) => slo === id && note))
   const readers = withNotes[0] && otherReaders(withNotes, asker)
   const warning = readers ? [`${readers} will be able to read their notes.`] : []
   const reading = { ...read, remarks: [...picked, ...read.remarks, ...warning] }
@@ -148,7 +148,7 @@ function previewBlocks(
   const { used, unused, assumptions, remarks, leftOut, incidents } = reading
   const known = incidents.length - fresh.length
   const line = (each: NewIncident): string =>
-    `${slos.find(({ key }) => key === each.slo)?.name}: ${incidentText({ ...each, number: 0 }, clock)}${each.note && ` – ${cut(each.note, 80)}`}`
+    `${slos.find(({ id }) => id === each.slo)?.name}: ${incidentText({ ...each, number: 0 }, clock)}${each.note && ` – ${cut(each.note, 80)}`}`
   const items = [
     ...fresh.slice(-SHOWN).reverse().map(line),
     ...(fresh.length > SHOWN ? [plural(fresh.length - SHOWN, 'earlier one')] : []),

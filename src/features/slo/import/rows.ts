@@ -198,6 +198,6 @@ export async function createRowReader(
     if (found.length === 0) return leave(row, String(slosOrReason))
     const incident = readIncident(row, note)
     if (typeof incident === 'string') return leave(row, incident)
-    return found.map(({ key }) => ({ row, incident: { ...incident, slo: key } }))
+    return found.map(({ id }) => ({ row, incident: { ...incident, slo: id } }))
   }
 }

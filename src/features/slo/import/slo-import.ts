@@ -7,7 +7,7 @@ import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { nameKey } from '../../../values/slo-names.ts'
+import { isCalled, nameKey } from '../../../values/slo-names.ts'
 import { badFile } from '../../../values/table/problems.ts'
 import { trafficText, usualTraffic } from '../../../values/traffic.ts'
 import { loadChannelSlos } from '../command-context.ts'
@@ -18,6 +18,9 @@ import { readSloFile, unknownKinds } from './slo-files.ts'
 
 const objectiveText = (slo: SloRow): string =>
   `${promiseText(slo)}${slo.traffic ? `, at ${trafficText(slo.traffic)}` : ''}`
+
+/** A file from before a renaming still has the old name. */
+const isRenamed = (slo: SloRow, name: string): boolean => !slo.removed && isCalled(slo, name)
 
 /**
  * Reads a file of SLOs into a plan with a preview, without storing anything yet. Throws a Refusal for a faulty file.
@@ -33,7 +36,7 @@ export async function planSlos(file: string, context: Context): Promise<Plan> {
   async function changes() {
     const saved = await loadChannelSlos(store, asker)
     return defined.flatMap(({ name, target, window, traffic, zone = clock.zone }) => {
-      const stored = saved.find((slo) => slo.key === nameKey(name))
+      const stored = saved.find((slo) => slo.key === nameKey(name)) ?? saved.find((slo) => isRenamed(slo, name))
       const row = nextRevision(
         stored,
         name,

@@ -82,7 +82,8 @@ async function unchangedSlos(lines: readonly string[], context: Context): Promis
 async function redoReviewed(range: string, context: Context): Promise<Call[]> {
   const [first = 0, last = 0] = parseRange(range)
   const rows = await withStore(context, ({ imports }) => imports.reviewed(placeKey(context.asker), first, last))
-  return [...Map.groupBy(rows, ({ slo }) => slo)].map(([name, ofSlo]) =>
+  const slos = await withStore(context, (store) => loadChannelSlos(store, context.asker))
+  return [...Map.groupBy(rows, ({ slo }) => slos.find(({ id }) => id === slo)?.name)].map(([name, ofSlo]) =>
     sloCall('redo', { name, incident: ofSlo.map(({ number }) => number).join() }),
   )
 }

@@ -5,10 +5,11 @@ import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { InPlace, Ms, SloRow, StoredOutage } from '../../../store/schema.ts'
+import { readable } from '../../../store/slo-names.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { formerKeysOf, placeOf, readable } from '../../../values/slo-names.ts'
+import { formerKeysOf, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
 import { isLogged, isSavedSlo, type SloStatus } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
@@ -148,7 +149,8 @@ async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context):
     const all = await withStore(context, (store) =>
       readWithLapsed(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
     )
-    const isOwn = ({ review, isElsewhere }: UnloggedOutage) => isElsewhere && own.some((each) => each.review === review)
+    const isOwn = ({ review, isElsewhere }: UnloggedOutage): boolean =>
+      isElsewhere === true && own.some((each) => each.review === review && !each.isUnrelated)
     const isOnThese = (each: UnloggedOutage): boolean =>
       (each.watched !== undefined && !each.slo && !each.isUnrelated) || slos.some((slo) => isOnSlo(each, slo))
     const others = all.filter((each) => !each.isJoined && !isOwn(each) && isOnThese(each))

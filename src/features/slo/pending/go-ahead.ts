@@ -8,7 +8,8 @@ import { lacksEnd, sizeOutage } from '../size.ts'
 import { sizedIncident, type UnloggedOutage } from './impact.ts'
 
 /** What the decision governs. */
-export const goAheadKey = ({ kind, review, name }: UnloggedOutage): string => `go-ahead/${kind}/${review}/${name}`
+export const goAheadKey = ({ kind, review, slo, name }: UnloggedOutage): string =>
+  `go-ahead/${kind}/${review}/${slo?.id ?? name}`
 
 const phasesOf = (outage: UnloggedOutage): readonly ToldPhase[] | undefined =>
   outage.isPartial ? undefined : sizedIncident(outage, Infinity)?.size.phases

@@ -90,8 +90,7 @@ export const isHeldCost = ({ kind }: PendingImpact): boolean => kind === 'held-c
 
 export const isUpdate = ({ kind }: Pick<PendingImpact, 'kind'>): boolean => kind === 'update'
 
-export const isOnSlo = ({ slo }: Pick<PendingImpact, 'slo'>, { place, key }: SloRow): boolean =>
-  slo?.place === place && slo.key === key
+export const isOnSlo = ({ slo }: Pick<PendingImpact, 'slo'>, { id }: SloRow): boolean => slo?.id === id
 
 /** An impact's outage with its least and its most. Undefined if nothing is known of its size. */
 export function sizedIncident({ incident, ranges, seenAt }: PendingImpact, now: Ms): SizedIncident | undefined {

@@ -29,7 +29,7 @@ const common = z.object({
   link: maybe(z.string()),
   /** The thread that first told of it, as the platform's id and as a conversation. */
   origin: maybe(z.object({ room: z.string(), thread: z.string() })),
-  /** The SLO that its channel is named after. Only that SLO's channel may learn of this. */
+  /** The id of the SLO that its channel is named after. Only that SLO's channel may learn of this. */
   namesake: maybe(z.string()),
   /** The channels in which a watch has found it. */
   watched: maybe(z.array(z.string()).readonly()),

@@ -18,7 +18,7 @@ async function findLogged(number: number, place: string, context: Context): Prom
     const { incidentPlace, incident } = (await outages.findNumber({ workspace, place }, number)) ?? {}
     return incidentPlace && incident ? slos.incident(workspace, incidentPlace, incident) : undefined
   })
-  const slo = (await loadSlos(context)).find((each) => each.place === incident?.place && each.key === incident.slo)
+  const slo = (await loadSlos(context)).find((each) => each.id === incident?.slo)
   return slo && incident && !incident.removed ? { slo, incident } : undefined
 }
 

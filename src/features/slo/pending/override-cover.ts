@@ -16,7 +16,7 @@ import { isEndless } from '../size.ts'
 import type { Assessment } from './assessment.ts'
 import { hasReview, isListed, type UnloggedOutage } from './impact.ts'
 
-export const overrideKey = ({ name }: SloRow): string => `override/${name}`
+export const overrideKey = ({ id }: SloRow): string => `override/${id}`
 
 /** The SLO's override among its channel's decisions in force, unless its time is up. */
 export function findOverride(slo: SloRow, inForce: readonly DecisionRow[], now: Ms): Override | undefined {

@@ -5,7 +5,7 @@ import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ListedOutage } from '../../../store/outages.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
+import { type Ms, SEVERAL, type SloRow } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 import { isOfSubject } from '../../../values/review/unlogged.ts'
 import { findName } from '../../../values/slo-names.ts'
@@ -37,11 +37,12 @@ export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place:
 function findSlo(row: ListedOutage, listing: Listing, stranger: string | undefined, { place, slos }: ListReader) {
   const { subject, namesake } = listing
   const isHere = row.place === place
-  const isOpenToIt = (slo: SloRow): boolean => slo.place === place && (slo.shared === OPEN || slo.name === namesake)
+  const isOpenToIt = (slo: SloRow): boolean => slo.place === place && (slo.shared === OPEN || slo.id === namesake)
   const candidates = isHere ? slos : slos.filter(isOpenToIt)
   if (!isOfSubject(row, subject)) return findName(row.service ?? '', candidates)
   if (stranger !== undefined) return findName(stranger, candidates)
-  if (!isHere && namesake !== undefined) return findName(namesake, candidates)
+  if (!isHere && namesake !== undefined) return candidates.find(({ id }) => id === namesake)
+  if (!isHere && row.countsIn === SEVERAL && !(subject.slo ?? subject.service)) return undefined
   return findSubjectSlo(subject, candidates, place)
 }
 
@@ -184,6 +185,10 @@ function impactsByKind(row: ListedOutage, listing: Listing, reader: ListReader):
   }
 }
 
+/** Another channel has told of a service whose name this one's SLO has, and so has a third channel's. */
+const mayBeRivals = (row: ListedOutage, { subject }: Listing, { place }: ListReader): boolean =>
+  row.countsIn === SEVERAL && row.place !== place && (row.service ? row.sloId === null : subject.slo === undefined)
+
 function doubtAbout(impact: UnloggedOutage): Doubt | undefined {
   const { kind, incident, slo, ranges, toldBy } = impact
   if (!hasReview(impact) && kind !== 'update') return 'unconfirmed'
@@ -195,4 +200,7 @@ function doubtAbout(impact: UnloggedOutage): Doubt | undefined {
 
 /** A row has one impact, unless it stands for several reports or doubts. */
 export const impactsOfRow = (row: ListedOutage, listing: Listing, reader: ListReader): UnloggedOutage[] =>
-  impactsByKind(row, listing, reader).map((impact) => ({ ...impact, doubt: doubtAbout(impact) }))
+  impactsByKind(row, listing, reader).map((impact) => ({
+    ...impact,
+    doubt: doubtAbout(impact) ?? (mayBeRivals(row, listing, reader) ? 'no-slo' : undefined),
+  }))
