@@ -193,11 +193,11 @@ export function createBot(options: BotOptions): Bot {
 
     async renderPost(call, asker) {
       let isInternal = false
-      const reply = await renderCall(call, asker, core, (made, context) => {
+      const { blocks, answer } = await renderCall(call, asker, core, (made, context) => {
         isInternal = restsOnOtherChannels(made.answer, context)
         return made
       })
-      return isInternal && (await asker.hasOutsiders()) ? undefined : reply
+      return isInternal && (await asker.hasOutsiders()) ? undefined : { blocks, answer }
     },
 
     async teamBudgets(asker) {

@@ -9,13 +9,16 @@ import { asker, openBot, remembering } from '../support/world.ts'
 
 const at = (time: string): Temporal.Instant => Temporal.Instant.from(`${time}Z`)
 
+/** The console prints posts as JSON. */
+const asJson = (reply: Reply): Reply => JSON.parse(JSON.stringify(reply))
+
 /** A channel that had an outage in November, where two ticks always race. It's 22 November 2026. */
 async function openTeam(outcomes: PostOutcome[] = []) {
   const sent: Reply[] = []
   const poster: Poster = {
     async post(_, __, reply) {
       const outcome = outcomes.shift() ?? { outcome: 'posted', reference: 'r' }
-      if (outcome.outcome === 'posted' || outcome.outcome === 'unknown') sent.push(reply)
+      if (outcome.outcome === 'posted' || outcome.outcome === 'unknown') sent.push(asJson(reply))
       return outcome
     },
     edit: async () => ({ outcome: 'posted', reference: 'r' }),
