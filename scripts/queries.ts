@@ -37,6 +37,8 @@ export function ids(found: LookupResult): { first: string[]; three: string[]; ki
       return { kind, first: [found.entry.id], three: [found.entry.id, ...found.others.map(({ id }) => id)].slice(0, 3) }
     case 'pair':
       return { kind, first: found.pair.map(({ id }) => id), three: found.pair.map(({ id }) => id) }
+    case 'several':
+      return { kind, first: found.entries.map(({ id }) => id), three: found.entries.map(({ id }) => id) }
     case 'half':
       return { kind, first: [found.known.id], three: [found.known.id] }
     case 'choice':

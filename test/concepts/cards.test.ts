@@ -45,3 +45,24 @@ test.each([
 ])('/concept %s', async (term, expected) => {
   expect(plainReply((await bot.answer({ command: `/concept ${term}` }, asker())).reply)).toMatch(expected)
 })
+
+test.each([
+  ["what's the difference between SLI, SLO and SLA?", 3],
+  ['SLI vs SLO vs SLA', 3],
+  ['how do I tell an SLI, an SLO, and an SLA apart?', 3],
+  ['/concept compare sli slo sla', 3],
+  ['/concept answer term=sli other="slo, sla" aspect=difference', 3],
+  ['/concept sli vs slo vs sla vs error budget', 4],
+])('a comparison has every term: %s', async (say, count) => {
+  const { reply } = await bot.answer({ say }, asker())
+  expect(reply.answer).toEqual({ type: 'comparison', ids: ['sli', 'slo', 'sla', 'error-budget'].slice(0, count) })
+  expect(plainReply(reply)).toMatch(/^SLI.*\nSLO.*\nSLA/s)
+})
+
+test.each([
+  ['/concept sli vs slo vs sla vs error budget vs rto', "I've left out RTO"],
+  ['compare sli, slo, sla and frobnitz', 'I ignored frobnitz'],
+  ['raft vs paxos vs 2pc in kubernetes', 'I ignored kubernetes'],
+])('a comparison says what it leaves out: %s', async (say, said) => {
+  expect(plainReply((await bot.answer({ say }, asker())).reply)).toContain(said)
+})

@@ -136,7 +136,7 @@ describe('a comparison', () => {
     ['rto and rpo', ['rto', 'rpo']],
     ['rpo/rto', ['rpo', 'rto']],
     ['is that a split brain or a partition?', ['split-brain', 'network-partition']],
-    ['cap vs pacelc vs quorum', ['cap', 'pacelc']],
+    ['cap vs pacelc vs quorum', ['cap', 'pacelc', 'quorum']],
     ['quorum vs quorum', ['quorum']],
   ])('%s finds what it names', (text, expected) => {
     expect(first(text)).toEqual(expected)

@@ -18,7 +18,7 @@ export const answer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('topic'), id, missing: z.string().optional() }),
   z.strictObject({ type: z.literal('topic-entries'), id, ids: z.array(id) }),
   z.strictObject({ type: z.literal('topics'), ids: z.array(id) }),
-  z.strictObject({ type: z.literal('comparison'), ids: z.tuple([id, id]) }),
+  z.strictObject({ type: z.literal('comparison'), ids: z.array(id).min(2).max(4) }),
   z.strictObject({ type: z.literal('choice'), ids: z.array(id).min(2).max(3) }),
   z.strictObject({ type: z.literal('unknown'), suggestions: z.array(id).max(5) }),
   termAnswer,

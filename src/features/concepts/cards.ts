@@ -14,6 +14,7 @@ import {
   type Text,
   text,
 } from '../../declarations/reply.ts'
+import { listText } from '../../format/text.ts'
 import { type EntryPart, opens, pairCall, reportCall, showCall, termOf } from '../../replies/calls.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
@@ -202,6 +203,23 @@ export function comparisonPage(pair: readonly [Entry, Entry], context: Context):
       context.button('Copy', pairCall(a, b, 'copy')),
       context.button('Report', reportCall(`${termOf(a)} vs ${termOf(b)}`)),
     ]),
+  ]
+}
+
+/** More terms than this don't fit into a few lines. */
+export const MOST_COMPARED = 4
+
+/** Three or four entries, each with its definition. What is left out is said first. */
+export function severalPage(entries: readonly Entry[], ignored: string, context: Context): Block[] {
+  const shown = entries.slice(0, MOST_COMPARED)
+  const others = entries.slice(MOST_COMPARED).map(({ title }) => title)
+  return [
+    text(
+      ...(ignored ? spans('I ignored ', bold(ignored), '. In general:\n') : []),
+      others.length > 0 && `I compare up to four terms at a time, so I've left out ${listText(others)}.\n`,
+      ...meaningsOf(shown),
+    ),
+    ...buttons(opens(shown, context)),
   ]
 }
 

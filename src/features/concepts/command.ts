@@ -11,7 +11,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, list, type Span, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import { LONGEST_PASTE } from '../../format/text.ts'
+import { LONGEST_PASTE, listText } from '../../format/text.ts'
 import { type EntryPart, opens, pairCall, showCall } from '../../replies/calls.ts'
 import { choice } from '../../values/choice.ts'
 import { count, plainText } from '../../values/literals.ts'
@@ -22,11 +22,22 @@ import { answer, type ConceptReply } from './answer-types.ts'
 import { askModel } from './ask-model.ts'
 import { ASPECTS, type AspectName } from './aspects.ts'
 import { entriesPage, topicPage, topicsPage } from './browse.ts'
-import { asMarkdown, card, comparisonPage, copy, halfPage, more, pairSources, sources } from './cards.ts'
+import {
+  asMarkdown,
+  card,
+  comparisonPage,
+  copy,
+  halfPage,
+  MOST_COMPARED,
+  more,
+  pairSources,
+  severalPage,
+  sources,
+} from './cards.ts'
 import { isDiagnosis } from './diagnosis.ts'
 import type { LookupResult } from './lookup.ts'
 import { originalSpelling, otherTerm } from './other-term.ts'
-import { differenceOf } from './pairs.ts'
+import { differenceOf, meaningsOf } from './pairs.ts'
 import { parseQuestion } from './question.ts'
 import { sentenceKeys } from './sentences.ts'
 import { passageByKey } from './shortlist.ts'
@@ -52,12 +63,12 @@ const passageKey = plainText('passage', 200, '/concept quorum')
 
 export const concept = command({
   name: 'concept',
-  about: 'Explains a term, compares two, or finds the term for what you are seeing',
+  about: 'Explains a term, compares up to four, or finds the term for what you are seeing',
   usual: 'show',
   subcommands: {
     show: subcommand({
       timeless: true,
-      about: 'A term, two with "vs" between, or a symptom. Lists the topics by default',
+      about: 'A term, up to four with "vs" between, or a symptom. Lists the topics by default',
       traits: { isOverview: true, mayLackOutage: true },
       forModel: 'never',
       options: {
@@ -83,7 +94,7 @@ export const concept = command({
       timeless: true,
       options: {
         term: optional(termName, 'The term'),
-        other: optional(termName, 'A second term to compare it with'),
+        other: optional(termName, 'Other terms to compare it with'),
         aspect: optional(choice('aspect', ASPECT_LABELS, '/concept quorum'), 'What is wanted'),
         query: optional(plainText('search query', LONGEST_QUERY, '/concept quorum'), 'Words to search for'),
       },
@@ -95,6 +106,7 @@ export const concept = command({
           throw new Refusal('missing', 'Which term?', '/concept quorum').at('term')
         const isPlain = (aspect === undefined || aspect === 'definition') && !(typed && query)
         if (isPlain && (typed || query)) return ask(query ?? typed, context)
+        if (library.look(typed).type === 'several') return ask(typed, context)
         const terms = names.flatMap((name) => {
           const found = library.look(name)
           return found.type === 'entry' && (found.matched !== 'search' || library.isNearName(name)) ? found.entry : []
@@ -246,6 +258,10 @@ function termToRemember(found: LookupResult, { library }: Context): Thread['term
     const [a, b] = found.pair
     return { ids: [a.id, b.id], shown: sentenceKeys(differenceOf(found.pair, library)) }
   }
+  if (found.type === 'several') {
+    const entries = found.entries.slice(0, MOST_COMPARED)
+    return { ids: entries.map(({ id }) => id), shown: sentenceKeys(meaningsOf(entries)) }
+  }
   const entry = found.type === 'entry' ? found.entry : found.type === 'half' ? found.known : undefined
   const said = entry?.type === 'concept' ? [entry.definition, entry.why] : []
   return entry && { ids: [entry.id], shown: said.flatMap(sentenceKeys) }
@@ -308,6 +324,15 @@ const PAGE_FOR: {
     answer: { type: 'comparison', ids: [pair[0].id, pair[1].id] },
     again: pairCall(...pair, part),
   }),
+
+  several({ entries, ignored }, part, context) {
+    const shown = entries.slice(0, MOST_COMPARED)
+    const page = [...severalPage(entries, ignored, context), ...(part === 'copy' ? pairSources(shown) : [])]
+    return {
+      blocks: pageBlocks(page, listText(shown.map(({ title }) => title)), part),
+      answer: { type: 'comparison', ids: shown.map(({ id }) => id) },
+    }
+  },
 
   half: ({ known, matched, unknown }, _, context) => ({
     blocks: halfPage(known, unknown, context),

@@ -79,6 +79,8 @@ export function admitIgnored(passages: readonly Passage[], question: TermQuestio
   const [first] = passages
   const [entry, second] = first?.entries ?? []
   if (first?.question !== undefined || entry?.type !== 'concept' || second) return undefined
+  // In a comparison, the other names aren't ignored.
+  if (passages.some(({ entries }) => entries[0] !== entry)) return undefined
   if (!library.namesIn(question.text).some((each) => each.entry.id === entry.id)) return undefined
   const ignored = ignoredWords(question, entry, passages, library)
   if (ignored.length === 0 || ignored.length > MOST_IGNORED) return undefined

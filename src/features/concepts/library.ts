@@ -86,7 +86,7 @@ function createLibrary(
   const tools: Tools = { names, search, byKey, entry }
   const find = cacheRecent((text): LookupResult => {
     const found = look(text, tools)
-    if (team.length === 0 || found.type === 'pair' || isName(text, names)) return found
+    if (team.length === 0 || found.type === 'pair' || found.type === 'several' || isName(text, names)) return found
     const [first, ...others] = matchingTeamTerms(text, teamTerms).slice(0, 3).map(teamEntry)
     return first ? { type: 'entry', entry: first, matched: 'search', others } : found
   })

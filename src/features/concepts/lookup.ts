@@ -5,7 +5,7 @@ import type { Hit, Hits, LookupResult, Search } from '../../declarations/domain/
 import { oneLine } from '../../format/text.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
-import { askedName } from './asked-name.ts'
+import { askedName, isFraming } from './asked-name.ts'
 import type { Names } from './names.ts'
 
 export type { LookupResult } from '../../declarations/domain/library.ts'
@@ -44,6 +44,7 @@ function withoutAsking(text: string, names: Names): string {
 export function isName(text: string, names: Names): boolean {
   const bare = withoutAsking(oneLine(text), names)
   if (names.exact(text) ?? names.exact(bare) ?? names.neighbour(bare)) return true
+  if (lookUpSeveral(text, bare, names)?.ignored === '') return true
   const pair = bare.split(/\s(?:vs\.?|versus|or)\s/i)
   // One side may have a word after its name: "SLA credit or error budget".
   const isSide = (side: string): boolean => (names.exact(side) ?? names.exact(side.replace(/ \S+$/, ''))) !== undefined
@@ -64,7 +65,12 @@ export function look(asked: string, tools: Tools): LookupResult {
   const bare = withoutAsking(text, names)
   const exact = names.exact(text) ?? names.exact(bare) ?? names.shortened(bare)
   if (exact) return { type: 'entry', ...exact, others: relatedEntries(exact.entry, tools) }
-  return byNeighbour(bare, tools) ?? lookUpComparison(text, bare, tools) ?? searchEntries(text, bare, tools)
+  return (
+    byNeighbour(bare, tools) ??
+    lookUpSeveral(text, bare, names) ??
+    lookUpComparison(text, bare, tools) ??
+    searchEntries(text, bare, tools)
+  )
 }
 
 /** Looks up a neighbouring term: one that has no entry of its own, but that an entry lists as close to it. */
@@ -79,16 +85,53 @@ function byNeighbour(bare: string, tools: Tools, mistyped = false): LookupResult
 const relatedEntries = (entry: Entry, { entry: byId }: Tools): Entry[] =>
   (entry.type === 'concept' ? entry.related : entry.terms).slice(0, 5).flatMap((id) => byId(id) ?? [])
 
-/** A question about two entries, or about one and something the library does not hold. */
-function lookUpComparison(text: string, bare: string, tools: Tools): LookupResult | undefined {
-  const { names, entry } = tools
-  const body = bare
+/** A comparison without the words around its terms. */
+const comparedText = (bare: string): string =>
+  bare
     .replace(/^(?:the\s+)?(?:diffs?|differences?|comparison)\s+(?:between|of)\s+/i, '')
     .replace(/^compare\s+/i, '')
     .replace(
       /(?<![\s,.:;(-])[\s,.:;(-]+(?:what(?:'s| is| are)|how (?:are|do|does)|which|describe|explain|when|where)\b[^,]*$/i,
       '',
     )
+
+/** More words than this beside a list of names make it a question about something else. */
+const MOST_BESIDE_LIST = 3
+
+const isSubject = (word: string): boolean => !isStop(word) && !isFraming(word) && !compares(word) && word !== 'apart'
+
+/** The words of each item of a list. A comparison may list its terms with nothing but spaces between them. */
+function listItems(list: string, isCompared: boolean): string[][] {
+  const items = list.split(',').flatMap((item) => ` ${item}`.split(BETWEEN))
+  if (items.length > 1) return items.map((item) => [...words(stripQuestionWords(item.trim()))]).filter(([word]) => word)
+  return isCompared ? words(list).flatMap((word) => (isSubject(word) ? [[word]] : [])) : []
+}
+
+/** A list of three or more names. In a comparison, a few words may come before the first and after the last. */
+function lookUpSeveral(
+  text: string,
+  bare: string,
+  names: Names,
+): Extract<LookupResult, { type: 'several' }> | undefined {
+  const isCompared = compares(text) || words(text).includes('apart')
+  const [first = [], ...middle] = listItems(comparedText(bare), isCompared)
+  const last = middle.pop() ?? []
+  if (middle.length === 0) return undefined
+  const nameIn = (some: readonly string[]): Entry | undefined => names.exact(some.join(' '))?.entry
+  const from = isCompared ? first.findIndex((_, at) => nameIn(first.slice(at))) : 0
+  const to = isCompared ? last.findLastIndex((_, at) => nameIn(last.slice(0, at + 1))) + 1 : last.length
+  const items = [first.slice(from), ...middle, last.slice(0, to)]
+  const entries = [...new Set(items.flatMap((item) => nameIn(item) ?? []))]
+  const unknown = items.filter((item) => !nameIn(item)).flat()
+  const beside = [...first.slice(0, from), ...unknown, ...last.slice(to)].filter(isSubject)
+  if (entries.length < 3 || beside.length > (isCompared ? MOST_BESIDE_LIST : 0)) return undefined
+  return { type: 'several', entries, ignored: beside.join(' ') }
+}
+
+/** A question about two or more entries, or about one and something the library does not hold. */
+function lookUpComparison(text: string, bare: string, tools: Tools): LookupResult | undefined {
+  const { names, entry } = tools
+  const body = comparedText(bare)
   const parts = body.split(BETWEEN).map(stripQuestionWords)
   // "optimistic vs pessimistic locking": what is said once at the end belongs to both.
   const last = words(parts.at(-1) ?? '').at(-1) ?? ''
@@ -99,7 +142,7 @@ function lookUpComparison(text: string, bare: string, tools: Tools): LookupResul
   if (parts.length > 1 && exact.every((each) => each !== undefined)) {
     const [a, b] = meant
     if (a && b)
-      return meant.length === 2 ? { type: 'pair', pair: [a, b] } : { type: 'choice', entries: meant.slice(0, 3) }
+      return meant.length === 2 ? { type: 'pair', pair: [a, b] } : { type: 'several', entries: meant, ignored: '' }
     if (a) return { type: 'entry', entry: a, matched: exact[0]?.matched ?? 'search', others: [] }
   }
   if (!compares(text)) return undefined

@@ -4,6 +4,7 @@ import type { Entry } from '../../content/entry.ts'
 import type { Services } from '../../declarations/context.ts'
 import type { ValueKind } from '../../declarations/option.ts'
 import { termOf } from '../../replies/calls.ts'
+import { MOST_COMPARED } from './cards.ts'
 import type { LookupResult } from './lookup.ts'
 
 export const term: ValueKind<LookupResult> = {
@@ -14,13 +15,10 @@ export const term: ValueKind<LookupResult> = {
   read: (text, { library }) => library.look(text.split(BESIDE, 1).join()),
   suggest(typed, { library }) {
     const asked = / (?:vs|or|and) /i.test(typed) ? library.look(typed) : undefined
-    if (asked?.type === 'pair')
-      return [
-        {
-          label: asked.pair.map(({ title }) => title).join(' vs '),
-          value: asked.pair.map(termOf).join(' vs '),
-        },
-      ]
+    const compared =
+      asked?.type === 'pair' ? asked.pair : asked?.type === 'several' && asked.entries.slice(0, MOST_COMPARED)
+    if (compared)
+      return [{ label: compared.map(({ title }) => title).join(' vs '), value: compared.map(termOf).join(' vs ') }]
     return library.complete(typed, 25).map((entry) => ({ label: labelOf(entry, library), value: termOf(entry) }))
   },
 }

@@ -5,6 +5,7 @@ import { bold, spans, type Text } from '../../declarations/reply.ts'
 import { words } from '../../values/scan/words.ts'
 import { findAnswer, type TermAnswer } from './answer.ts'
 import { type Inquiry, nameStems } from './candidates.ts'
+import { MOST_COMPARED } from './cards.ts'
 import { type Guess, wordDiagnosis } from './diagnosis.ts'
 import { admitIgnored } from './ignored-words.ts'
 import type { Library } from './library.ts'
@@ -30,7 +31,6 @@ export interface Wording {
   readonly missing?: string
 }
 
-const MOST_COMPARED = 4
 /** Below this share of a written question, the reader is shown which one is being answered. */
 const SAME_QUESTION = 0.8
 
@@ -159,6 +159,7 @@ const CASES: readonly Case[] = [followUp, termWithoutEntry, topicOrComparison, d
 /** Undefined if the page of what was found answers better. */
 export function chooseWording(inquiry: Inquiry, found: LookupResult, library: Library): Wording | undefined {
   const { question, terms } = inquiry
+  if (found.type === 'several' && !terms) return undefined
   // A name alone doesn't wait for the search index.
   if (!terms && found.type === 'entry' && found.matched !== 'search' && !asksMoreThanName(question))
     return found.entry.type === 'concept' ? ofName(found.entry, question, library) : undefined
