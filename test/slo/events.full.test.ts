@@ -255,3 +255,19 @@ test("a postmortem's timeline doesn't call some failed events a full outage", as
   const { markdown } = (await played(`${LOGGED} || /slo postmortem`)).reply.answer
   expect(markdown).toContain('10:07: events of hooks began to fail')
 })
+
+describe('a budget of 1.5 events allows one', () => {
+  const TINY = '/slo set name=jobs target=99.9 window=30d traffic="50 a day"'
+
+  test.each([
+    ['/slo jobs', /of 1\b|1 allowed/],
+    ['/slo report', /\| 0 \| 1 \|/],
+    ['/slo log when=10:00-10:05 failed=1 || /slo report', /\| 1 \| 1 \|/],
+  ])('%s', async (asked, allowed) => {
+    const { text, answer } = (await played(`${TINY} || ${asked}`)).reply
+    const said = `${text}\n${answer.markdown ?? ''}`
+
+    expect(said).toMatch(allowed)
+    expect(said).not.toMatch(/\b(?:2|1\.5) (?:events|allowed)/)
+  })
+})

@@ -14,6 +14,7 @@ import { type SloStatus, secondsSpent } from './ledger.ts'
 import { budgetShareSpent, isMeasured, type MeasuredStatus, notableBurns, spentBefore } from './measured.ts'
 import { percentText } from './measured-text.ts'
 import { rangeOf } from './range.ts'
+import { inWholeEvents } from './whole-events.ts'
 
 /** A platform that draws charts itself takes 20 points at most. */
 const POINTS = 20
@@ -119,7 +120,7 @@ export function budgetChart(status: SloStatus): Block[] {
     labels: points.map(({ label }) => label),
     series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
     stepped: { axis: [0, 0.5, 1].map((at) => dateText(period.from + span * at, zone)), start: full, steps },
-    alt: `The budget${ofSlo} went from ${amount(budget)} to ${measured ? amount(abs(left)) : gapText(status)}${met ? '' : ' below zero'}.`,
+    alt: `The budget${ofSlo} went from ${amount(inWholeEvents(budget, status))} to ${measured ? amount(abs(left)) : gapText(status)}${met ? '' : ' below zero'}.`,
   })
   return [drawn]
 }

@@ -34,6 +34,7 @@ import {
   withOnly,
 } from './range.ts'
 import { chatOutagesOf, type SeenBudget, seenBudget } from './seen-budget.ts'
+import { inWholeEvents } from './whole-events.ts'
 
 /** The one case of a range that a reply shows. */
 export interface ShownCase {
@@ -115,7 +116,7 @@ function spentCount(shown: ShownCase): string {
 
 /** The whole budget, rounded as the other figures are. */
 export const shownBudgetText = ({ status, seen }: ShownCase): string =>
-  (seen && !status.traffic ? seenAmountText : roughAmountText)(status.budget, status)
+  (seen && !status.traffic ? seenAmountText : roughAmountText)(inWholeEvents(status.budget, status), status)
 
 /**
  * Such as "20 minutes" or "an estimated 63 minutes".
@@ -150,7 +151,8 @@ export function shownShareText(shown: ShownCase, scale = ratio(1)): string {
 }
 
 function seenLeftText({ low, high, isWhole }: SeenBudget): string {
-  const gap = (status: SloStatus): string => seenCount(status.traffic ? status.left : roundedLeft(status), status)
+  const gap = (status: SloStatus): string =>
+    seenCount(status.traffic ? inWholeEvents(status.left, status) : roundedLeft(status), status)
   if (!isWhole)
     return low.met ? `At most ${withUnit(gap(low), low)} left` : `Over budget by at least ${withUnit(gap(low), low)}`
   if (!low.met) return `Over budget by ${withUnit(rangeText(gap(low), gap(high)), low)}`
@@ -163,7 +165,10 @@ function printedLeft(shown: ShownCase): Ratio {
   const { status } = shown
   const { perSecond } = unitOf(status)
   const asPrinted = (count: string): Ratio => div(decimal(count.replaceAll(',', '')), perSecond)
-  const left = sub(asPrinted(roughCount(mul(status.budget, perSecond))), asPrinted(spentCount(shown)))
+  const left = sub(
+    asPrinted(roughCount(mul(inWholeEvents(status.budget, status), perSecond))),
+    asPrinted(spentCount(shown)),
+  )
   return sign(left) === sign(status.left) ? left : status.left
 }
 
@@ -177,7 +182,7 @@ export function shownLeftText(shown: ShownCase, condition = conditionOf(shown)):
   const { left, spent, met } = status
   // Two digits would turn 445 of 446 minutes into 450.
   const print = isEstimate(shown) && compare(left, spent) < 0 ? estimateText : roughAmountText
-  const gap = print(isEstimate(shown) ? printedLeft(shown) : left, status)
+  const gap = print(inWholeEvents(isEstimate(shown) ? printedLeft(shown) : left, status), status)
   if (!range.certain.met) return `Over budget by ${hedge} ${gap}`
   if (isEstimate(shown)) return `An estimated ${gap} ${met ? 'left' : 'over budget'}`
   return met ? `At least ${gap} left` : 'Possibly over budget'

@@ -10,6 +10,7 @@ import { estimateBudget, twoDigits, wholeEstimate } from './pending/estimate.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { amountRangeText, atBound, isNarrow, percentRangeText, type SecondsRange, unitOf } from './range.ts'
 import { WIDE_END_MS } from './size.ts'
+import { inWholeEvents } from './whole-events.ts'
 
 /** The worst comes first. It's `open` if the range spans the budget and no estimate decides it, and `off-track` if only the pace so far misses. */
 export const RESULT_LABELS = {
@@ -145,7 +146,7 @@ export function usageOf(status: SloStatus): Usage {
   const whole = overWholePeriod(status)
   return {
     used: usedText(status),
-    allowed: exactCount(whole.budget, whole),
+    allowed: exactCount(inWholeEvents(whole.budget, whole), whole),
     unit: isInShares(whole) ? '' : unitOf(whole).name,
   }
 }

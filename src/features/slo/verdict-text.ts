@@ -29,6 +29,7 @@ import { isGuessed, seenPhase } from './seen.ts'
 import { firstSeenAt } from './seen-text.ts'
 import { isBareGuess } from './size.ts'
 import { sizeQuestion } from './size-text.ts'
+import { inWholeEvents } from './whole-events.ts'
 
 export interface VerdictStyle {
   /** Swaps yes and no, for "do we have to freeze?" in place of "can we deploy?" */
@@ -109,7 +110,7 @@ function overByChatText({ certain, likely, worst }: Assessment): string {
   if (hasGuess && seen.status.met) return `${nameOf(certain)} looks over budget, going by chat, but ${NO_LENGTH}.`
   const { period, slo, left } = hasGuess ? seen.status : certain
   const isExact = !hasGuess && worst && compare(worst.spent, certain.spent) === 0
-  const excess = isExact ? gapText(certain) : `at least ${roughAmountText(left, certain)}`
+  const excess = isExact ? gapText(certain) : `at least ${roughAmountText(inWholeEvents(left, certain), certain)}`
   const standing = sign(left) === 0 ? 'has no budget left' : `is ${excess} over budget`
   const until = period.kind === 'calendar' ? ` until ${dateText(period.to, slo.zone)}` : ''
   return `${nameOf(certain)} ${standing}${until}${seen ? conditionOf(seen) : ''}, going by chat.`
@@ -119,7 +120,8 @@ function overByChatText({ certain, likely, worst }: Assessment): string {
 function leftByChatText({ best, likely, worst, certain, counted }: Assessment): string {
   const outages = `${counted.length > 1 ? `${counted.length} outages` : 'one outage'} that I read in chat`
   const rest = `${best.period.text}, after ${counted.every(isUpdate) ? 'a correction that I read in chat' : outages}.`
-  if (!worst) return `${nameOf(best)} has at most ${roughAmountText(certain.left, best)} left ${rest}`
+  if (!worst)
+    return `${nameOf(best)} has at most ${roughAmountText(inWholeEvents(certain.left, best), best)} left ${rest}`
   // A yes would sound odd beside "at most", so it gives the bound that it rests on.
   const shown = shownCase(likely)
   const isAssumedFull = shown !== undefined && conditionOf(shown) !== ''
@@ -127,8 +129,8 @@ function leftByChatText({ best, likely, worst, certain, counted }: Assessment): 
   const isOneGuess = likely.incidents.some(({ size }) => size?.phases.some(isBareGuess))
   if (isOneGuess) return `${nameOf(best)} seems to have budget left, going by chat, but ${NO_LENGTH}.`
   const bound = compare(worst.left, best.left) === 0 && !isAssumedFull ? '' : 'at least '
-  const left = roughCount(mul(worst.left, unitOf(best).perSecond))
-  return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(best.budget, best)} left ${rest}`
+  const left = roughCount(mul(inWholeEvents(worst.left, best), unitOf(best).perSecond))
+  return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(inWholeEvents(best.budget, best), best)} left ${rest}`
 }
 
 /** Such as "U2, “Stuck uploads” (12 May)". Those who may see neither its number nor its title get "the outage of 12 May". */

@@ -20,6 +20,7 @@ import { seenAmountText } from '../../slo/estimate-text.ts'
 import { roundedLeft } from '../../slo/range.ts'
 import { type SeenPhase, seenIncident, seenPhase } from '../../slo/seen.ts'
 import { type ChatOutage, chatOutagesOf, seenBudget, withSeen } from '../../slo/seen-budget.ts'
+import { inWholeEvents } from '../../slo/whole-events.ts'
 import { lackingBurnText, lacksBurn } from './burn-cost.ts'
 
 const ownOutages = ({ incidents, end }: Cost): ChatOutage[] =>
@@ -58,7 +59,7 @@ function stepText(cost: Cost): string {
   const tipping = div(low.left, full)
   // With an unknown end as well, a share at which it tips would only confuse.
   if (sign(low.left) <= 0 || !others.isWhole || longer === 'it lasted longer') return `${step}.`
-  const left = seenAmountText(end.traffic ? low.left : roundedLeft(low), end)
+  const left = seenAmountText(end.traffic ? inWholeEvents(low.left, end) : roundedLeft(low), end)
   if (compare(tipping, ONE) < 0)
     return `${step}, so the ${left} that were left are gone above ${tippingText(tipping)}${longer && `, or less if ${longer}`}.`
   return own.every(({ size }) => size.ending === 'over')
