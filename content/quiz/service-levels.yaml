@@ -354,8 +354,8 @@ questions:
     wrong:
       - text: "The team drops its projects to catch up"
         why: "The projects are what reduces the tickets, so the load would keep growing."
-      - text: "The team hires until tickets take half of its time"
-        why: "Then the team has to grow with the service, and the developers have no reason to fix what causes the tickets."
+      - text: "The team works overtime to keep its projects going"
+        why: "That hides the overload. The book has the team hand work back, or add staff without taking on more operations work."
       - text: "Nothing, as long as the service meets its SLO"
         why: "The cap applies anyway. A target that's met by manual work gets more costly as the service grows."
     source: { who: "Beyer, Jones, Petoff, Murphy (eds.)", year: 2016, title: "Site Reliability Engineering, ch. 1: Introduction", url: "https://sre.google/sre-book/introduction/" }
