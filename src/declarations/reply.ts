@@ -77,6 +77,8 @@ export interface Card {
   /** The key of the review's lines, and its logged incidents. A card that has any of these is the same card. */
   readonly review: string
   readonly incidents: readonly { readonly place: string; readonly number: number }[]
+  /** The name of another review or incident whose lines it quotes. A change to that redraws this card too. */
+  readonly quotes?: string | undefined
   /** The call that redraws the card. It runs in the card's thread with nobody asking, and must change nothing. */
   readonly call: Call
   /** The zone in which the review's actions are due. */

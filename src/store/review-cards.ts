@@ -13,6 +13,9 @@ type CardChange = Partial<Omit<ReviewCard, keyof CardKey | 'revision' | 'claimed
 
 export const incidentName = ({ place, number }: IncidentKey): string => `${place}#${number}`
 
+/** Stands among the names of a card that quotes another review. */
+export const quoting = (name: string): string => `>${name}`
+
 /** What a review is known by. Logging it adds a name. */
 export const cardNames = ({ review, incidents }: { review: string; incidents: readonly IncidentKey[] }): string[] => [
   review,

@@ -5,7 +5,7 @@
 
 import { hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Poster, PostOutcome } from '../../declarations/adapter.ts'
+import { mayHaveOutsiders, type Poster, type PostOutcome } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
 import { type Asker, type Context, INSIDER } from '../../declarations/context.ts'
 import { aside, withParts } from '../../declarations/parts.ts'
@@ -14,7 +14,7 @@ import { type Card, type Reply, text } from '../../declarations/reply.ts'
 import { layOut } from '../../replies/layout.ts'
 import { audienceOf, privateTo } from '../../store/audience.ts'
 import { Trace } from '../../store/card-inputs.ts'
-import { type CardKey, cardNames, NOWHERE } from '../../store/review-cards.ts'
+import { type CardKey, cardNames, NOWHERE, quoting } from '../../store/review-cards.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
@@ -88,7 +88,7 @@ interface Marking {
 
 const namesColumn = (names: readonly string[]): string => `\n${[...new Set(names.filter(Boolean))].join('\n')}\n`
 const columnsFor = (card: Card, before = '') => ({
-  names: namesColumn([...before.split('\n'), ...cardNames(card)]),
+  names: namesColumn([...before.split('\n'), ...cardNames(card), card.quotes ? quoting(card.quotes) : '']),
   call: JSON.stringify(card.call),
   zone: card.zone,
 })
@@ -112,6 +112,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       ...(room !== '' && { thread: room }),
       ...(row.privateTo && { place: row.privateTo, channel: place, isPrivateThread: true }),
       zone: async () => zone,
+      hasOutsiders: () => mayHaveOutsiders(poster, row),
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     }
     try {

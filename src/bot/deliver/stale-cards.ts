@@ -1,7 +1,7 @@
 // Finds and marks the cards that a turn's writes may have changed, so that no other card is redrawn.
 //
-// A card shows its own review, the channel's SLOs, and what was spent in its windows. So it goes stale if its review changes, if an SLO
-// does, or if an outage comes, goes or moves in the times that it read.
+// A card shows its own review, the channel's SLOs, and what was spent in its windows. So it goes stale if its review changes, or one that it
+// quotes, if an SLO does, or if an outage comes, goes or moves in the times that it read.
 
 import { randomUUID } from 'node:crypto'
 import type { Call } from '../../declarations/call.ts'
@@ -10,7 +10,7 @@ import type { Thread } from '../../declarations/thread.ts'
 import { asUpkeep, SETTLE_MS } from '../../store/attempt.ts'
 import { listChanges, MOST_NAMES, type Span, Trace } from '../../store/card-inputs.ts'
 import type { ListedOutage } from '../../store/outages.ts'
-import type { CardKey, WatchingCard } from '../../store/review-cards.ts'
+import { type CardKey, quoting, type WatchingCard } from '../../store/review-cards.ts'
 import type { InPlace, Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
@@ -60,7 +60,13 @@ export async function markStale({ reviewCards }: Store, here: InPlace, trace: Tr
   const { names, changed, places, isShared } = trace
   const isBulk = names.size > MOST_NAMES
   if (isBulk) for (const { place } of [here, ...changed]) places.add(place)
-  const named = names.size > 0 && !isBulk ? await reviewCards.named(workspace, [...names]) : []
+  const named =
+    names.size > 0 && !isBulk
+      ? await reviewCards.named(
+          workspace,
+          [...names].flatMap((name) => [name, quoting(name)]),
+        )
+      : []
   const where = [...new Set([...places, ...changed.map(({ place }) => place)])]
   const watching = where[0] ? await reviewCards.watching(workspace, isShared ? undefined : where) : []
   const all = [
