@@ -95,10 +95,10 @@ no-self:
     why are you called nines, who made you]
 
 no-hours:
-  title: Business hours
+  title: A sum with hours
   answer: >-
-    I can't keep service hours for a saved SLO, leave out holidays, or tell which outages fell inside those hours.
-    Add the hours up and give me the sum as the window, with the outages inside them, as in `/budget 99.5 window=220h 47m`.
+    I can't tell from those words which time counts.
+    Say it like “99.9 Mon-Fri 9-17, how much downtime a week?”, or add the hours up and give me the sum as the window, as in `/budget 99.5 window=220h 47m`.
   buttons: ["What can I ask?"]
   asked: [do you support business hours slos, count only service hours, slo for weekdays during office hours,
     can you ignore nights and weekends]

@@ -218,7 +218,7 @@ export interface KnownCalls {
     quorum: Words<'n r w nodes down show'>
     retries: Words<'attempts retries layers inner failure load'>
     rto: Words<'detect decide switch restore verify rto'>
-    'sla-credit': Words<'tiers per month bill downtime availability'>
+    'sla-credit': Words<'tiers per month bill downtime availability counted'>
     states: Words<'moves table'>
     token: Words<'lifetime detect revoke'>
     transfer: Words<'bandwidth window size rtt'>

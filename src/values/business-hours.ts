@@ -1,10 +1,10 @@
 // Finds the words that limit an SLO to a part of the week: "business hours only", "excluding weekends", "Mon-Fri 9-17".
 
-import { MERIDIEM, mayBePm, minutesOf } from './clock-time.ts'
+import { MERIDIEM } from './clock-time.ts'
+import { UNTIL } from './hours/spans.ts'
+import { TROUBLE } from './outage/roles.ts'
 import { compile, matchesOf } from './scan/patterns.ts'
 import { WEEKDAY } from './scan/times.ts'
-import { words } from './scan/words.ts'
-import { readDays } from './schedule.ts'
 import { ZONE_NAME } from './time-zones.ts'
 
 const HOUR = String.raw`(?:[01]?\d|2[0-4])(?::[0-5]\d)?(?:${MERIDIEM})?`
@@ -13,71 +13,62 @@ const OPEN = '(?:business|office|work(?:ing)?|trading|market|opening|core|peak|s
 /** A pattern. An outage in peak hours is only a bad one, so they're left out. */
 const NAMED_HOURS = `(?!peak)${OPEN}[ -]hours`
 const DAY_RANGE = `${WEEKDAY} ?(?:-|–|to|through|until) ?${WEEKDAY}`
+// "99.9-30d" and "7 to 14 days" aren't hours.
+const HOURS = String.raw`(?<![\d.,])${HOUR}${UNTIL}${HOUR}(?: ?${ZONE_NAME})?(?![\d.,]\d| ?(?:%|[dw]\b|days?|weeks?|months?|nines))`
+const LEAD = '(?:(?:but|only|just|during|in|on|for|from|between|within|our|normal|regular) )*'
+const THEN_HOURS = `,? ${LEAD}${HOURS}`
+/** "Sunday 02:00-04:00" is one outage, but "Sundays" and "every Sunday" come round. */
+const EACH_WEEK = `(?:${DAY_RANGE}|every (?:${WEEKDAY}|day)|[a-z]{3,6}days|daily)`
+const EXCEPT = '(?:excluding|excl\\.?|except|not(?: counting| including)?|no|without|minus)(?: for| on| at)?'
 const LIMITS = [
+  `(?:${EXCEPT} )?(?:maintenance(?: \\w+){0,2}:? )?${EACH_WEEK}${THEN_HOURS}`,
+  `${EXCEPT} ${WEEKDAY}${THEN_HOURS}`,
   `${OPEN}[ -](?:hours|hrs|time)`,
   '(?:week|work|working|business|trading) ?days?',
-  `(?:excluding|excl\\.?|except(?: for| on| at)?|not(?: on| at| counting| including)?|no|without|minus) ${TIME_OFF}(?:(?:,| and| or) ${TIME_OFF})*`,
+  `${EXCEPT} ${TIME_OFF}(?:(?:,| and| or) ${TIME_OFF})*`,
   `${TIME_OFF}(?: and ${TIME_OFF})? (?:are )?(?:excluded|excepted|off|(?:do not|don['’]?t) count)`,
   DAY_RANGE,
   'm-f',
-  // "99.9-30d" and "7 to 14 days" aren't hours.
-  String.raw`(?<![\d.,])${HOUR}(?: ?[-–] ?| to | until | till |(?<=between \S+) and )${HOUR}(?: ?${ZONE_NAME})?(?![\d.,]\d| ?(?:%|[dw]\b|days?|weeks?|months?|nines))`,
+  HOURS,
   '(?:8|9|10|12|24) ?[x×/] ?[56]',
   'daytime|during the day',
 ].join('|')
-const LIMIT = new RegExp(
-  String.raw`(?<![\w./-])(?:(?:but|only|just|during|in|on|for|from|between|within|our|normal|regular) )*(?:${LIMITS})(?: only)?(?![\w/-])`,
-  'gi',
-)
+const LIMIT = new RegExp(String.raw`(?<![\w./-])${LEAD}(?:${LIMITS})(?: only)?(?![\w/-])`, 'gi')
 
 export interface BusinessHours {
   /** As they're written. */
   readonly words: string
+  /** The same, one limit at a time. */
+  readonly limits: readonly string[]
+  /** They have a name, such as "office hours". */
+  readonly isNamed: boolean
   /** The text without them. */
   readonly rest: string
 }
 
+/** Whether it's only a range on the clock, without days or a name. */
+export const isBareRange = (limit: string): boolean => compile(`^${LEAD}${HOURS}$`, 'i').test(limit)
+export const hasRange = (limit: string): boolean => compile(HOURS, 'i').test(limit)
+
+/** Beside hours with times of their own, a range after a word such as "down" is an outage's. */
+function limitsIn(text: string) {
+  const all = matchesOf(text, LIMIT)
+  const ends = all.map(({ 0: said, index }) => index + said.length)
+  const others = all.filter(
+    ({ 0: said, index }, at) => !isBareRange(said) || !TROUBLE.test(text.slice(ends[at - 1], index)),
+  )
+  return others.some(([said]) => hasRange(said)) ? others : all
+}
+
 export function businessHoursIn(text: string): BusinessHours | undefined {
-  const found = matchesOf(text, LIMIT)
+  const found = limitsIn(text)
   if (found.length === 0) return undefined
-  const rest = text
-    .replace(LIMIT, '')
+  const rest = found
+    .reduceRight((left, { 0: said, index }) => left.slice(0, index) + left.slice(index + said.length), text)
     .replace(/\([\s,]*\)/g, '')
     .replace(/\s+/g, ' ')
-  return { words: found.map(([said]) => said).join(' '), rest: rest.replace(/^[\s,;]+|[\s,;]+$/g, '') }
-}
-
-export interface WeeklyHours {
-  /** The weekdays that count, and the hours of each. Undefined if the words don't say. */
-  readonly days: readonly string[] | undefined
-  readonly hours: number | undefined
-  /** They have a name, such as "office hours". */
-  readonly isNamed: boolean
-  /** No other words limit them further, such as "except holidays". */
-  readonly isWhole: boolean
-}
-
-const FIVE_DAYS = words('f weekday weekdays workdays day days weekend weekends')
-const OTHER_LIMITS = words('night nights holidays saturdays sundays the')
-
-/** @param said the words that `businessHoursIn` found */
-export function weeklyHours(said: string): WeeklyHours {
-  const [range, otherRange] = said.match(compile(DAY_RANGE, 'gi')) ?? []
-  const hasOneOf = (list: readonly string[]): boolean => words(said).some((word) => list.includes(word))
-  const [, perDay, perWeek] = /(\d+) ?[x×/] ?([56])/.exec(said) ?? []
-  const usual = perWeek === '6' ? 'mon-sat' : (perWeek || hasOneOf(FIVE_DAYS)) && 'mon-fri'
-  const [opens, closes, more] = said.match(compile(`${HOUR}(?!\\d)`, 'gi')) ?? []
-  return {
-    days: readDays(range ?? (usual || '')),
-    hours: perDay ? Number(perDay) : opens && closes ? hoursBetween(opens, closes) : undefined,
-    isNamed: compile(NAMED_HOURS, 'i').test(said),
-    isWhole: !otherRange && !more && !hasOneOf(OTHER_LIMITS),
-  }
-}
-
-/** "9-5" ends in the afternoon, and "22:00-06:00" on the next day. */
-function hoursBetween(opens: string, closes: string): number {
-  const hourOf = (time: string): number => (/^\d+$/.test(time) ? Number(time) : minutesOf(time) / 60)
-  const hours = hourOf(closes) - hourOf(opens)
-  return hours > 0 ? hours : hours + (mayBePm(closes) && hourOf(opens) <= 12 ? 12 : 24)
+  const limits = found.map(([said]) => said)
+  const words = limits.join(' ')
+  const isNamed = compile(NAMED_HOURS, 'i').test(words)
+  return { words, limits, isNamed, rest: rest.replace(/^[\s,;]+|[\s,;]+$/g, '') }
 }

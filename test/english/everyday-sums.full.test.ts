@@ -86,8 +86,22 @@ describe('30 days never replace a period that was said', () => {
     expect((await replyTo(message, label)).answer).toMatchObject({ windowSeconds: hours * HOUR })
   })
 
-  test.each(['outside', 'except', 'with maintenance'])("the hours after “%s” aren't the window", async (word) => {
-    const { text } = await replyTo(`99.9% ${word} Mon-Fri 2am-4am, how much downtime per week?`)
+  test.each(['except', 'with maintenance'])('the hours after “%s” leave the window', async (word) => {
+    const { answer } = await replyTo(`99.9% ${word} Mon-Fri 2am-4am, how much downtime per week?`)
+    expect(answer).toMatchObject({ windowSeconds: (168 - 5 * 2) * HOUR })
+  })
+
+  test.each([
+    ['down on Saturday for 2 hours', 0],
+    ['down on Tuesday 16:30-19:00', 30],
+    ['down on Tuesday for 20 minutes', 20],
+  ])('only the part of an outage in service hours counts: %s', async (outage, minutes) => {
+    const { answer } = await replyTo(`Our SLO is 99.9 Mon-Fri 9-17. We were ${outage}. What's left this week?`)
+    expect(answer).toMatchObject({ windowSeconds: 40 * HOUR, spentSeconds: 60 * minutes })
+  })
+
+  test("the hours after “outside” aren't the window", async () => {
+    const { text } = await replyTo('99.9% outside Mon-Fri 2am-4am, how much downtime per week?')
     expect(text).toContain('give me the sum as the window')
   })
 

@@ -5,6 +5,7 @@ import type { DecisionRow, Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Clock } from '../values.ts'
 import type { Counts, Indicator, Step, TimeSpan } from './prometheus.ts'
+import type { Schedule } from './schedule.ts'
 
 export type BudgetStatus = SloStatus | UnmeasuredStatus
 
@@ -71,6 +72,8 @@ export interface Period {
   readonly text: string
   /** "November 2026", if it's one or more named periods of the calendar. */
   readonly name?: string
+  /** Which of its time counts, if not all does. `withSchedule` adds it for an SLO. */
+  readonly schedule?: Schedule | undefined
 }
 
 /** The balance of a budget. `budget`, `spent` and `left` are in seconds. */

@@ -101,7 +101,7 @@ async function figureWithout(
   return unsure && isHours ? sloCall(deploy ? 'deploy' : 'show', { name }) : undefined
 }
 
-const WHAT_COUNTS = 'covers the whole service at every hour, and leaves out planned work.'
+const WHAT_COUNTS = 'covers the whole service at every hour that its SLO counts, and leaves out planned work.'
 
 /** "On weekends" and "without a review" are about the deploy itself. */
 function changesCount(condition: string): boolean {

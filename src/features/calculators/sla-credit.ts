@@ -1,7 +1,7 @@
 // The credit that an SLA pays for a month, by the tier that availability fell below.
 
 import { z } from 'zod'
-import { optional, otherwise } from '../../declarations/option.ts'
+import { optional, otherwise, type ValueKind } from '../../declarations/option.ts'
 import { bold, type Span, text } from '../../declarations/reply.ts'
 import {
   aboutText,
@@ -18,6 +18,7 @@ import { table } from '../../replies/blocks.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
 import { countedText, monthOf, totalDowntime } from '../../replies/outage-total.ts'
 import { windowName } from '../../replies/window.ts'
+import { duration } from '../../values/amount.ts'
 import { downtimes } from '../../values/downtime.ts'
 import type { ParsedOutage } from '../../values/outages.ts'
 import { onlyIfMentioned } from '../../values/phrases.ts'
@@ -33,6 +34,10 @@ const SUBJECT =
 
 const CLAIMED = 'the credit is claimed, and none of the downtime was planned maintenance'
 const LONGEST_MONTH = ratio(32 * 86_400)
+
+const { read, expects, example } = duration({ name: 'counted time', sample: '210h' })
+/** It's only ever given by name, so that it takes no length of a sentence. */
+const countedTime: ValueKind<Ratio> = { name: 'hours', read, expects, example }
 
 /** A month that is only given as a length ends with the last outage, whenever that was. */
 const billingWindow = (month: Window, downtime: readonly ParsedOutage[]): Window =>
@@ -63,6 +68,7 @@ export const slaCredit = calculator({
       onlyIfMentioned(targetKind('availability'), SUBJECT),
       'Or the availability of the month: 99.5%',
     ),
+    counted: optional(countedTime, 'Its service hours in all: 210h'),
   },
   asked: [
     'sla credit',
@@ -97,12 +103,15 @@ export const slaCredit = calculator({
     credit: z.number().nullable(),
     tiers: z.array(z.strictObject({ below: z.number(), credit: z.number(), downSeconds: z.number() })),
   },
-  async run({ tiers: { list, name }, month, bill, downtime, availability, per }, context) {
+  async run({ tiers: { list, name }, month: billed, counted: hours, bill, downtime, availability, per }, context) {
+    if (hours && compare(hours, billed.seconds) > 0)
+      throw outOfRange(`${aboutText(hours)} don't fit in ${spanText(billed.seconds)}.`)
+    const month = hours ? { ...billed, seconds: hours } : billed
     if (downtime && availability)
       throw refusal('too-many', 'The downtime and the availability say the same thing. Leave one out.', 'downtime')
     if (!downtime && !availability)
       throw askFor('downtime', 'How long was it down that month?', ['50m', '4h', '8h', '2d'])
-    const counted = downtime && countDowntime(downtime, month, context.asker.now)
+    const counted = downtime && countDowntime(downtime, billed, context.asker.now)
     sensible({ bill, availability: availability?.ratio, downtime: counted?.down })
     const down = counted?.down ?? mul(complement(availability?.ratio ?? ONE), month.seconds)
     if (compare(down, month.seconds) > 0)

@@ -20,6 +20,7 @@ import {
   type SloPeriod,
   type SloStatus,
   type UnmeasuredStatus,
+  withSchedule,
 } from './ledger.ts'
 import { isMeasured, measuredAt, secondsSpentBy, withIncidents } from './measured.ts'
 import { sortedPhases } from './phases.ts'
@@ -82,7 +83,7 @@ function windowsTouched(
   const windowOver = (period: Period, { target }: Pick<SloRow, 'target'>): SloPeriod => ({
     slo,
     target: other.target ?? target,
-    period,
+    period: withSchedule(slo, period, now),
     traffic: periodTraffic(slo, period, now),
     incidents,
     clock,

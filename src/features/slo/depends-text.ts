@@ -2,6 +2,7 @@
 
 import type { Ms } from '../../store/schema.ts'
 import type { Size, ToldPhase } from '../../store/slos.ts'
+import { needsPlacing } from './hours/placing.ts'
 import { shortTimeText } from './incident-time.ts'
 import { tippingShare, tippingStart } from './pending/tipping-point.ts'
 import { hasEnough, type Verdict, vagueOutages } from './pending/verdict.ts'
@@ -44,6 +45,11 @@ export function knownAndAsked(verdict: Verdict, size: Size, name: string): { kno
   const { phases } = size
   // A policy's minimum or a go-ahead moves the point at which deploys stop.
   const isAtBudget = !minimum && assessment.forDeploy === assessment.worst
+  if (needsPlacing(size, assessment.likely.period) && !phases.some(lacksShare))
+    return {
+      known: `${lastedText(size)} Its cost depends on how much of that counts for ${name}.`,
+      question: TIMES_QUESTION,
+    }
   const start = startWorthAsking(verdict, size)
   if (start !== undefined) {
     const fits = isAtBudget ? 'fits the budget' : 'leaves enough budget'

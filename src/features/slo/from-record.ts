@@ -1,19 +1,30 @@
 // Fills in what a calculation lacks from a saved SLO: its target and window, what it has left, and what it spent in a period.
 
-import { type Call, withArguments } from '../../declarations/call.ts'
+import { type Call, type Raw, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { Period } from '../../declarations/domain/budget.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import { possessive } from '../../format/text.ts'
 import { div, floor, most, mul, ratio, sign, toFixed, toNumber, ZERO } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { canUseRecord } from '../../values/asked-figure.ts'
-import { DAY_MS, lengthText } from '../../values/time.ts'
+import { countedLength } from '../../values/hours/counted.ts'
+import { DAY_MS, HOUR_MS, lengthText } from '../../values/time.ts'
 import { isBounded } from './amounts.ts'
 import { requireData } from './budget-status.ts'
+import { allHoursText, countedTimeText } from './hours/text.ts'
 import { dayText } from './incident-time.ts'
-import { hasBegun, isUntracked, periodDowntime, type SloStatus, windowAsTyped } from './ledger.ts'
+import {
+  hasBegun,
+  isUntracked,
+  periodAt,
+  periodDowntime,
+  type SloStatus,
+  windowAsTyped,
+  withSchedule,
+} from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText } from './pending/text.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
@@ -63,10 +74,13 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   return { call: withArguments(call, { left: sign(status.spent) === 0 ? '' : `${share}% left` }), readings }
 }
 
+const countedHours = (period: Period): string => `${Number((countedLength(period) / HOUR_MS).toFixed(4))}h`
+
 /** The values of /calc sla-credit for a period. Rounding down keeps a missed tier missed, and a credit that grows in steps whole. */
-export function creditValues({ availability, period }: SloStatus): Record<'availability' | 'month', string> {
+export function creditValues({ availability, period }: SloStatus): Raw {
   const percent = ratio(floor(mul(most(ZERO, availability), ratio(10n ** 10n))), 10n ** 8n)
-  return { availability: `${toFixed(percent, 8)}%`, month: `${Math.round((period.to - period.from) / DAY_MS)}d` }
+  const month = `${Math.round((period.to - period.from) / DAY_MS)}d`
+  return { availability: `${toFixed(percent, 8)}%`, month, ...(period.schedule && { counted: countedHours(period) }) }
 }
 
 /** A credit gets the availability and not the downtime, which its thread would take for an outage that somebody has told. */
@@ -110,6 +124,21 @@ async function withFailures(call: Call, slo: SloRow, period: string | undefined,
   }
 }
 
+/** These calculations only need a window's length, so they can take its counted time. An alert goes by the clock. */
+const BY_COUNTED_TIME = ['table', 'left', 'burn', 'rate']
+
+/** Gives a calculation the counted time of the SLO's own window, or else says that it takes every hour. */
+function withHours({ call, readings = [] }: Filled, slo: SloRow, { asker }: Context): Filled {
+  if (!slo.schedule) return { call, readings }
+  const period = withSchedule(slo, periodAt(slo, asker.now), asker.now.epochMilliseconds)
+  const { window, outages = '' } = call.raw
+  const canCount = BY_COUNTED_TIME.includes(call.form) && window === windowAsTyped(slo) && !outages.includes(':')
+  if (!canCount || countedLength(period) === 0)
+    return { call, readings: [...readings, allHoursText('That counts', [slo]).trim()] }
+  const counts = `${countedTimeText(slo.name, period)} Times here are in those hours, without the ones between.`
+  return { call: withArguments(call, { window: countedHours(period) }), readings: [...readings, counts.trim()] }
+}
+
 /**
  * Completes a calculation from an SLO's record. The call's own values always win.
  * @param period what the question is about, if the call has no option for that
@@ -119,7 +148,7 @@ export async function withRecord(call: Call, slo: SloRow, context: Context, peri
   if (call.form === 'sla-credit') return withAvailability(call, slo, period, context)
   if (call.form === 'repair') return withFailures(call, slo, period, context)
   const objective = { window: windowAsTyped(slo), ...(call.form !== 'rate' && { target: slo.target }) }
-  return withBalance({ ...call, raw: { ...objective, ...call.raw } }, slo, context)
+  return withHours(await withBalance({ ...call, raw: { ...objective, ...call.raw } }, slo, context), slo, context)
 }
 
 /** What an SLO stands for as a part of a system: its uptime in a period, or else its target. */

@@ -11,17 +11,21 @@ import { DETAILS, type Detail, detailsOf, type Ms, type SloRow } from '../../sto
 import { EXCLUDED, type Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import { roughText } from './assumptions.ts'
+import { countedPartText } from './hours/text.ts'
 import { dayText, isoText, timeText } from './incident-time.ts'
 import {
   budgetBalance,
+  countedSeconds,
   incidentLength,
   leavesAt,
   meanShare,
   objectiveUntil,
-  periodAt,
   periodTraffic,
+  scheduleFor,
   spentAlone,
   windowAsTyped,
+  windowOf,
+  withSchedule,
 } from './ledger.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from './phases.ts'
 import { chatSizeOf, seenPhase } from './seen.ts'
@@ -89,7 +93,7 @@ export function incidentWithCostToJson(
   const leaves = leavesAt(incident, window)
   return {
     ...incidentToJson(incident, slo.name, now),
-    spentSeconds: toNumber(spentAlone(incident, period, now, periodTraffic(slo, period, now))),
+    spentSeconds: toNumber(spentAlone(incident, withSchedule(slo, period, now), now, periodTraffic(slo, period, now))),
     ...(leaves !== undefined && { leaves: isoText(leaves) }),
   }
 }
@@ -100,11 +104,10 @@ export function incidentWithCostToJson(
  */
 export function budgetShare(incident: Incident, slo: SloRow, now: Ms): number | undefined {
   if (slo.indicator) return undefined
-  const end = incident.endsAt ?? now
-  const window = periodAt(objectiveUntil(slo, end, now), Temporal.Instant.fromEpochMilliseconds(end))
+  const window = windowOf(slo, incident, now)
   const { target } = objectiveUntil(slo, window.to, now)
   const spent = spentAlone(incident, { ...window, from: incident.startsAt }, now, periodTraffic(slo, window, now))
-  const { budget } = budgetBalance(target, ratio(window.to - window.from, 1000), spent)
+  const { budget } = budgetBalance(target, countedSeconds(window), spent)
   return sign(budget) === 0 ? undefined : toNumber(div(spent, budget))
 }
 
@@ -135,14 +138,19 @@ export const isFullOutage = (incident: Incident): boolean =>
 /** Words a count of failed events, as in "171,400 failed events". */
 export const failedEventsText = (failed: string): string => plural(Number(failed), 'failed event')
 
-/** The pieces of `incidentText`. `length` is "down since 14:02" for an incident that is running, and `start` is then empty. */
+/**
+ * The pieces of `incidentText`. `length` is "down since 14:02" for an incident that is running, and `start` is then empty.
+ * @param slo with it, `length` also says how much counts under its schedule
+ */
 export function incidentWords(
   incident: Incident,
   clock: Clock,
   lengthText = tookText,
+  slo?: SloRow,
 ): { length: string; start: string; details: string[] } {
   const { startsAt, endsAt, clocked, phases, planned, failed } = incident
-  const size = chatSizeOf(incident, clock.now.epochMilliseconds)
+  const now = clock.now.epochMilliseconds
+  const size = chatSizeOf(incident, now)
   if (size) {
     const details = compact([
       failed && failedEventsText(failed),
@@ -162,20 +170,22 @@ export function incidentWords(
     failed ? failedEventsText(failed) : '',
     ['', 'planned', 'excluded'][planned] ?? '',
   ].filter(Boolean)
-  if (endsAt === null) return { length: `down since ${roughText(incident)}${start}${inPhases}`, start: '', details }
-  return { length: `${roughText(incident)}${lengthText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
+  const took = endsAt === null ? '' : lengthText(incidentLength(incident, endsAt))
+  const whole = took ? `${roughText(incident)}${took}` : `down since ${roughText(incident)}${start}`
+  const part = countedPartText(incident, scheduleFor(slo, incident, now), now, took)
+  return { length: compact([whole + inPhases, part]).join(', '), start: took && start, details }
 }
 
 /** Describes an incident, as in "47 minutes, yesterday 14:02, 30% of users". */
-export function incidentText(incident: Incident, clock: Clock): string {
-  const { length, start, details } = incidentWords(incident, clock)
+export function incidentText(incident: Incident, clock: Clock, slo?: SloRow): string {
+  const { length, start, details } = incidentWords(incident, clock, tookText, slo)
   return [length, start, ...details].filter(Boolean).join(', ')
 }
 
 /** Like `incidentText`, with the incident's number and note. Give `name` in a list that has several SLOs. */
-export function incidentLine(incident: Incident, clock: Clock, name?: string): string {
+export function incidentLine(incident: Incident, clock: Clock, name?: string, slo?: SloRow): string {
   const { number, note } = incident
-  return `${number === 0 ? 'Unconfirmed' : `#${number}`}${name ? ` on ${name}` : ''}: ${incidentText(incident, clock)}${note && ` – ${note}`}`
+  return `${number === 0 ? 'Unconfirmed' : `#${number}`}${name ? ` on ${name}` : ''}: ${incidentText(incident, clock, slo)}${note && ` – ${note}`}`
 }
 
 /** The thread's state for follow-up questions about this SLO. `last` is the incident that "would that have paged us?" refers to. */

@@ -1,7 +1,8 @@
 // Works out how much of an SLO's budget its incidents spend in a window.
 //
 // At every instant the worst phase counts, so that two reports of one outage aren't added up. An incident of which only the day and the
-// length are known counts on that day and overlaps nothing. Planned work spends nothing.
+// length are known counts on that day and overlaps nothing. Planned work spends nothing, and nor does time
+// that a period's schedule leaves out.
 //
 // Every budget is held in seconds. For an SLO that counts events, a second stands for the events of one second of its usual traffic.
 
@@ -13,6 +14,8 @@ import type { Incident } from '../../store/slos.ts'
 import { readCalendar } from '../../values/calendar.ts'
 import { calendarName } from '../../values/calendar-names.ts'
 import { todayOf } from '../../values/day.ts'
+import { countedBetween, countedLength } from '../../values/hours/counted.ts'
+import { parseSchedule } from '../../values/hours/schedule.ts'
 import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { eventsPerSecond } from '../../values/traffic.ts'
@@ -26,6 +29,7 @@ interface Objective {
   readonly window: string
   readonly zone: string
   readonly traffic?: string | null | undefined
+  readonly schedule?: string | null | undefined
   readonly since: Ms
 }
 
@@ -63,6 +67,36 @@ export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms):
   const then = lasting.findLast(({ since }) => since < to) ?? lasting[0]
   return eventsPerSecond(then?.traffic ?? slo.traffic, kind === 'calendar' ? (to - from) / 1000 : undefined)
 }
+
+export const hasHadSchedule = ({ schedule, history }: SloRow): boolean =>
+  Boolean(schedule) || history.includes('"schedule":"')
+
+/**
+ * The period with the schedule that applies to it. Every budget's period comes through here.
+ *
+ * A period that is over keeps the schedule that it ended with. A rolling one is only over once its end has left the window, so that a
+ * change covers all the outages that still count. What was set in an SLO's first hour holds from its beginning.
+ */
+export function withSchedule(slo: SloRow, { schedule: _, ...period }: Period, now: Ms): Period {
+  if (!hasHadSchedule(slo) || (slo.traffic && !slo.indicator)) return period
+  const overAt = period.kind === 'rolling' ? 2 * period.to - period.from : period.to
+  const objective = overAt < now ? objectiveUntil(slo, Math.max(overAt, savedAt(slo) + SLIP_MS), now) : slo
+  const schedule = parseSchedule(objective.schedule)
+  return schedule ? { ...period, schedule } : period
+}
+
+/** The SLO's window that an incident ended in, as it was defined then. */
+export function windowOf(slo: SloRow, { endsAt }: Phase, now: Ms): Period {
+  const end = endsAt ?? now
+  return withSchedule(slo, periodAt(objectiveUntil(slo, end, now), Temporal.Instant.fromEpochMilliseconds(end)), now)
+}
+
+/** The schedule that an incident's cost goes by. Undefined if it has no SLO, or all time counts. */
+export const scheduleFor = (slo: SloRow | undefined, incident: Phase, now: Ms): Period['schedule'] =>
+  slo && hasHadSchedule(slo) ? windowOf(slo, incident, now).schedule : undefined
+
+/** The seconds that a period's budget is a share of. */
+export const countedSeconds = (period: Period): Ratio => ratio(countedLength(period), 1000)
 
 export const isCalendar = (window: string): boolean => /^(?:week|month|quarter|year)$/.test(window)
 
@@ -108,11 +142,11 @@ export function meanShare(incident: Incident, now: Ms): Ratio {
 /** A rolling period includes its last instant, so that what is logged right now is in it. */
 export const exclusiveEnd = ({ to, kind }: Period): Ms => (kind === 'rolling' ? to + 1 : to)
 
-/** How much of a phase lies in a period. One without a time of day is in it whole, or not at all. */
+/** How much of a phase counts in a period. One without a time of day is in it whole, or not at all. */
 function timeInPeriod(incident: Incident, period: Period, now: Ms): Ms {
   const { startsAt, endsAt, clocked } = incident
   if (!clocked) return startsAt >= period.from && startsAt < exclusiveEnd(period) ? incidentLength(incident, now) : 0
-  return Math.max(0, Math.min(endsAt ?? now, period.to) - Math.max(startsAt, period.from))
+  return countedBetween(Math.max(startsAt, period.from), Math.min(endsAt ?? now, period.to), period.schedule)
 }
 
 /** The events that an incident is known to have failed in a period. A count is spread evenly over its time. */
@@ -133,12 +167,12 @@ export function spentAlone(incident: Incident, period: Period, now: Ms, traffic?
   )
 }
 
-/** How long anything was down in a period. The incidents are in the order of their starts. */
+/** How long anything was down in a period, whether that time counts or not. The incidents are in the order of their starts. */
 export const periodDowntime = (incidents: readonly Incident[], period: Period, now: Ms): Ms =>
-  timeDown(sortedPhases(incidents), () => true, period, now)
+  timeDown(sortedPhases(incidents), () => true, { ...period, schedule: undefined }, now)
 
 /**
- * Like `periodDowntime`, but only for the phases whose index passes `counts`. This runs once for each distinct share, so it
+ * The counted time of the phases whose index passes `counts`, with overlaps taken once. This runs once for each distinct share, so it
  * filters by index rather than copying the phases.
  */
 function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, period: Period, now: Ms): Ms {
@@ -148,7 +182,7 @@ function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, 
     if (!counts(at) || each.planned) continue
     if (each.clocked) {
       const end = Math.min(each.endsAt ?? now, period.to)
-      total += Math.max(0, end - Math.max(each.startsAt, covered))
+      total += countedBetween(Math.max(each.startsAt, covered), end, period.schedule)
       if (end > each.startsAt) covered = Math.max(covered, end)
     } else total += timeInPeriod(each, period, now)
   }
@@ -184,6 +218,10 @@ export function secondsSpent(incidents: readonly Incident[], period: Period, now
   return add(spentByTime(estimated, period, now), div(failed, traffic))
 }
 
+/** Whether an incident is unplanned, and the period's schedule leaves some of it to count. */
+export const spendsAny = (incident: Incident, period: Period, now: Ms): boolean =>
+  !incident.planned && (!period.schedule || sign(spentAlone(incident, period, now)) > 0)
+
 /** When an incident is out of a rolling window; undefined if it's running, or if the window doesn't roll. */
 export const leavesAt = ({ startsAt, endsAt, clocked }: Incident, { from, to, kind }: Period): Ms | undefined =>
   kind === 'calendar' || endsAt === null ? undefined : (clocked ? endsAt : startsAt) + to - from
@@ -203,7 +241,7 @@ export function budgetBalance(target: string, whole: Ratio, spent: Ratio): Spend
  */
 export function computeSpending({ target, period, traffic, incidents, clock }: SloPeriod, until?: Ms): Spending {
   const counted: Period = until === undefined ? period : { ...period, to: until, kind: 'rolling' }
-  const whole = ratio(Math.max(1, period.to - period.from), 1000)
+  const whole = ratio(Math.max(1, countedLength(period)), 1000)
   return budgetBalance(target, whole, secondsSpent(incidents, counted, clock.now.epochMilliseconds, traffic))
 }
 

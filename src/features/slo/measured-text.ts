@@ -16,16 +16,20 @@ import { isFastBurn } from '../../prometheus/burns.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { workingBlocks } from '../../replies/working.ts'
+import type { Ms } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import { countedLength, maintenanceIn } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { amountText } from './amounts.ts'
 import { matchText } from './burn-text.ts'
+import { countedTimeAssumed } from './hours/text.ts'
 import { tookText } from './incident.ts'
 import { timeText } from './incident-time.ts'
 import { type SloPeriod, type SloStatus, targetAsRatio } from './ledger.ts'
 import {
   allowedErrorRate,
   countsRequests,
+  elapsedLength,
   elapsedSpan,
   findDataGaps,
   incidentSpan,
@@ -34,7 +38,9 @@ import {
   isUnmatched,
   type MeasuredStatus,
   measuredImpact,
+  SCRAPE_MS,
   spentDuringGaps,
+  withoutPlannedWork,
 } from './measured.ts'
 
 export const percentText = (share: number): string => aboutShare(fromNumber(share))
@@ -53,9 +59,9 @@ export function countsText(status: MeasuredStatus, bad: number, total: number): 
 /** Says how much of the window has data, as in "only 9 days of data" or "data for 99.5% of the window". */
 export function coverageText(status: MeasuredStatus): string {
   const { coveredRatio } = status.measured
-  const { from, to } = elapsedSpan(status)
-  const covered = coveredRatio * (to - from)
-  if (to - from - covered < STEP_MS) return 'data for the whole window'
+  const elapsed = elapsedLength(status)
+  const covered = coveredRatio * elapsed
+  if (elapsed - covered < STEP_MS) return 'data for the whole window'
   if (coveredRatio >= 0.9) return `data for ${Math.floor(coveredRatio * 1000) / 10}% of the window`
   return `only ${tookText(covered > 5 * DAY_MS ? Math.round(covered / DAY_MS) * DAY_MS : covered)} of data`
 }
@@ -72,18 +78,27 @@ export interface Trouble {
 }
 
 export function measuredTrouble(status: MeasuredStatus): Trouble | undefined {
-  const { measured, period, clock } = status
+  const { period, clock } = status
   const now = clock.now.epochMilliseconds
   if (period.to < now) return undefined
-  const stopped = findDataGaps(measured.steps, elapsedSpan(status)).find(({ to }) => to === now)
+  const trouble = troubleAt(status, now)
+  const window = trouble && maintenanceIn({ ...period, from: now - 7 * DAY_MS, to: now }).find(({ to }) => to === now)
+  // Trouble in a maintenance window only counts if it was there before.
+  return window && !troubleAt(status, window.from) ? undefined : trouble
+}
+
+function troubleAt(status: MeasuredStatus, now: Ms): Trouble | undefined {
+  const { period, clock } = status
+  const steps = status.measured.steps.filter(({ from }) => from < now)
+  const stopped = findDataGaps(steps, { from: period.from, to: now }).find(({ to }) => to === now)
   if (stopped) return { verb: 'has had', what: `no data since ${timeText(stopped.from, clock)}`, isSilence: true }
-  const latest = measured.steps.filter(({ to }) => to > now - STEP_MS)
+  const latest = steps.filter(({ to }) => to > now - STEP_MS)
   // A dead service gets no requests and so counts no errors, which would look healthy.
-  const silent = measured.steps.findLastIndex(({ total }) => total > 0)
-  const before = measured.steps.slice(0, silent + 1)
+  const silent = steps.findLastIndex(({ total }) => total > 0)
+  const before = steps.slice(0, silent + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, at) => total > 0 || at === 0))
     return { verb: 'has had', what: `no requests since ${timeText(before.at(-1)?.to ?? now, clock)}`, isSilence: true }
-  return isFastBurn(sumOf(measured.counted.filter((step) => latest.includes(step))), allowedErrorRate(status))
+  return isFastBurn(sumOf(withoutPlannedWork(latest, status)), allowedErrorRate(status))
     ? { verb: 'is', what: 'burning its budget fast right now' }
     : undefined
 }
@@ -101,6 +116,7 @@ export function troubleText(status: MeasuredStatus): string | undefined {
 export function unloggedGaps(status: MeasuredStatus, steps = status.measured.steps): readonly TimeSpan[] {
   const now = status.clock.now.epochMilliseconds
   return findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
+    .filter((gap) => countedLength({ ...status.period, ...gap }) > SCRAPE_MS)
     .filter((gap) => !status.incidents.some((each) => overlapOf(incidentSpan(each, now), gap) > 0))
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
@@ -202,6 +218,7 @@ export function measuredWorking(status: MeasuredStatus): Block[] {
         : 'I add up this query at a step of 5 minutes, and all series weigh the same',
       "a logged incident only counts where there's no data",
       'planned work is left out',
+      ...countedTimeAssumed(status.period),
     ],
     sources: ['workbook-slo'],
   }).toSpliced(1, 0, { kind: 'code', text: queriesOf(indicator).join('\n') })

@@ -25,10 +25,12 @@ import type { Indicator } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import { countedBetween, countedLength } from '../../values/hours/counted.ts'
 import type { Period } from '../../values/period.ts'
 import {
   budgetBalance,
   computeSpending,
+  countedSeconds,
   isCalendar,
   objectiveUntil,
   periodAt,
@@ -36,6 +38,7 @@ import {
   type SloStatus,
   secondsSpent,
   targetAsRatio,
+  withSchedule,
 } from './ledger.ts'
 import { shareAsRatio, sortedPhases } from './phases.ts'
 import { withSize } from './size.ts'
@@ -68,7 +71,7 @@ export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): 
 })
 
 /** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
-const SCRAPE_MS = 60_000
+export const SCRAPE_MS = 60_000
 const touches = (step: Step, { from, to }: TimeSpan): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
 const overlapShare = (step: Step, span: TimeSpan): number => overlapOf(step, span) / (step.to - step.from)
@@ -104,15 +107,29 @@ export function spentDuringGaps(
   return sum(hit.map(({ from, to }) => secondsSpent(timed, { ...period, from, to: Math.min(to, until) }, now)))
 }
 
-/** Works out an SLO's status from what Prometheus measured. Throws NoData if nothing was counted. */
-export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, supposed = ZERO): MeasuredStatus {
-  const { slo, target, period, incidents, clock } = of
-  const { steps, indicator } = reading
-  const elapsed = elapsedSpan(of)
+export function withoutPlannedWork(steps: readonly Step[], { incidents, clock }: SloPeriod): Step[] {
   const planned = sortedPhases(incidents)
     .filter((each) => each.planned)
     .map((each) => incidentSpan(each, clock.now.epochMilliseconds))
-  const counted = steps.filter((step) => !planned.some((span) => touches(step, span)))
+  return steps.filter((step) => !planned.some((span) => touches(step, span)))
+}
+
+/** A step across an edge of counted time goes with its larger part. */
+const inCountedTime = (steps: readonly Step[], { schedule }: Period): readonly Step[] =>
+  schedule ? steps.filter(({ from, to }) => 2 * countedBetween(from, to, schedule) >= to - from) : steps
+
+/** How much of a period's counted time has passed. */
+export const elapsedLength = (of: SloPeriod): Ms => countedLength({ ...of.period, ...elapsedSpan(of) })
+
+/** Works out an SLO's status from what Prometheus measured. Throws NoData if nothing was counted. */
+export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, supposed = ZERO): MeasuredStatus {
+  const { slo, target, period } = of
+  const { steps, indicator } = reading
+  const elapsed = elapsedSpan(of)
+  const inHours = inCountedTime(steps, period)
+  if (steps.length > 0 && inHours.length === 0)
+    throw new NoData(`Prometheus has no data in the hours that count for ${slo.name} ${period.text}.`)
+  const counted = withoutPlannedWork(inHours, of)
   const sums = sumOf(counted)
   const total = Math.round(sums.total)
   if (total === 0) {
@@ -123,10 +140,13 @@ export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, suppose
   const blind = blindSpans(steps, elapsed)
   const estimated = spentDuringGaps(of, blind)
   // Failed requests become the seconds of a full outage that would spend as much, so that every answer can use them.
-  const whole = indicator.total === undefined ? add(ratio(total), estimated) : ratio(period.to - period.from, 1000)
+  const whole = indicator.total === undefined ? add(ratio(total), estimated) : countedSeconds(period)
   const secondsEach = indicator.total === undefined ? ratio(1) : div(whole, ratio(total))
   const spent = most(ZERO, sum([mul(ratio(bad), secondsEach), estimated, supposed]))
-  const coveredRatio = steps.reduce((ms, step) => ms + overlapOf(step, elapsed), 0) / (elapsed.to - elapsed.from)
+  const covered = steps.map(({ from, to }) =>
+    countedBetween(Math.max(from, elapsed.from), Math.min(to, elapsed.to), period.schedule),
+  )
+  const coveredRatio = addUp(covered) / elapsedLength(of)
   return {
     ...of,
     ...budgetBalance(target, whole, spent),
@@ -142,14 +162,14 @@ export const isPace = ({ measured, period, clock }: SloStatus): boolean =>
 export function overWholePeriod(status: SloStatus): SloStatus {
   if (!isMeasured(status) || !isPace(status)) return status
   const { target, period, spent, measured } = status
-  const { from, to } = elapsedSpan(status)
-  const ahead = ratio(period.to - to, 1000)
+  const passed = elapsedLength(status)
+  const ahead = ratio(countedLength(period) - passed, 1000)
   if (!countsRequests(status))
     return { ...status, ...budgetBalance(target, sum([ratio(measured.total), measured.estimated, ahead]), spent) }
-  const covered = ratio(Math.round(measured.coveredRatio * (to - from)), 1000)
+  const covered = ratio(Math.round(measured.coveredRatio * passed), 1000)
   const counted = mul(ratio(measured.bad), measured.secondsEach)
   const forecast = mul(counted, div(ahead, add(covered, ahead)))
-  return { ...status, ...budgetBalance(target, ratio(period.to - period.from, 1000), most(ZERO, sub(spent, forecast))) }
+  return { ...status, ...budgetBalance(target, countedSeconds(period), most(ZERO, sub(spent, forecast))) }
 }
 
 /** The SLO's own window and target when an outage ended. Its cost is a share of that budget, whatever period is shown. */
@@ -159,7 +179,7 @@ export function windowEnding({ slo, clock }: SloPeriod, end: Ms): Pick<SloPeriod
   const objective = objectiveUntil(slo, at, now)
   // An outage that ends at midnight doesn't touch the next month.
   const period = periodAt(objective, Temporal.Instant.fromEpochMilliseconds(isCalendar(objective.window) ? at - 1 : at))
-  return { period, target: objectiveUntil(slo, period.to, now).target }
+  return { period: withSchedule(slo, period, now), target: objectiveUntil(slo, period.to, now).target }
 }
 
 /** The seconds of a full outage at a window's average traffic that one failed request is worth. Time without data doesn't change that. */
@@ -175,7 +195,7 @@ function costOfEach(status: MeasuredStatus, window: Period = status.period): num
 
 /** A cost in seconds as a share of a whole window's budget, however much of that window has passed or has data. */
 function shareOfWindow(window: SloPeriod, seconds: number): number {
-  const budget = (allowedErrorRate(window) * (window.period.to - window.period.from)) / 1000
+  const budget = (allowedErrorRate(window) * countedLength(window.period)) / 1000
   return budget === 0 ? 0 : seconds / budget
 }
 
@@ -279,12 +299,16 @@ export function measuredImpact(status: SloPeriod, incident: Incident): Impact | 
   const badEvents = Math.max(0, Math.round(bad))
   const totalEvents = Math.max(badEvents, Math.round(total))
   const seen = addUp(spans.flatMap((span) => steps.map((step) => overlapOf(step, span))))
+  const { period } = status
+  const inHours = period.schedule
+    ? Math.max(0, Math.round(countsDuring(inCountedTime(steps, period), spans).bad))
+    : badEvents
   if (totalEvents === 0 || seen < 0.8 * addUp(spans.map(({ from, to }) => to - from))) return undefined
   return {
     badEvents,
     totalEvents,
     share: badEvents / totalEvents,
-    spentRatio: incident.planned ? 0 : budgetShareSpent(status, badEvents),
+    spentRatio: incident.planned ? 0 : budgetShareSpent(status, inHours),
   }
 }
 

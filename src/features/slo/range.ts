@@ -20,6 +20,7 @@ import {
 } from '../../math/rational.ts'
 import type { Incident } from '../../store/slos.ts'
 import { atShare, isUpperBound, mentionedShare } from './assumptions.ts'
+import { placed } from './hours/placing.ts'
 import { withIncidents } from './measured.ts'
 
 /** A budget if its outages were as small and as large as they can have been. */
@@ -35,7 +36,10 @@ const NARROW = ratio(5, 100)
 
 /** The status with each outage at one end of its range. */
 export function atBound(status: SloStatus, bound: 'certain' | 'least' | 'most'): SloStatus {
-  const incidents = status.incidents.map((each) => each.size?.[bound] ?? each).sort((a, b) => a.startsAt - b.startsAt)
+  const side = bound === 'most' ? bound : 'least'
+  const incidents = status.incidents
+    .map((each) => (each.size ? placed(each.size[bound], each.size, side, status.period) : each))
+    .sort((a, b) => a.startsAt - b.startsAt)
   const bounded = status.incidents.some(({ size }) => size) ? withIncidents(status, incidents) : status
   if (bound === 'most' || !isUpperBound(bounded)) return bounded
   return atShare(bounded, mentionedShare(bounded.incidents)?.percent ?? 0)

@@ -3,6 +3,7 @@
 import type { SloStatus } from '../../declarations/domain/budget.ts'
 import type { Incident, Size } from '../../store/slos.ts'
 import { isUpperBound } from './assumptions.ts'
+import { placed } from './hours/placing.ts'
 import { withIncidents } from './measured.ts'
 import { atBound } from './range.ts'
 import { chatSizeOf, isAssumedFull, seenIncident, seenPhase } from './seen.ts'
@@ -50,12 +51,14 @@ const hasWholeCost = ({ size }: ChatOutage): boolean =>
 
 export function seenBudget(status: SloStatus): SeenBudget {
   const outages = chatOutagesOf(status)
-  const told = withSeen(status, outages, (size) => seenIncident(size, 'low'))
+  const told = withSeen(status, outages, (size) => placed(seenIncident(size, 'low'), size, 'least', status.period))
   const isWhole = outages.every(hasWholeCost) && !isUpperBound(told)
   const low = atBound(told, 'least')
   return {
     low,
-    high: isWhole ? withSeen(status, outages, (size) => seenIncident(size, 'high')) : low,
+    high: isWhole
+      ? withSeen(status, outages, (size) => placed(seenIncident(size, 'high'), size, 'most', status.period))
+      : low,
     isWhole,
     isAssumedFull: outages.some(({ size }) => isAssumedFull(size)),
   }

@@ -5,8 +5,10 @@ import { aboutShare, numberText } from '../../format/numbers.ts'
 import { capitalized, possessive } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
 import { choice } from '../../values/choice.ts'
+import { countedBetween, countedLength } from '../../values/hours/counted.ts'
 import { bareAmountText, isBounded, leftText, partText } from './amounts.ts'
 import { hedged, isUnknown, shownCase, shownPartText, shownShareText } from './estimate-text.ts'
+import { countedTimeText, limitText } from './hours/text.ts'
 import { hasBegun, isUntracked, type SloStatus } from './ledger.ts'
 import { isMeasured } from './measured.ts'
 import { countingText, reasonText } from './pending/text.ts'
@@ -40,7 +42,7 @@ export const notBegunText = ({ period }: Pick<SloStatus, 'period'>): string =>
 
 /** Such as "99.945% in February 2027". */
 export const uptimeInPeriod = (status: SloStatus): string =>
-  `${isBounded(status) ? 'at least ' : ''}${uptimeText(status)} ${status.period.text}${soFar(status)}`
+  `${isBounded(status) ? 'at least ' : ''}${uptimeText(status)} ${status.period.text}${soFar(status)}${limitText(status.period)}`
 
 /** Such as "22 of 40 minutes used", or the share if Prometheus counts requests. */
 export function usedText(status: SloStatus): string {
@@ -54,8 +56,8 @@ function spentAtThisPace(status: SloStatus): Ratio {
   const { spent, period, clock } = status
   // A measured budget only covers the time that has passed, so its share is the pace already.
   if (isMeasured(status)) return spent
-  const passed = clock.now.epochMilliseconds - period.from
-  const length = period.to - period.from
+  const passed = countedBetween(period.from, clock.now.epochMilliseconds, period.schedule)
+  const length = countedLength(period)
   return passed > 0 && passed < length ? mul(spent, ratio(length, passed)) : spent
 }
 
@@ -133,6 +135,7 @@ function shareLine(status: SloStatus, figure: 'used' | 'left'): Span[] {
 const targetLine = (status: SloStatus): Span[] => [
   bold(`${possessive(status.slo.name)} SLO is ${promiseText({ ...status.slo, target: status.target })}`),
   plain(`. Its uptime is ${uptimeInPeriod(status)}, with ${usedText(status)}${countingText(status)}.`),
+  ...spans(status.period.schedule && `\n${countedTimeText('It', status.period)}`.trimEnd()),
 ]
 
 const uptimeLine = (status: SloStatus): Span[] => [

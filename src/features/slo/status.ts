@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { Spending } from '../../declarations/domain/budget.ts'
+import type { Period, Spending } from '../../declarations/domain/budget.ts'
 import {
   type Block,
   type Button,
@@ -19,9 +19,10 @@ import {
   text,
 } from '../../declarations/reply.ts'
 import { achievedText, countText, durationText } from '../../format/numbers.ts'
-import { add, div, most, mul, ONE, type Ratio, ratio, sign, sub, toNumber, ZERO } from '../../math/rational.ts'
+import { div, most, mul, ONE, type Ratio, ratio, sign, sub, sum, toNumber, ZERO } from '../../math/rational.ts'
 import { workingBlocks } from '../../replies/working.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
+import { countedBetween, countedLength, whenCounted } from '../../values/hours/counted.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
@@ -37,10 +38,14 @@ import {
   shownUptimeText,
   suggestedRangeText,
 } from './estimate-text.ts'
+import { countedTimeAssumed, hoursText, limitText } from './hours/text.ts'
 import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
   type BudgetStatus,
+  countedSeconds,
+  hasHadSchedule,
+  isCalendar,
   isLogged,
   isUnlogged,
   isUntracked,
@@ -51,8 +56,10 @@ import {
   type SloStatus,
   savedAt,
   secondsSpent,
+  spendsAny,
   targetAsRatio,
   trackedSince,
+  withSchedule,
 } from './ledger.ts'
 import { countsRequests, isMeasured, secondsSpentBy, spentBefore } from './measured.ts'
 import {
@@ -80,6 +87,8 @@ export const remainingAnswer = z.strictObject({
   target: z.number(),
   targetText: z.string(),
   windowSeconds: z.number(),
+  /** The part of the window that the budget is a share of, if the SLO has a schedule. */
+  countedSeconds: z.number().optional(),
   windowKind: z.enum(['rolling', 'calendar']),
   from: z.string().nullable(),
   to: z.string().nullable(),
@@ -154,8 +163,9 @@ export function lateStartText(status: SloStatus): string {
 export function uptimeOf(status: SloStatus): Ratio {
   const { period, spent, availability, clock } = status
   const now = clock.now.epochMilliseconds
-  if (isMeasured(status) || period.to <= now || now <= period.from) return most(ZERO, availability)
-  return most(ZERO, sub(ONE, div(spent, ratio(now - period.from, 1000))))
+  const passed = period.to <= now ? 0 : countedBetween(period.from, now, period.schedule)
+  if (isMeasured(status) || passed === 0) return most(ZERO, availability)
+  return most(ZERO, sub(ONE, div(spent, ratio(passed, 1000))))
 }
 
 /** Such as "99.945%". It's never rounded to the other side of the target. */
@@ -168,6 +178,16 @@ export function uptimeText(status: SloStatus): string {
 /** Whether `statusLine` has the uptime itself, because Prometheus counts requests. */
 export const showsUptime = (status: SloStatus): boolean => isMeasured(status) && countsRequests(status)
 
+/** A period that began before the SLO's running window has today's schedule throughout, though its earlier windows keep theirs. */
+function newHoursText({ slo, period, clock }: SloStatus): string {
+  if (!hasHadSchedule(slo) || period.kind !== 'calendar' || !isCalendar(slo.window)) return ''
+  const first = periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.from))
+  const earlier = { ...first, from: period.from }
+  const countsAs = (over: Period) => countedLength({ ...earlier, schedule: over.schedule })
+  const isSame = countsAs(withSchedule(slo, first, clock.now.epochMilliseconds)) === countsAs(period)
+  return isSame ? '' : ' Its hours have changed since this period began, and I use the new ones for all of it.'
+}
+
 /** Says what else a reader has to know about a status's figures, with a space before each sentence. */
 export function basisText(status: SloStatus): string {
   const { slo, target, period, clock } = status
@@ -176,7 +196,7 @@ export function basisText(status: SloStatus): string {
   const since = isChanged
     ? ` The target has been ${target}% since ${dayText(targetSince(slo), clock)}, and I use it for the whole window.`
     : ''
-  return `${since}${isMeasured(status) ? ` ${sourceText(status)}` : ''}${lateStartText(status)}`
+  return `${since}${newHoursText(status)}${isMeasured(status) ? ` ${sourceText(status)}` : ''}${lateStartText(status)}`
 }
 
 /** Says in one line where an SLO stands. The figures are rounded, and the working has the exact ones. */
@@ -205,7 +225,7 @@ export function statusLine(status: SloStatus): Span[] {
   return [
     bold(leftText(status)),
     plain(
-      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}).${doubt}${basisText(status)}`,
+      `${countingText(status)}: ${numbers} (${slo.name}, ${target}% ${periodText(status)}${limitText(period)}).${doubt}${basisText(status)}`,
     ),
   ]
 }
@@ -222,6 +242,13 @@ export function backBy(status: SloStatus, at: Ms): Ratio {
   const from = period.kind === 'rolling' ? period.from + at - period.to : at < period.to ? period.from : period.to
   if (isMeasured(status)) return spentBefore(status, from)
   return sub(spent, secondsSpent(incidents, { ...period, from }, clock.now.epochMilliseconds, status.traffic))
+}
+
+/** By how many seconds the budget has grown at a later time. A rolling window has more or less counted time as it moves on. */
+export function budgetGainBy({ period, budget }: SloStatus, at: Ms): Ratio {
+  if (!period.schedule || period.kind !== 'rolling') return ZERO
+  const then = countedBetween(period.from + at - period.to, at, period.schedule)
+  return sub(mul(budget, ratio(then, countedLength(period))), budget)
 }
 
 /** What `backBy` gives, in words such as "12 minutes". Empty if nothing comes back. */
@@ -249,7 +276,12 @@ export function runsOutText(budgetStatus: BudgetStatus | undefined): string {
   let [before, at] = [0, now]
   while (at - before >= 1000 && at < horizon) {
     before = at
-    at = now + Math.round((1000 * toNumber(add(left, backBy(budgetStatus, at)))) / share)
+    const available = sum([left, backBy(budgetStatus, at), budgetGainBy(budgetStatus, at)])
+    at = whenCounted(Math.round((1000 * Math.max(0, toNumber(available))) / share), {
+      ...period,
+      from: now,
+      to: horizon,
+    })
   }
   if (at >= horizon || period.to < now) return ''
   const earliest = running.some(isShareOpen) ? ' at the earliest' : ''
@@ -278,7 +310,7 @@ export function outlook(status: SloStatus): string {
   if (running && statusForJson(status).incidents.every(isLogged))
     return `\n#${running.number} has been running since ${timeText(running.startsAt, clock)}.${runsOutText(status)} If it's over, tell me when ${slo.name} was back.`
   if (incidents.some(isUnlogged)) return runsOutText(status)
-  const [first] = counted
+  const first = counted.find((each) => spendsAny(each, period, clock.now.epochMilliseconds))
   if (!first || sign(spent) === 0) return ''
   const at = leavesAt(first, period) ?? period.to
   const logged = counted.length === 1 ? 'one logged incident' : `${counted.length} logged incidents`
@@ -293,7 +325,7 @@ function loggedWorking(status: SloStatus): Block[] {
   const unit = traffic ? ' events' : ''
   return workingBlocks({
     formula: [
-      `budget = (1 − ${target}%) × ${exact(ratio(period.to - period.from, 1000))}${unit} = ${exact(budget)}${unit}`,
+      `budget = (1 − ${target}%) × ${traffic || !period.schedule ? exact(countedSeconds(period)) : hoursText(countedLength(period))}${unit} = ${exact(budget)}${unit}`,
       `left = ${exact(budget)} − ${exact(spent)} = ${exact(left)}${unit}`,
       `availability${period.to > status.clock.now.epochMilliseconds ? ' so far' : ''} = ${uptimeText(status)}`,
     ],
@@ -304,6 +336,7 @@ function loggedWorking(status: SloStatus): Block[] {
       isUpperBound(status) && 'all requests failed where nobody has given a share',
       rangeOf(status) && 'this sum takes a vague outage from its first sign until it was over, at its highest share',
       status.isTotal && rangeOf(status) && 'an estimate takes the middle of its share instead',
+      ...countedTimeAssumed(period),
       'planned work spends nothing',
     ]),
     sources: ['workbook-slo'],
@@ -312,13 +345,13 @@ function loggedWorking(status: SloStatus): Block[] {
 
 /** What follows a status's first lines: the latest incidents, the chart and the working. */
 function details(status: SloStatus): Block[] {
-  const { period, incidents, clock } = status
+  const { slo, period, incidents, clock } = status
   if (isUntracked(status)) return []
   const lines = incidents.slice(-MOST_SHOWN).map((each) => {
-    if (status.measured) return spans(`${incidentLine(each, clock)}. ${impactText(status, each)}`)
-    const leaves = each.planned ? undefined : leavesAt(each, period)
+    if (status.measured) return spans(`${incidentLine(each, clock, '', slo)}. ${impactText(status, each)}`)
+    const leaves = spendsAny(each, period, clock.now.epochMilliseconds) ? leavesAt(each, period) : undefined
     const cost = shownCost([each], status)
-    const line = `${incidentLine(each, clock)}${cost && !isUnknown(cost) ? `, cost ${shownSpentText(cost)}${conditionOf(cost)}` : ''}`
+    const line = `${incidentLine(each, clock, '', slo)}${cost && !isUnknown(cost) ? `, cost ${shownSpentText(cost)}${conditionOf(cost)}` : ''}`
     return spans(line, leaves === undefined ? '' : ` (counts until ${dayText(leaves, clock)})`)
   })
   const earlier = incidents.length - lines.length
@@ -367,6 +400,7 @@ export function statusReply(
     target: toNumber(targetAsRatio(target)),
     targetText: target,
     windowSeconds: (period.to - period.from) / 1000,
+    ...(period.schedule && { countedSeconds: toNumber(countedSeconds(period)) }),
     windowKind: period.kind,
     from: isFixed ? isoText(period.from) : null,
     to: isFixed ? isoText(period.to) : null,

@@ -1,13 +1,14 @@
 // Where an SLO would stand with other incidents or another target, and the words that say what was supposed.
 
+import type { Schedule } from '../../declarations/domain/schedule.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { toNumber } from '../../math/rational.ts'
+import { div, ratio, toNumber } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { inOrder } from './cost.ts'
 import { incidentText, isFullOutage } from './incident.ts'
-import { incidentLength, meanShare, periodDowntime, type SloStatus } from './ledger.ts'
+import { incidentLength, meanShare, periodDowntime, type SloStatus, spentAlone } from './ledger.ts'
 import { withIncidents } from './measured.ts'
 import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
 
@@ -43,16 +44,19 @@ export function withScaledCount<T extends Incident>(real: Incident, imagined: T,
   return { ...imagined, failed: BigInt(Math.round(Number(real.failed) * factor)).toString() }
 }
 
-/** Moves an incident that lies in the future to today, so that it's charged to today's budget. */
-function chargedNow(incident: Incident, now: Ms): Incident {
+/** Moves an incident that lies in the future to today, so that it's charged to today's budget. Its share covers only the time that counts. */
+function chargedNow(incident: Incident, now: Ms, schedule?: Schedule): Incident {
   if (!liesAhead(incident, now)) return incident
-  const share = fractionOf(toNumber(meanShare(incident, now)))
+  const ahead = { from: 0, to: Number.MAX_SAFE_INTEGER, kind: 'calendar', text: '', schedule } as const
+  const length = incidentLength(incident, now)
+  const counted = schedule && length > 0 && div(spentAlone(incident, ahead, now), ratio(length, 1000))
+  const share = fractionOf(toNumber(counted || meanShare(incident, now)))
   return {
     ...incident,
     number: 0,
     clocked: 0,
     startsAt: now,
-    endsAt: now + incidentLength(incident, now),
+    endsAt: now + length,
     phases: null,
     share,
   }
@@ -62,21 +66,21 @@ function chargedNow(incident: Incident, now: Ms): Incident {
  * Splits an incident that reaches into the future. Its past keeps its times, so it still overlaps other incidents, and the rest is charged
  * to today.
  */
-function splitAtNow(incident: Incident, now: Ms): readonly Incident[] {
+function splitAtNow(incident: Incident, now: Ms, schedule: Schedule | undefined): readonly Incident[] {
   if (!incident.clocked || !liesAhead(incident, now)) return [incident]
-  if (incident.failed) return [chargedNow(incident, now)]
+  if (incident.failed) return [chargedNow(incident, now, schedule)]
   const phases = splitIntoPhases(incident)
   return [phasesBetween(phases, 0, now), phasesBetween(phases, now, Number.POSITIVE_INFINITY)]
     .filter((part) => part.length > 0)
-    .map((part) => chargedNow(withPhases(incident, part), now))
+    .map((part) => chargedNow(withPhases(incident, part), now, schedule))
 }
 
 export function supposedStatus({ real, happened, extra, changed, target }: Supposition): SloStatus {
   const now = real.clock.now.epochMilliseconds
   const incidents = [
     ...real.incidents.filter(({ number }) => number !== changed?.number),
-    ...(changed?.instead ? splitAtNow(changed.instead, now) : []),
-    ...extra.map((each) => chargedNow(each, now)),
+    ...(changed?.instead ? splitAtNow(changed.instead, now, real.period.schedule) : []),
+    ...extra.map((each) => chargedNow(each, now, real.period.schedule)),
   ]
   return withIncidents({ ...real, incidents: [...real.incidents, ...happened] }, inOrder(incidents), target, true)
 }
@@ -97,7 +101,7 @@ export function supposedText(supposition: Supposition, clock: Clock, isHeard = f
   const { outside, ...split } = splitByWindow(supposition)
   // What waits for a yes is named as the answer's condition.
   const inside = split.inside.filter(({ proposed }) => isImagined || !(proposed || isHeard))
-  const listed = (all: readonly Incident[]): string => all.map((each) => incidentText(each, clock)).join('; ')
+  const listed = (all: readonly Incident[]): string => all.map((each) => incidentText(each, clock, real.slo)).join('; ')
   const { length } = real.incidents.filter(({ number }) => number !== changed?.number || changed.instead)
   const besides =
     length === 0 ? '' : `, on top of ${length === 1 ? 'one logged incident' : `${length} logged incidents`}`

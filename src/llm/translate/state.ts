@@ -25,6 +25,8 @@ import { promiseText } from '../../features/slo/set.ts'
 import { mention } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import { peopleLines } from '../../replies/people-lines.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { dayAt, parseSchedule, weekAt } from '../../values/hours/schedule.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { placeOf, readableBy } from '../../values/slo-names.ts'
 import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
@@ -156,7 +158,7 @@ async function loadChannel(message: string, review: Review, readerContext: Reade
         .join(', '),
     )
   const lines = [
-    `Saved SLOs: ${shown.map((slo) => `${slo.name} ${promiseText(slo)}${slo.traffic ? `, traffic ${slo.traffic}` : ''}`).join('; ') || 'none'}`,
+    `Saved SLOs: ${shown.map((slo) => `${slo.name} ${promiseText(slo)}${slo.traffic ? `, traffic ${slo.traffic}` : ''}${hoursState(slo, now)}`).join('; ') || 'none'}`,
     ...withTitle('Incidents outside this thread:', linesThatFit(others, ROOM.others)),
     ...linesThatFit(await outageLines(readers), ROOM.others),
   ]
@@ -267,4 +269,14 @@ export function remember(call: Call, context: Context): string | undefined {
     return [[name, isValue ? toLocalTimesText(value, { now: context.asker.now, zone: 'UTC' }) : '…']]
   })
   return shortened(callText({ ...call, raw: Object.fromEntries(raw) }), MOST.call)
+}
+
+/** A new list replaces the last one, so a model needs that to add to it. */
+function hoursState(slo: SloRow, now: number): string {
+  const schedule = parseSchedule(slo.schedule)
+  if (!schedule) return ''
+  const { hours, maintenance } = weekAt(schedule, now)
+  const holidays = schedule.holidays.filter((day) => day >= dayAt(now, schedule)).join(', ')
+  const lists = Object.entries({ hours, maintenance, holidays })
+  return lists.map(([name, list]) => (list ? `, ${name}="${list}"` : '')).join('')
 }

@@ -1,19 +1,19 @@
 // What a cost on a measured SLO rests on: the burn that its outage was matched with, or nothing.
 
 import { compact } from '../../../declarations/reply.ts'
-import { complement, mul, type Ratio, ratio, toNumber } from '../../../math/rational.ts'
+import { complement, mul, type Ratio, toNumber } from '../../../math/rational.ts'
 import { overlapOf } from '../../../prometheus/steps.ts'
 import type { BurnMatch, Incident } from '../../../store/slos.ts'
 import { matchText } from '../../slo/burn-text.ts'
 import type { Cost } from '../../slo/cost.ts'
-import { isLogged, meanShare, targetAsRatio } from '../../slo/ledger.ts'
+import { countedSeconds, isLogged, meanShare, targetAsRatio } from '../../slo/ledger.ts'
 import { incidentSpan, isMeasured, isUnmatched, measuredImpact } from '../../slo/measured.ts'
 import { countedImpactText } from '../../slo/measured-text.ts'
 import { affectedService, type Review } from '../record/review.ts'
 
 /** A gauge's balance only covers the time with data, but a cost is always a share of a whole window's budget. */
 export function wholeBudget({ end, target, period }: Cost): Ratio {
-  return isMeasured(end) ? mul(complement(targetAsRatio(target)), ratio(period.to - period.from, 1000)) : end.budget
+  return isMeasured(end) ? mul(complement(targetAsRatio(target)), countedSeconds(period)) : end.budget
 }
 
 /** Whether Prometheus has data for its outages, but no burn that is theirs. That says nothing of what they cost. */

@@ -22,6 +22,7 @@ import {
   shownPartText,
   shownShareText,
 } from '../../slo/estimate-text.ts'
+import { countedPartsText, limitText } from '../../slo/hours/text.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
@@ -33,7 +34,7 @@ import { differingCountsText, lacksBurn, wholeBudget } from './burn-cost.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
 import { settlingText, unknownCostText } from './unknown-cost.ts'
 
-export const objectiveText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
+export const objectiveText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}${limitText(period)}`
 
 /** Formats the target and the window. The SLO's name comes first if there are several services or SLOs. */
 export const namedObjectiveText = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
@@ -151,7 +152,7 @@ export function cardCostText(cost: Cost, all: Costs, precision: Precision = 'cha
     ? all.length > 1 && `I don't know what it took of ${name}.`
     : `Took ${part}. ${leftAfterText(cost, precision)} after it.${openShareText(cost.end)}`
   const known = compact([figures, unknownCostText(cost), differingCountsText(cost)]).join(' ')
-  return `${known}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+  return `${known}${countedPartsText(cost)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 }
 
 /**
@@ -211,7 +212,7 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
     const after = isKnown ? `, ${leftAfterText(cost, 'document').toLowerCase()} after.${meanwhileText(cost)}` : '.'
     return [
       ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),
-      `${label}: ${namedObjectiveText(cost, costs)}. ${sentences}${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
+      `${label}: ${namedObjectiveText(cost, costs)}. ${sentences}${countedPartsText(cost)}${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
       ...(hasBalance(cost) ? [`${name}: ${before} before${after}`] : []),
     ]
   })

@@ -20,6 +20,7 @@ import {
   shownShareText,
   shownSpentText,
 } from '../../slo/estimate-text.ts'
+import { countedTimeText } from '../../slo/hours/text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import {
   incidentLength,
@@ -107,7 +108,7 @@ export function standingLines(status: SloStatus): string[] {
       : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
     const what = cost
       ? `an outage of ${dateText(size ? firstSeenAt(size) : incident.startsAt, clock.zone)}`
-      : incidentText(incident, clock)
+      : incidentText(incident, clock, status.slo)
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
     return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
   })
@@ -118,6 +119,7 @@ export function standingLines(status: SloStatus): string[] {
     shown
       ? seenBalanceLine(shown)
       : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(budget)} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
+    countedTimeText('It only', period),
     listed[0] && `${plural(counted.length, 'incident')} in the window:`,
     ...listed,
   ])

@@ -30,9 +30,13 @@ export function tagText(incidents: readonly ReviewedIncident[], review: Snapshot
 }
 
 /** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
-function outageText(incident: ReviewedIncident, { clock }: Snapshot, until = ''): string {
-  const { length, start, details } = incidentWords(incident, clock, (ms) =>
-    (hasTenths(ms) ? minutesText : tookText)(ms),
+function outageText(incident: ReviewedIncident, review: Snapshot, until = ''): string {
+  const lengthText = (ms: number): string => (hasTenths(ms) ? minutesText : tookText)(ms)
+  const { length, start, details } = incidentWords(
+    incident,
+    review.clock,
+    lengthText,
+    affectedService(review, incident).slo,
   )
   const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
   return compact([length, !hasNoDay && start + until, ...details]).join(', ')

@@ -45,7 +45,7 @@ export const pastLine = (incident: PastIncident, clock: Clock, name: string | un
 
 function pastParts(incident: PastIncident, clock: Clock, name: string | undefined): [string, string] {
   if (incident.unlogged) return outageRowParts(incident.unlogged, clock)
-  const line = incidentLine({ ...incident, note: '', proposed: undefined }, clock, name)
+  const line = incidentLine({ ...incident, note: '', proposed: undefined }, clock, name, incident.owner)
   const reasons = reasonsText([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)])
   const marks = compact([incident.severity, incident.proposed && 'unconfirmed update']).join(', ')
   return [`${line}${marks && ` (${marks})`}`, reasons]
@@ -53,7 +53,7 @@ function pastParts(incident: PastIncident, clock: Clock, name: string | undefine
 
 /** Like `pastLine`, for an outage of several services. It gives each service's times, and the cause only once. */
 export function outageLine([first, ...others]: Outage, clock: Clock): string {
-  const rest = others.map((each) => incidentLine({ ...each, note: '' }, clock, each.owner.name))
+  const rest = others.map((each) => incidentLine({ ...each, note: '' }, clock, each.owner.name, each.owner))
   return `${pastLine(first, clock, first.owner.name)}. The same outage was ${rest.map(uncapitalized).join('; ')}`
 }
 

@@ -11,6 +11,7 @@ import { markdownReply } from '../../../replies/markdown.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
+import { countedTimeText } from '../../slo/hours/text.ts'
 import { tookText } from '../../slo/incident.ts'
 import { incidentLength, isCalendar, isLogged, periodDowntime, trackedSince } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
@@ -92,6 +93,7 @@ function budgetBlocks(report: ReliabilityReport): Maybe<Block>[] {
       ),
     untracked.length > 0 &&
       text(`Nothing is logged for ${listText(untracked.map(({ slo }) => slo.name))}, which you only saved later.`),
+    sentences(...tracked.map(({ slo, period }) => countedTimeText(slo.name, period))),
     ...tracked.map(sourceBlock),
   ]
 }

@@ -10,6 +10,7 @@ import { div, sign } from '../../../math/rational.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { EXCLUDED } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
+import { limitText } from '../../slo/hours/text.ts'
 import { tookText } from '../../slo/incident.ts'
 import { type BudgetStatus, isLogged, trackedSince } from '../../slo/ledger.ts'
 import { isMeasured, spentDuringGaps } from '../../slo/measured.ts'
@@ -158,6 +159,13 @@ function partialText({ budgetStatuses, clock }: ReliabilityReport): string {
   ]).join(' ')
 }
 
+/** The page has each SLO's times. */
+function hoursText({ budgetStatuses }: ReliabilityReport): string {
+  const limited = budgetStatuses.filter(({ period }) => limitText(period))
+  const names = limited.map(({ slo, period }) => `${slo.name} only counts time${limitText(period).slice(1)}`)
+  return names.length > 0 ? `${fewText(names)}.` : ''
+}
+
 /** Such as "At the pace so far, checkout uses 123% of the month's budget." */
 function paceText({ budgetStatuses, unit }: ReliabilityReport): string {
   const paces = withFigures(budgetStatuses)
@@ -201,6 +209,7 @@ export function summaryLines(report: ReliabilityReport): readonly string[] {
   return compact([
     paceText(report),
     partialText(report),
+    hoursText(report),
     isNews && `${logged}${compared}.${trends.join('')}`,
     owed.length > 0 && `${listText(owed)}.`,
   ])

@@ -17,6 +17,7 @@ import { requireData } from '../../slo/budget-status.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { shownCase, shownShareText, shownUptimeText } from '../../slo/estimate-text.ts'
+import { countedPartsText } from '../../slo/hours/text.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { type BudgetStatus, leavesAt, periodDowntime, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
@@ -183,6 +184,7 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
     ...costs.map((cost) => unknownCostText(cost) && ` ${unknownCostText(cost)}`),
+    ...costs.map(countedPartsText),
     ...costs.map(overlapText),
     uncountedText(last.slo, last.incidents),
     outsideText(review, costs),

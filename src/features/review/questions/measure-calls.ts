@@ -3,8 +3,9 @@
 import type { Answer } from '../../../declarations/answer.ts'
 import { budgetCall, type Call, calcCall, defined, type Raw } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { caveat, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { bold, type Reply, text } from '../../../declarations/reply.ts'
+import { bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -17,6 +18,7 @@ import { lengthText } from '../../../values/time.ts'
 import { requireData } from '../../slo/budget-status.ts'
 import { shownCase } from '../../slo/estimate-text.ts'
 import { creditValues } from '../../slo/from-record.ts'
+import { allHoursText } from '../../slo/hours/text.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
   type BudgetStatus,
@@ -87,8 +89,11 @@ async function loadMonths(review: Review, context: Context): Promise<readonly Sl
 
 /** A review speaks of downtime, unless its SLO counts events. */
 function monthOptions(status: SloStatus): Raw {
-  const values = creditValues(status)
-  return status.traffic ? values : { downtime: lengthText(toNumber(status.spent)), month: values.month }
+  const { availability, ...month } = creditValues(status)
+  return {
+    ...month,
+    ...(status.traffic ? defined({ availability }) : { downtime: lengthText(toNumber(status.spent)) }),
+  }
 }
 
 /** The values of /calc sla-credit for the worst month of the incident. */
@@ -174,6 +179,9 @@ export async function byCalculator(what: What, asked: Asked, review: Review, con
   if (what === 'within') return withinReply(asked.limit, review)
   const target = asked.percent ?? review.slo?.target ?? review.subject.target?.toString()
   if (target === undefined) throw noTarget()
-  if (what === 'paged') return pagedReply(target, review, context)
+  if (what === 'paged') {
+    const allHours = allHoursText('Alerts go by', compact([review.slo])).trim()
+    return withParts(await pagedReply(target, review, context), caveat(allHours))
+  }
   return what === 'fits' ? fitsReply(asked, review, context) : budgetReply(what, asked, review, context)
 }

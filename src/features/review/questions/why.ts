@@ -22,7 +22,8 @@ export const why = subcommand({
     const [first, ...rest] = reply.blocks
     if (first?.kind !== 'text') return reply
     const { status } = reply.restsOn ?? {}
-    const spent = status && !status.measured ? status.incidents.map((each) => incidentText(each, status.clock)) : []
+    const spent =
+      status && !status.measured ? status.incidents.map((each) => incidentText(each, status.clock, status.slo)) : []
     const listed = spent.length > MOST_NAMED ? `${spent.length} incidents` : listText(spent)
     const reason = `I only go by the error budget${spent[0] ? `, and counted this against it: ${listed}` : ''}.\n`
     return { ...reply, blocks: [text(reason, ...first.text), ...rest] }

@@ -24,7 +24,7 @@ import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
-import { computeSpending, periodAt, periodTraffic } from '../../slo/ledger.ts'
+import { computeSpending, periodAt, periodTraffic, withSchedule } from '../../slo/ledger.ts'
 import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { loadChannelList, loadPrivateRows, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
@@ -130,7 +130,7 @@ export function outageCostText(outage: PendingImpact & { readonly isDismissed?: 
   const now = clock.now.epochMilliseconds
   const incident = sizedIncident(outage, now)
   if (!slo || slo.indicator || !incident || incident.planned || isDismissed) return ''
-  const window = periodAt(slo, Temporal.Instant.fromEpochMilliseconds(incident.startsAt))
+  const window = withSchedule(slo, periodAt(slo, Temporal.Instant.fromEpochMilliseconds(incident.startsAt)), now)
   const of = { slo, target: slo.target, period: window, traffic: periodTraffic(slo, window, now), incidents: [], clock }
   const always = { ...of, ...computeSpending(of), period: { ...window, from: 0, to: now + 1 } }
   const shown = shownCost([incident], always)

@@ -31,6 +31,7 @@ import { dateText } from '../../../values/day.ts'
 import { type Precision, precisionFor } from '../../slo/amounts.ts'
 import { roughText } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
+import { limitText } from '../../slo/hours/text.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -126,7 +127,7 @@ function budgetLines(costs: Costs, precision: Precision): string {
       return "I'll know its cost once it has an end."
     // The card is only edited after a change, so it has no figure that grows by itself.
     if (cost.incidents.some(({ endsAt }) => endsAt === null))
-      return "It's spending the budget until you tell me that it's back."
+      return `It's spending the budget${limitText(cost.period).slice(1)} until you tell me that it's back.`
     return cardCostText(cost, costs, precision)
   })
   return [...new Set(lines)].join('\n')

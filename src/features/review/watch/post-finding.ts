@@ -6,6 +6,8 @@ import { bold, buttons, compact, link, type Reply, text } from '../../../declara
 import type { Ms, OutageRow, ReviewCard } from '../../../store/schema.ts'
 import type { Size } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
+import { staysInMaintenance } from '../../slo/hours/placing.ts'
+import { scheduleFor } from '../../slo/ledger.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import { isUpdate, outageText, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Listing, listingColumns, parseListing, parseReviewListing } from '../../slo/pending/listing.ts'
@@ -145,7 +147,14 @@ async function offerUpdate(row: OutageRow, offer: UnloggedOutage, store: Store, 
   return sent.outcome === 'later'
 }
 
-/** Does nothing if it has been logged, dismissed or withdrawn by now. */
+const RECHECK_MS = 10 * 60_000
+
+function isMaintenance(outage: UnloggedOutage, now: Ms): boolean {
+  const incident = sizedIncident(outage, now)
+  return incident !== undefined && staysInMaintenance(incident, scheduleFor(outage.slo, incident, now), now)
+}
+
+/** Does nothing if it has been logged, dismissed or withdrawn by now, or has stayed inside a maintenance window. */
 export async function postFinding(row: OutageRow, store: Store, poster: Poster, now: Temporal.Instant): Promise<void> {
   const listing = parseListing(row)
   const at = now.epochMilliseconds
@@ -170,6 +179,12 @@ export async function postFinding(row: OutageRow, store: Store, poster: Poster, 
     { store: async () => store },
   )
   const unlogged = open.filter(({ name }) => outages.some((each) => each.name === name))
+  if (unlogged.length > 0 && !offer && unlogged.every((each) => isMaintenance(each, at))) {
+    // One without an end may still overrun its window.
+    const mayOverrun = unlogged.some((each) => sizedIncident(each, at)?.size.ending !== 'over')
+    await store.outages.moveReminder(row, dueAt, mayOverrun ? at + RECHECK_MS : 0)
+    return
+  }
   if (unlogged.length > 0) return showOutage(row, unlogged, store, poster, at)
   // An offer is claimed before it's posted, so it goes out at most once.
   if (!(await store.outages.moveReminder(row, dueAt, 0)) || !offer) return

@@ -4,6 +4,7 @@ import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import { thousands } from '../../../format/numbers.ts'
 import { abs, compare, equal, mul, ONE, type Ratio, sign, toFixed, toPrecision } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { needsPlacing, placed } from '../hours/placing.ts'
 import { withIncidents } from '../measured.ts'
 import { isShareOpen } from '../phases.ts'
 import { atBound, costRange, unitOf } from '../range.ts'
@@ -16,14 +17,18 @@ export interface Estimate {
 }
 
 function lacksEstimate(incident: Incident, status: SloStatus): boolean {
-  const isOpen = incident.size ? !incident.size.estimate : isShareOpen(incident)
+  const isOpen = incident.size
+    ? !incident.size.estimate || needsPlacing(incident.size, status.period)
+    : isShareOpen(incident)
   // A count of failed events needs no share, and planned work costs nothing either way.
   return isOpen && !equal(...costRange([incident], status))
 }
 
 /** Estimates a budget over its period. Pass an assessment's `likely` to include the unconfirmed outages that count. */
 export function estimateBudget(status: SloStatus): Estimate {
-  const incidents = status.incidents.map((each) => each.size?.estimate ?? each).sort((a, b) => a.startsAt - b.startsAt)
+  const incidents = status.incidents
+    .map((each) => (each.size?.estimate ? placed(each.size.estimate, each.size, 'least', status.period) : each))
+    .sort((a, b) => a.startsAt - b.startsAt)
   const estimated = status.incidents.some(({ size }) => size) ? withIncidents(status, incidents) : status
   return {
     status: atBound(estimated, 'least'),

@@ -1,6 +1,6 @@
 // Sorts what is pending on a budget by how it counts, so that no minute is spent twice.
 
-import type { SloStatus } from '../../../declarations/domain/budget.ts'
+import type { Period, SloStatus } from '../../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { sign } from '../../../math/rational.ts'
@@ -8,6 +8,7 @@ import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { waitsInThread } from '../assumptions.ts'
 import { isLeftRunning } from '../gained-time.ts'
+import { staysInMaintenance } from '../hours/placing.ts'
 import { isLogged, isSavedSlo, isUnlogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
 import { FULLY_COVERED, isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
@@ -33,10 +34,17 @@ export interface AssessOptions {
  */
 type Group = 'counted' | 'duplicates' | 'uncounted' | 'margins'
 
+/** An outage without an end holds deploys, but not while all that is known of it lies in a maintenance window. */
+function isMaintenanceSoFar(impact: PendingImpact, { schedule }: Period, now: Ms): boolean {
+  const outage = schedule && !impact.replaces && !impact.isPartial && sizedIncident(impact, now)
+  return outage ? isEndless(outage) && staysInMaintenance(outage, schedule, now) : false
+}
+
 /** Whether an impact is unplanned, not dismissed, in the budget's period, and not on another SLO. */
 export function concernsBudget(impact: PendingImpact, { slo, period, clock, incidents }: SloStatus): boolean {
   if (impact.incident?.planned || isAnsweredBy(impact, incidents)) return false
   if (isListed(impact) && (impact.isDismissed || impact.isUnrelated || !isSavedSlo(slo))) return false
+  if (isMaintenanceSoFar(impact, period, clock.now.epochMilliseconds)) return false
   return (!impact.slo || isOnSlo(impact, slo)) && isInPeriod(impact, period, clock.now.epochMilliseconds)
 }
 

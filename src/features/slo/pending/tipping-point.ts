@@ -3,6 +3,7 @@
 import type { Ms } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 import { inOrder } from '../cost.ts'
+import { placed } from '../hours/placing.ts'
 import { withIncidents } from '../measured.ts'
 import { lacksShare, sizeOutage } from '../size.ts'
 import { hasEnough, type Verdict } from './verdict.ts'
@@ -26,7 +27,8 @@ function fitsWith(phases: readonly ToldPhase[], { impact, assessment: { forDeplo
   const incident = impact?.incident
   if (!forDeploy || !incident?.size) return false
   const others = forDeploy.incidents.filter((each) => each !== incident.size?.most)
-  const { most } = sizeOutage(phases, incident, forDeploy.clock.now.epochMilliseconds).size
+  const { size } = sizeOutage(phases, incident, forDeploy.clock.now.epochMilliseconds)
+  const most = placed(size.most, size, 'most', forDeploy.period)
   return hasEnough(withIncidents(forDeploy, inOrder([...others, most])), minimum)
 }
 

@@ -5,6 +5,7 @@ import { compare, mul, type Ratio, ratio, sign, sub, toNumber } from '../../../m
 import type { Incident } from '../../../store/slos.ts'
 import { isUpperBound, withoutProposals } from '../assumptions.ts'
 import { inOrder } from '../cost.ts'
+import { staysInMaintenance } from '../hours/placing.ts'
 import type { BudgetStatus, SloStatus } from '../ledger.ts'
 import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
@@ -174,9 +175,14 @@ export const hasEnough = (status: SloStatus, minimum = status.minimum): boolean 
 export const aboveMinimum = ({ left, budget }: SloStatus, minimum: number): Ratio =>
   sub(left, mul(budget, ratio(minimum, 100)))
 
-/** Finds what's wrong right now, whatever the budget says: an unplanned incident that is running, or trouble that Prometheus shows. */
+/**
+ * Finds what's wrong right now, whatever the budget says: an unplanned incident that is running, or trouble that Prometheus shows. That
+ * goes for time outside the service hours too, but not for an outage that has stayed in a maintenance window.
+ */
 export function currentTrouble(status: BudgetStatus): Trouble | undefined {
-  if (status.incidents.some(({ endsAt, planned }) => endsAt === null && !planned))
+  const { incidents, period, clock } = status
+  const running = incidents.filter(({ endsAt, planned }) => endsAt === null && !planned)
+  if (running.some((each) => !staysInMaintenance(each, period.schedule, clock.now.epochMilliseconds)))
     return { verb: 'is', what: 'still down' }
   return isMeasured(status) ? measuredTrouble(status) : undefined
 }

@@ -1,0 +1,117 @@
+// Reads and writes a list of weekly spans of time, such as "Mon-Fri 08:00-18:00, Sat 9am-1pm" or "daily 23:30-00:30".
+
+import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { capitalized } from '../../format/text.ts'
+import { DAY_MINUTES, MERIDIEM, mayBePm, minutesOf, startBefore, timeOfDayText } from '../clock-time.ts'
+import { DAYS } from '../day.ts'
+import { type Day, readDays } from '../schedule.ts'
+import { zonesIn } from '../timeline/stamps.ts'
+
+/** `from` and `to` are minutes after the midnight of each of its days. `to` is over 1440 if it ends on the next day. */
+export interface WeeklySpan {
+  readonly days: readonly Day[]
+  readonly from: number
+  readonly to: number
+}
+
+export const MOST_SPANS = 20
+/** Longer text is refused unread. */
+const LONGEST_LIST = 60 * MOST_SPANS
+
+export const HOURS_EXAMPLE = '/slo set portal 99.5 hours="Mon-Fri 08:00-18:00"'
+
+const USUAL_HOURS = 'Mon-Fri 09:00-17:00'
+
+/** A pattern for what stands between the two ends of a range. */
+export const UNTIL = String.raw`(?: ?[-–—] ?| to | until | till |(?<=between \S+) and )`
+const TIME = String.raw`\d\d?(?:[:.h]\d\d)?(?:${MERIDIEM})?`
+const RANGE = new RegExp(String.raw`(?<![\w:.])(${TIME})${UNTIL}(${TIME})(?![\w:])`, 'gi')
+const WHOLE_DAY = '00:00-24:00'
+const SPELLED = new Map(Object.entries({ noon: '12:00', midnight: '00:00', 'all day': WHOLE_DAY, 'm-f': 'Mon-Fri' }))
+const SPELLING = new RegExp(String.raw`\b(?:${[...SPELLED.keys()].join('|')})\b`, 'gi')
+const FILLERS = ['and', 'on', 'every', 'each', 'at', 'from', 'between', 'only', 'weekly']
+const ROUND_THE_CLOCK: Readonly<Record<string, string>> = { 5: 'Mon-Fri', 6: 'Mon-Sat', 7: 'daily' }
+
+const badHours = (message: string, likely: readonly string[] = []): Refusal =>
+  new Refusal('bad-hours', message, HOURS_EXAMPLE, likely)
+
+/** The days that the words beside a range name. Empty if they only join two ranges. Throws a Refusal that names any other words. */
+function daysIn(text: string): readonly Day[] {
+  const said = text.replace(/^[\s,;:&]+|[\s,;:&.]+$/g, '')
+  const words = said.split(/\s+/).filter((word) => word !== '' && !FILLERS.includes(word.toLowerCase()))
+  if (words.length === 0) return []
+  const days = readDays(said) ?? readDays(words.join(' '))
+  if (days) return days
+  if (words.at(-1) === 'hours' && words.length === 2 && Number.isNaN(Number(words[0])))
+    throw badHours(`Which days and times are ${quoted(said)}?`, [USUAL_HOURS])
+  if (zonesIn(said).length > 0)
+    throw badHours(`I can't take ${quoted(said)} among the times. Give the zone by itself, as in zone=Europe/Berlin.`)
+  throw badHours(`I can't do ${quoted(said)}. I can only keep the same times every week, such as Sun 02:00-04:00.`)
+}
+
+/** "9-5" ends in the afternoon, and "22:00-06:00" on the next day. */
+function minutesIn([said, start = '', end = '']: RegExpExecArray): Omit<WeeklySpan, 'days'> {
+  const from = minutesOf(startBefore(start, end))
+  const written = minutesOf(end)
+  // "10:00" is how 24-hour clocks write the morning.
+  const isAfternoon =
+    written <= from && mayBePm(end) && !/^\d\d\D/.test(end) && from < written + DAY_MINUTES / 2 && from < 13 * 60
+  const to = isAfternoon ? written + DAY_MINUTES / 2 : written
+  if (!(from < DAY_MINUTES && to <= DAY_MINUTES)) throw badHours(`${quoted(said)} has a time that no clock shows.`)
+  if (to === from && from > 0) throw badHours(`${quoted(said)} ends when it starts. A whole day is ${WHOLE_DAY}.`)
+  return { from, to: to > from ? to : to + DAY_MINUTES }
+}
+
+const tooMany = (): Refusal => new Refusal('over-limit', `A list can have up to ${MOST_SPANS} spans of time.`)
+
+/**
+ * Days stand before their times, or else after them throughout. Times without days have those of the times before, and days without
+ * times at the end are whole. Throws a Refusal that names whatever it can't use.
+ */
+export function readSpans(given: string): readonly WeeklySpan[] {
+  if (given.length > LONGEST_LIST) throw tooMany()
+  const text = given
+    .replace(/\s+/g, ' ')
+    .replace(SPELLING, (word) => SPELLED.get(word.toLowerCase()) ?? word)
+    .replace(/\b24 ?[x×/] ?([567])\b/gi, (_, days) => `${ROUND_THE_CLOCK[days]} ${WHOLE_DAY}`)
+  const ranges = [...text.matchAll(RANGE)]
+  if (ranges.length > MOST_SPANS) throw tooMany()
+  const starts = [0, ...ranges.map((range) => range.index + range[0].length)]
+  const around = starts.map((start, at) => daysIn(text.slice(start, ranges[at]?.index)))
+  const times = ranges.map(minutesIn)
+  if (around.every(({ length }) => length === 0))
+    throw badHours(
+      `On which days is ${quoted(given)}?`,
+      times.length > 0 ? [`Mon-Fri ${given}`, `daily ${given}`] : [USUAL_HOURS],
+    )
+  const lists = around[0]?.length === 0 ? daysAfter(around.slice(1), given) : daysBefore(around)
+  const spans = lists.map((days, at) => ({ days, ...(times[at] ?? { from: 0, to: DAY_MINUTES }) }))
+  if (spans.length > MOST_SPANS) throw tooMany()
+  return spans
+}
+
+function daysBefore(around: readonly (readonly Day[])[]): (readonly Day[])[] {
+  const lists = around.at(-1)?.length === 0 ? around.slice(0, -1) : around
+  return lists.map((_, at) => lists.findLast((days, other) => other <= at && days.length > 0) ?? [])
+}
+
+function daysAfter(lists: readonly (readonly Day[])[], given: string): (readonly Day[])[] {
+  if (lists.at(-1)?.length === 0)
+    throw badHours(`I can't tell which days go with which times in ${quoted(given)}. Put the days first.`)
+  return lists.map((_, at) => lists.slice(at).find(({ length }) => length > 0) ?? [])
+}
+
+/** Such as "Mon-Fri", "daily" or "Mon,Wed". */
+function daysText(days: readonly Day[]): string {
+  if (days.length === DAYS.length) return 'daily'
+  const names = days.map(capitalized)
+  const isRun = DAYS.indexOf(days.at(-1) as Day) - DAYS.indexOf(days[0] as Day) === days.length - 1
+  return isRun && days.length > 1 ? `${names[0]}-${names.at(-1)}` : names.join(',')
+}
+
+function spanText({ days, from, to }: WeeklySpan): string {
+  return `${daysText(days)} ${timeOfDayText(from)}-${to === DAY_MINUTES ? '24:00' : timeOfDayText(to)}`
+}
+
+/** `readSpans` reads it back as the same spans. */
+export const spansText = (spans: readonly WeeklySpan[]): string => [...new Set(spans.map(spanText))].join(', ')
