@@ -155,3 +155,28 @@ describe('words that used to be dropped', () => {
     expect(reply.answer.type).toBe('audit')
   })
 })
+
+test('words for planned work that an outage leaves out get one doubt', async () => {
+  const { reply } = await played(`${SAVED} || ^api is down for planned maintenance since 14:00`)
+
+  expect(reply.text.match(/planned|maintenance/g)).toEqual(['planned'])
+})
+
+describe('the words after /slo edit', () => {
+  test.each([
+    ['it ended at 15:00', 60],
+    ['it was only 20 minutes', 20],
+    ['actually 14:00-14:30', 30],
+    ['it was planned', 0],
+  ])('ask before “%s” becomes a note', async (words, minutes) => {
+    const { chat, reply } = await played(`${LOGGED} || /slo edit 1 ${words}`)
+    expect(await chat.spent('api')).toBe(80)
+    await chat.send({ press: reply.tokenOf('A correction'), on: 'public' })
+
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each(['db failover at 14:05', 'it was the cache', 'it was'])('are a note for “%s”', async (words) => {
+    expect((await played(`${LOGGED} || /slo edit 1 ${words}`)).reply.text).toContain(`Note: “${words}”`)
+  })
+})

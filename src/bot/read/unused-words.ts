@@ -33,9 +33,11 @@ const hasOption = (raws: readonly Raw[], ...options: readonly string[]): boolean
 const isPartlyPlanned = (text: string): boolean =>
   [text, text.slice(valuesIn(text)[0]?.from)].some((each) => 'plannedSeconds' in readReport(each, ANY_TIME))
 
+const PLANNED = wordSet('planned scheduled maintenance')
+
 const OF_ANY_CHANGE: readonly OptionWords[] = [
   {
-    said: wordSet('planned scheduled maintenance'),
+    said: PLANNED,
     isUsed: (raws, text) =>
       hasOption(raws, 'planned', 'excluded') || isQuoted('planned', raws) || isPartlyPlanned(text),
   },
@@ -122,7 +124,8 @@ function statedIn(input: Input, { message }: CallRequest): string {
 function withDoubts(call: Call, unused: readonly string[]): Call {
   const doubts = [
     ...(parseJsonAs(z.array(z.unknown()), call.raw.doubts ?? '') ?? []),
-    ...unused.map((value) => ({ unplaced: 'words', value })),
+    ...unused.filter((value) => !PLANNED.has(value)).map((value) => ({ unplaced: 'words', value })),
+    ...(unused.some((value) => PLANNED.has(value)) ? [{ unplaced: 'planned' }] : []),
   ]
   return withArguments(call, { doubts: printJson(doubts) })
 }

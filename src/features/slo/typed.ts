@@ -29,6 +29,7 @@ import { findName, nameKey, type SloName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { editValues, logCall, onlyOnce } from './calls.ts'
 import { firstDayIn } from './later-target.ts'
+import { noteUnlessCorrection } from './note-or-correction.ts'
 
 export interface Words extends UnnamedWords {
   readonly slos: readonly SloName[]
@@ -251,10 +252,14 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   if (meant) return meant
   const change = withCallInRefusals(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
-  if (startsWithValue(change)) return readValues(change, clock, (report) => editCall(which, report, change))
+  const readChange = (values: string): Call | undefined =>
+    startsWithValue(values) ? readValues(values, clock, (report) => editCall(which, report, values)) : undefined
+  const correction = readChange(change)
+  if (correction) return correction
   // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
   const isNote = incident !== '' || isTail || given.incident !== undefined
-  return sloCall('edit', isNote ? { ...which, note: words } : { name: sloName, incident: rest })
+  if (!isNote) return sloCall('edit', { name: sloName, incident: rest })
+  return noteUnlessCorrection(sloCall('edit', { ...which, note: words }), readChange)
 }
 
 /** The call for words that are only a severity or a verb. Throws a Refusal that asks before it ends or removes the incident. */
