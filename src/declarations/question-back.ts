@@ -18,13 +18,20 @@ export interface AskedAbout {
   readonly isOfModel?: true
   /** It asks whether a message begins a review. Telling more of the incident is a yes. */
   readonly opensReview?: true
-  /** It asks whether this SLO's service is failing right now, or any if it has none. Verdicts wait an hour for the answer. */
-  readonly mayBeFailing?: { readonly slo?: string | undefined }
+  /** It asks whether there's an outage at all. Verdicts wait an hour for the answer. */
+  readonly mayBeFailing?: GuessedOutage
   /** It moves to the question's entry in the thread's list. */
   readonly proposal?: PendingChange | undefined
   /** So do these. */
   readonly unclear?: UnclearReport | undefined
   readonly outage?: string | undefined
+}
+
+export interface GuessedOutage {
+  /** Without one, it may be on any. */
+  readonly slo?: string | undefined
+  /** Such as "2027-02-16". Without one, the question is whether the service is failing right now. */
+  readonly day?: string | undefined
 }
 
 /** An outage that somebody has told of, but that Nines hasn't fully understood. Only a verdict's worst case counts it. */

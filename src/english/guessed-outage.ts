@@ -2,14 +2,14 @@
 
 import { allOf, type Call, partsOf, sloCall, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import type { Asker, ReaderContext } from '../declarations/context.ts'
+import type { Context, ReaderContext } from '../declarations/context.ts'
 import { type Message, NAME } from '../declarations/message.ts'
 import { confirmation } from '../declarations/refusal.ts'
 import { compact } from '../declarations/reply.ts'
 import { affectedService, hasOutage, RUNNING } from '../features/review/reading.ts'
 import { loadUnloggedOutages } from '../features/slo/pending/channel-list.ts'
 import { isOnSlo } from '../features/slo/pending/impact.ts'
-import { questionKey } from '../features/slo/pending/questions.ts'
+import { onAskedDayText, questionKey } from '../features/slo/pending/questions.ts'
 import { listText } from '../format/text.ts'
 import type { SloRow } from '../store/schema.ts'
 import { clausesIn } from '../values/outage/clauses.ts'
@@ -42,7 +42,7 @@ function statesOutage({ masked, name }: Message): boolean {
     })
 }
 
-const hasFigures = ({ text }: Message): boolean =>
+export const hasFigures = ({ text }: Message): boolean =>
   chatValuesIn(text).some(({ kind }) => kind === 'time' || kind === 'length' || kind === 'share')
 
 const opensRunning = ({ form, raw }: Call): boolean =>
@@ -56,13 +56,17 @@ export async function isKnownToFail(slo: SloRow, readerContext: ReaderContext): 
 }
 
 /** The SLOs on which these calls would open an outage that nobody has told of yet. */
-async function slosGuessed(calls: readonly Call[], readerContext: ReaderContext): Promise<SloRow[]> {
+export async function slosGuessed(
+  calls: readonly Call[],
+  readerContext: ReaderContext,
+  opens = opensRunning,
+): Promise<SloRow[]> {
   const { slos } = readerContext
   const review = calls.some(({ form }) => form === 'move-on') ? undefined : await reviewGoingOn(readerContext)
   // Whoever has begun a review has said that there's an outage.
   const isOfReview = ({ raw: { name } }: Call): boolean =>
     review !== undefined && (!name || [name, ''].includes(affectedService(review).name))
-  const opening = calls.filter((call) => opensRunning(call) && !isOfReview(call))
+  const opening = calls.filter((call) => opens(call) && !isOfReview(call))
   const meant = [...new Set(opening.flatMap(({ raw: { name } }) => (name ? (findName(name, slos) ?? []) : slos)))]
   const known = await Promise.all(meant.map((slo) => isKnownToFail(slo, readerContext)))
   const isNamed = opening.every(({ raw }) => raw.name)
@@ -75,17 +79,57 @@ export function withoutReview(request: Candidate, name: string | undefined): Can
   return form ? { call: sloCall(form, { name: request.call.raw.name ?? name }) } : request
 }
 
-/** @param call what a yes does */
-export function failingQuestion(slos: readonly SloRow[], call: Call, asker: Asker): Candidate {
-  const slo = slos[1] ? undefined : slos[0]?.name
-  const no = { label: 'No', call: sloCall('count-listed', { review: questionKey(slo, asker), counts: 'no' }) }
+/**
+ * @param call what a yes does
+ * @param day asks about an outage of that day, and not about right now
+ */
+export function failingQuestion(
+  slos: readonly SloRow[],
+  call: Call,
+  { context, clock }: ReaderContext,
+  day?: string,
+): Candidate {
+  const mayBeFailing = { slo: slos[1] ? undefined : slos[0]?.name, ...(day && { day }) }
+  const review = questionKey(mayBeFailing, context.asker)
+  const no = { label: 'No', call: sloCall('count-listed', { review, counts: 'no' }) }
   const names = slos.map(({ name }) => name || 'the service')
   const what = slos.length > MOST_NAMED ? 'something' : listText(names, 'or')
+  const question = day ? `Did ${what} have an outage ${onAskedDayText(day, clock)}?` : `Is ${what} failing right now?`
   return {
     call,
-    ask: confirmation(`Is ${what} failing right now?`, call, [no]),
-    askedAbout: { opensReview: true, leavesOut: true, mayBeFailing: { slo } },
+    ask: confirmation(question, call, [no]),
+    askedAbout: { opensReview: true, leavesOut: true, mayBeFailing },
   }
+}
+
+const stepsOf = (read: Candidate): Candidate[] => [read, ...(read.following ?? [])]
+
+const isMade = ({ call, ask, askedAbout }: Candidate, context: Context): boolean =>
+  ask ? askedAbout?.opensReview === true : isWrite(call, context)
+
+/** What a reading would store at once, or after a yes that only begins its review. */
+export const writesOf = (read: Candidate, context: Context): Call[] =>
+  stepsOf(read)
+    .filter((each) => isMade(each, context))
+    .flatMap(({ call }) => partsOf(call))
+
+/** Puts a reading's writes behind the question whether these SLOs have an outage. Its other calls go on. */
+export function behindQuestion(
+  read: Candidate,
+  slos: readonly SloRow[],
+  readerContext: ReaderContext,
+  day?: string,
+): Candidate {
+  const { context, thread } = readerContext
+  // The thread's earlier sum mustn't enter the new review, and only a yes may put it aside.
+  const movesOn = read.next?.subject && hasOutage(thread.subject) && sloCall('move-on', { guessed: 'yes' })
+  const call = allOf(compact([movesOn, ...writesOf(read, context).map((each) => withArguments(each, { ask: '' }))]))
+  const question = failingQuestion(slos, call, readerContext, day)
+  const slo = question.askedAbout?.mayBeFailing?.slo
+  const following = stepsOf(read)
+    .filter((each) => !each.ask && !isMade(each, context))
+    .map((each) => withoutReview(each, slo))
+  return { ...question, ...(following[0] && { following }) }
 }
 
 /** Undefined unless the reading opens a running outage on an SLO, without a time, a length, a share or plain words for it. */
@@ -94,23 +138,10 @@ export async function askIfGuessedOutage(
   message: Message,
   readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
-  const { context, thread } = readerContext
-  const { asker } = context
-  const all = [read, ...(read.following ?? [])]
-  const isMade = ({ call, ask, askedAbout }: Candidate): boolean =>
-    ask ? askedAbout?.opensReview === true : isWrite(call, context)
-  const writes = all.filter(isMade).flatMap(({ call }) => partsOf(call))
+  const writes = writesOf(read, readerContext.context)
   // "It's back" after this question tells of a past outage.
   const isOver = writes.some(({ raw }) => raw.end !== undefined && raw.end !== RUNNING)
   if (!writes.some(opensRunning) || isOver || hasFigures(message) || statesOutage(message)) return undefined
   const guessed = await slosGuessed(writes, readerContext)
-  if (!guessed[0]) return undefined
-
-  // The thread's earlier sum mustn't enter the new review, and only a yes may put it aside.
-  const movesOn = read.next?.subject && hasOutage(thread.subject) && sloCall('move-on', { guessed: 'yes' })
-  const call = allOf(compact([movesOn, ...writes.map((each) => withArguments(each, { ask: '' }))]))
-  const question = failingQuestion(guessed, call, asker)
-  const slo = question.askedAbout?.mayBeFailing?.slo
-  const following = all.filter((each) => !each.ask && !isMade(each)).map((each) => withoutReview(each, slo))
-  return { ...question, ...(following[0] && { following }) }
+  return guessed[0] && behindQuestion(read, guessed, readerContext)
 }

@@ -83,7 +83,7 @@ export async function askIfMissedOutage(
   const start = context.asker.now.toString()
   const opens = sloCall('facts', { name, start, end: RUNNING, assumed: 'start' })
   const lines = isDoubted ? partsOf(first.call).filter(({ form }) => form === 'note') : []
-  const question = failingQuestion(meant, allOf(compact([movesOn, opens, ...lines])), context.asker)
+  const question = failingQuestion(meant, allOf(compact([movesOn, opens, ...lines])), readerContext)
 
   const isWanted = writes.length > 0 || message.asks || message.mood === 'order' || first.call.form === 'search'
   const kept = isWanted ? steps : []

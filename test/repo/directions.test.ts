@@ -193,6 +193,8 @@ describe('inside the reader', () => {
       'report-beside.ts',
       'guessed-outage.ts',
       'missed-outage.ts',
+      'unstated-outage.ts',
+      'late-yes.ts',
       'about-action.ts',
       'explain.ts',
     ],

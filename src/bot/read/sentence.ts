@@ -10,6 +10,7 @@ import { askAboutAction } from '../../english/about-action.ts'
 import { analyse } from '../../english/analyse.ts'
 import { askIfGuessedOutage } from '../../english/guessed-outage.ts'
 import { isWrite } from '../../english/is-write.ts'
+import { askAgain } from '../../english/late-yes.ts'
 import { askIfMissedOutage } from '../../english/missed-outage.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
@@ -18,6 +19,7 @@ import { FIGURE } from '../../english/slo/figure.ts'
 import { helpOnCommand } from '../../english/sources/help.ts'
 import { threadForNamedSlo } from '../../english/topic/question.ts'
 import { check, type Decision } from '../../english/understand.ts'
+import { askIfUnstatedOutage } from '../../english/unstated-outage.ts'
 import { readWithoutAside } from '../../english/without-aside.ts'
 import type { CommandLine } from '../../typed/aliases.ts'
 import { isWholeSentence } from '../../typed/subcommand-names.ts'
@@ -111,8 +113,14 @@ async function withReportFirst(
 }
 
 /** A yes has the calls of the question that it answers, which mustn't be asked again. */
-const askIfFailing: typeof askIfGuessedOutage = async (read, ...rest) =>
-  read.isAnswer ? undefined : ((await askIfGuessedOutage(read, ...rest)) ?? askIfMissedOutage(read, ...rest))
+const askIfFailing: typeof askIfGuessedOutage = async (read, ...rest) => {
+  if (read.isAnswer) return undefined
+  for (const ask of [askIfGuessedOutage, askIfMissedOutage, askIfUnstatedOutage, askAgain]) {
+    const question = await ask(read, ...rest)
+    if (question) return question
+  }
+  return undefined
+}
 
 export async function readSentence(
   line: string,

@@ -160,7 +160,9 @@ async function endOfAsked(
   context: Context,
 ): Promise<Candidate | undefined> {
   const now = context.asker.now.epochMilliseconds
-  const asked = openQuestions(context).find((each) => each.mayBeFailing && now < each.waitsUntil + HOUR_MS)
+  const asked = openQuestions(context).find(
+    (each) => each.mayBeFailing && !each.mayBeFailing.day && now < each.waitsUntil + HOUR_MS,
+  )
   if (!asked || message.values[0] || !tellsOfEnd(parts, message) || !(await isMember(context.asker))) return undefined
   return afterAskedOpening(asked, { call: sloCall('facts', { end: 'now' }), isCommand: true })
 }

@@ -116,7 +116,8 @@ function notAllowed(
 
 /** "It is" only stands for a yes after "Is checkout failing right now?". */
 function asAnswerTo({ mayBeFailing }: OpenQuestion, message: Message, readerContext: ReaderContext): Message {
-  const agrees = mayBeFailing && agreesThatItFails(mayBeFailing.slo, message, readerContext)
+  const agrees =
+    mayBeFailing && !mayBeFailing.day ? agreesThatItFails(mayBeFailing.slo, message, readerContext) : undefined
   return agrees === undefined ? message : { ...message, agrees, text: agrees ? 'yes' : 'no' }
 }
 

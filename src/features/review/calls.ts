@@ -2,6 +2,7 @@
 
 export { findActions, openHere, ownedBy } from './actions/find-action.ts'
 export { asksAboutReview } from './channel/ask.ts'
+export { failingCall } from './channel/failing-parts.ts'
 export { findLines } from './editing/edit-line.ts'
 export { freshSubject } from './editing/move-on.ts'
 export { timedLine } from './editing/timed-line.ts'

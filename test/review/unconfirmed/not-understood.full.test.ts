@@ -1,7 +1,7 @@
 // Without a model, Nines gives no plain yes to words that it hasn't understood, and asks before it believes a guessed outage.
 
 import { describe, expect, test } from 'vitest'
-import { actsOf, LOGGED, OVERRIDE, teamAfter, threadAfter, WITHOUT_SIZE } from './decisions.ts'
+import { actsOf, LOGGED, OVERRIDE, TOLD, teamAfter, threadAfter, WITHOUT_SIZE } from './decisions.ts'
 
 const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
 const GUESS = 'checkout is ready'
@@ -324,5 +324,94 @@ describe.each([
 
   test('a bare “down” leaves the share as it is', async () => {
     expect(await (await teamAfter(known, 'checkout was down today 09:00 to 15:00')).gate()).toBe('enough')
+  })
+})
+
+describe('an outage without a size, which no word of trouble backs', () => {
+  const HARMLESS = 'checkout got a new logo yesterday'
+
+  test.each([HARMLESS, 'checkout got a new owner today'])('“%s” asks, and lapses', async (words) => {
+    const team = await teamAfter()
+    expect((await team.aside(words)).text).toMatch(/^Did checkout have an outage (yesterday|today)\?/)
+    expect((await team.aside('/slo deploy')).text).toMatch(/^That depends on whether checkout had an outage/)
+    await team.wait(1.1)
+
+    expect((await team.aside('/slo deploy')).text).toMatch(/^Yes.*I asked whether checkout had an outage/s)
+    expect((await team.aside('/slo incidents')).text).not.toContain('U1')
+  })
+
+  test.each(['checkout was down yesterday', "let's do the retro for yesterday's checkout mess"])(
+    '“%s” opens at once, and stays',
+    async (words) => {
+      const team = await teamAfter(words)
+      await team.wait(48)
+      expect((await team.aside('/slo deploy')).text).toMatch(/^That depends on U1/)
+    },
+  )
+
+  test.each([
+    ['Yes', 'It had an outage', /^That depends on U1 \(19 Nov/],
+    ['No', 'It had none', /^Yes(?!.*I asked)/s],
+  ])('“%s” and “%s” answer it', async (label, verdictsLabel, expected) => {
+    for (const isOfVerdict of [false, true]) {
+      const team = await teamAfter()
+      const [own, other] = [team.thread(), team.thread()]
+      const question = await own.say(HARMLESS)
+      await (isOfVerdict ? other.press(await other.say('/slo deploy'), verdictsLabel) : own.press(question, label))
+      await team.wait(3)
+      expect((await team.aside('/slo deploy')).text).toMatch(expected)
+    }
+  })
+
+  test('so does telling its times', async () => {
+    const { team } = await threadAfter([HARMLESS, 'it was down from 10:00 to 10:10'])
+    expect((await team.aside('/slo incidents')).text).toContain('10 minutes, yesterday')
+    expect((await team.aside('/slo deploy')).text).toMatch(/^Yes(?!.*I asked)/s)
+  })
+
+  test.each(['checkout is down and search is ready', 'search is ready and checkout is down'])(
+    '“%s” opens one, and only asks about the other',
+    async (words) => {
+      const team = await teamAfter('/slo set search 99.9 30d')
+      expect((await team.aside(words)).text).toContain('Is search failing right now?')
+      await team.wait(1.1)
+      expect((await team.aside('/slo deploy checkout')).text).toMatch(/^No/)
+      expect(await team.gate('search')).toBe('enough')
+    },
+  )
+
+  test('a yes to that adds the other service', async () => {
+    const { team } = await threadAfter(['/slo set search 99.9 30d', 'checkout is down and search is crawling', 'yes'])
+    await team.wait(1.1)
+    for (const name of ['checkout', 'search']) expect((await team.aside(`/slo deploy ${name}`)).text).toMatch(/^No/)
+  })
+
+  test.each(['checkout and search are down', 'checkout is down and search too'])('“%s” holds both', async (words) => {
+    const team = await teamAfter('/slo set search 99.9 30d', words)
+    await team.wait(3)
+    expect([await team.gate('checkout'), await team.gate('search')]).not.toContain('enough')
+  })
+})
+
+describe('a bare yes after another exchange', () => {
+  test.each([
+    [GUESS, /^Is checkout failing right now\?/, /^No, unless it's the fix/],
+    ['checkout got a new logo yesterday', /^Did checkout have an outage yesterday\?/, /^That depends on U1/],
+  ])('gets the question on “%s” again', async (words, question, verdict) => {
+    const { team, thread, reply } = await threadAfter([words, 'what is a p99?', 'yes'])
+    expect(reply.text).toMatch(question)
+    await thread.say('yes')
+    expect((await team.aside('/slo deploy')).text).toMatch(verdict)
+  })
+
+  test('and so does a no', async () => {
+    const { team } = await threadAfter([GUESS, '/slo deploy', 'no', 'no'])
+    expect(await team.gate()).toBe('enough')
+  })
+
+  test('says that it has changed nothing, after any other question', async () => {
+    const { team, reply } = await threadAfter([TOLD, 'what is a p99?', 'yes'])
+    expect(reply.text).toContain("I've changed nothing")
+    expect(await team.logged()).toBe(0)
   })
 })

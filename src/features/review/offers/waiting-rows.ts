@@ -9,6 +9,7 @@ import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 import type { WaitingRows } from '../../../declarations/generic/command.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
+import type { GuessedOutage } from '../../../declarations/question-back.ts'
 import {
   answersTo,
   type PendingChange,
@@ -155,15 +156,15 @@ async function saveNamedCorrection(question: QuestionBack, context: Context): Pr
   return proposal && saveProposed(proposal, there)
 }
 
-async function saveFailingQuestion(name: string | undefined, context: Context): Promise<string> {
+async function saveFailingQuestion(guess: GuessedOutage, context: Context): Promise<string> {
   const [slos, { zone, now }] = await Promise.all([loadSlos(context), clockOf(context)])
-  const review = questionKey(name, context.asker)
+  const review = questionKey(guess, context.asker)
   const isListed = await mayList(context)
   const times = { zone, about: now.epochMilliseconds, seenAt: now.epochMilliseconds }
   await putRow(
     { review, audience: isListed ? 'channel' : 'thread' },
     isListed ? { kind: 'doubt', ...times } : { kind: 'report', ...times },
-    name === undefined ? undefined : findName(name, slos),
+    guess.slo === undefined ? undefined : findName(guess.slo, slos),
     context,
   )
   return review
@@ -172,7 +173,7 @@ async function saveFailingQuestion(name: string | undefined, context: Context): 
 async function saveAskedBack(question: QuestionBack, isPublic: boolean, context: Context): Promise<string | undefined> {
   const { proposal, mayBeFailing } = question
   const { thread } = context
-  if (mayBeFailing) return saveFailingQuestion(mayBeFailing.slo, context)
+  if (mayBeFailing) return saveFailingQuestion(mayBeFailing, context)
   const named = isPublic && (await saveNamedCorrection(question, context).catch(unlessUnfit))
   if (named) return named
   if (proposal && isCorrection(proposal, thread)) return isPublic ? saveProposed(proposal, context) : undefined

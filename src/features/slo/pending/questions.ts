@@ -1,24 +1,34 @@
-// The rules for an unanswered "Is checkout failing right now?". It holds deploys for an hour, and a yes then mentions it for a day.
+// The rules for an unanswered "Is checkout failing right now?" or "Did it have an outage?". It holds deploys for an hour, and a yes then
+// mentions it for a day.
 //
 // On a channel's list its row is a doubt without figures, which gets no number. A private thread only counts reports, so there it's one.
 
 import { hash } from 'node:crypto'
 import type { Asker } from '../../../declarations/context.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
+import type { GuessedOutage } from '../../../declarations/question-back.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import { shortTimeText } from '../incident-time.ts'
-import type { UnloggedOutage } from './impact.ts'
+import { DAY_MS, HOUR_MS, localOf } from '../../../values/time.ts'
+import { onDayText, shortTimeText } from '../incident-time.ts'
+import { isListed, type UnloggedOutage } from './impact.ts'
 
 const PREFIX = 'failing/'
 const HOLDS_MS = HOUR_MS
 const MENTIONED_MS = DAY_MS
 
-/** A thread has one such question for each SLO. */
-export const questionKey = (slo: string | undefined, { conversation }: Asker): string =>
-  PREFIX + hash('sha256', JSON.stringify([conversation?.id, slo]), 'base64url').slice(0, 12)
+/** A thread has one such question for each SLO and day. */
+export const questionKey = ({ slo, day }: GuessedOutage, { conversation }: Asker): string =>
+  PREFIX + compact([hash('sha256', JSON.stringify([conversation?.id, slo]), 'base64url').slice(0, 12), day]).join('/')
+
+/** Undefined if the question is about right now. */
+export const dayAskedAbout = ({ key }: UnloggedOutage): string | undefined => key.split('/')[2]
+
+/** Such as "yesterday" or "on 3 Nov". */
+export const onAskedDayText = (day: string, clock: Clock): string =>
+  onDayText(Temporal.PlainDate.from(day).toZonedDateTime(clock.zone).epochMilliseconds, clock)
 
 export const isQuestionKey = (key: string): boolean => key.startsWith(PREFIX)
 
@@ -29,17 +39,25 @@ export function withQuestionAged(impact: UnloggedOutage, now: Ms): UnloggedOutag
   if (!isQuestionKey(impact.key)) return [impact]
   const age = now - impact.startsAt
   if (age >= HOLDS_MS + MENTIONED_MS) return []
-  const what = `whether ${nameIn(impact)} is failing right now`
+  const what = `whether ${nameIn(impact)} ${dayAskedAbout(impact) ? 'had an outage' : 'is failing right now'}`
   return [{ ...impact, what, question: age < HOLDS_MS ? 'open' : 'lapsed' }]
 }
 
-/** An outage that went on after the question was asked is its answer. */
-export const isAnsweredBy = ({ question, startsAt }: PendingImpact, incidents: readonly Incident[]): boolean =>
-  question !== undefined &&
-  incidents.some(({ clocked, planned, endsAt }) => clocked && !planned && (endsAt ?? Infinity) >= startsAt)
+/** An outage that went on after the question was asked is its answer, or one of the day that it's about. */
+export function isAnsweredBy(asked: PendingImpact, incidents: readonly Incident[]): boolean {
+  if (!asked.question || !isListed(asked)) return false
+  const day = dayAskedAbout(asked)
+  const fits = ({ clocked, startsAt, endsAt }: Incident): boolean =>
+    day
+      ? `${localOf(startsAt, asked.zone).toPlainDate()}` === day
+      : clocked === 1 && (endsAt ?? Infinity) >= asked.startsAt
+  return incidents.some((each) => !each.planned && fits(each))
+}
 
-export function questionText(impact: PendingImpact, clock: Clock): string {
-  const asked = `At ${shortTimeText(impact.startsAt, clock)} I asked whether ${nameIn(impact)} was failing, and nobody has answered.`
+export function questionText(impact: UnloggedOutage, clock: Clock): string {
+  const day = dayAskedAbout(impact)
+  const what = day ? `had an outage ${onAskedDayText(day, clock)}` : 'was failing'
+  const asked = `At ${shortTimeText(impact.startsAt, clock)} I asked whether ${nameIn(impact)} ${what}, and nobody has answered.`
   const until = shortTimeText(impact.startsAt + HOLDS_MS, clock)
   return impact.question === 'open' ? `${asked} That holds deploys until ${until}.` : asked
 }
