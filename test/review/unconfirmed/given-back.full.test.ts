@@ -178,3 +178,13 @@ test.each([
   expect((await team.aside('/slo report November 2026')).text).toContain('okapi')
   expect((await team.aside('/slo report December 2026')).text.includes('okapi')).toBe(isInDecember)
 })
+
+test.each([
+  [2, /only made it because .* raised its usual traffic from 100/],
+  [0.5, JUST_MET],
+])('more traffic, %d hours after failed events were logged', async (hours, expected) => {
+  const team = await teamAfter('/slo set checkout traffic=100/min', `${LOGGED} failed=9000`)
+  await team.wait(hours)
+  await team.aside('/slo set checkout traffic=10000/min')
+  expect(firstLine(await team.aside('/slo report'))).toMatch(expected)
+})

@@ -1,4 +1,4 @@
-// The decisions that a report owns up to: exclusions, late corrections, overrides and changes of target, and whether its result rests on them.
+// The decisions that a report owns up to: exclusions, late corrections, overrides and changes of target or traffic, and whether its result rests on them.
 
 import type { Context } from '../../../declarations/context.ts'
 import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budget.ts'
@@ -8,9 +8,10 @@ import type { Clock } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { SloFigures } from '../../../store/audit-ledger.ts'
 import type { Act, DecisionRow, Ms } from '../../../store/schema.ts'
+import { eventsPerSecond } from '../../../values/traffic.ts'
 import { maySeeNames, withStore } from '../../slo/command-context.ts'
 import { AS_PLANNED, entryText, FROM_CHAT, numberIn, whoText, whyText } from '../../slo/decisions/entry-text.ts'
-import { changeIn, versionIn } from '../../slo/decisions/given-back.ts'
+import { changeIn, SLIP_MS, versionIn } from '../../slo/decisions/given-back.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { isInPeriod, isListed, isOnSlo, outageText } from '../../slo/pending/impact.ts'
@@ -178,6 +179,42 @@ function admissionText(
   return `But ${status.slo.name} ${outcomeText(result, otherwise)} ${reasons.join(', and ')}.`
 }
 
+/** Undefined unless an entry changes one usual traffic into another. */
+function formerTrafficIn({ act, details }: DecisionRow): string | undefined {
+  const { before, after }: { before?: SloFigures; after?: SloFigures } = act === 'set' ? JSON.parse(details) : {}
+  return before?.traffic && after?.traffic && before.traffic !== after.traffic ? before.traffic : undefined
+}
+
+/** The period's changes of the usual traffic. One within an hour of the figure before it only corrects a slip. */
+function trafficChangesIn({ period, traffic }: SloStatus, entries: readonly DecisionRow[]): DecisionRow[] {
+  const setsTraffic = ({ act, details }: DecisionRow): boolean => {
+    const { before, after }: { before?: SloFigures; after?: SloFigures } = JSON.parse(details)
+    return act === 'set' && before?.traffic !== after?.traffic
+  }
+  const sets = traffic ? entries.filter(setsTraffic) : []
+  const isLate = ({ at }: DecisionRow, nth: number): boolean => at - (sets[nth - 1]?.at ?? 0) > SLIP_MS
+  return sets.filter(
+    (each, nth) => formerTrafficIn(each) && isLate(each, nth) && period.from <= each.at && each.at < period.to,
+  )
+}
+
+/** More traffic makes the same failed events a smaller part of the budget. */
+function trafficAdmissionText(
+  status: SloStatus,
+  pending: readonly PendingImpact[],
+  changes: readonly DecisionRow[],
+): string {
+  const { slo, period, target } = status
+  const old = changes[0] && formerTrafficIn(changes[0])
+  if (!old || resultOf(status) !== 'met') return ''
+  const traffic = eventsPerSecond(old, period.kind === 'calendar' ? (period.to - period.from) / 1000 : undefined)
+  const otherwise = resultOf(statusWith(status, pending, [], target, traffic))
+  const who = whoText(changes.at(-1) as DecisionRow)
+  return otherwise === 'met'
+    ? ''
+    : `But ${slo.name} ${outcomeText('met', otherwise)} because ${who} raised its usual traffic from ${old}.`
+}
+
 async function loadGivenBack(
   status: SloStatus,
   pending: readonly PendingImpact[],
@@ -219,8 +256,9 @@ async function decisionsOn(
     .filter(({ number }) => givenBack.every((each) => each.number !== number))
     .map((each) => nameLeftOut(each, clock))
   const changes = entries.filter((each) => isWithin(targetChangeIn(each)?.since) && tookEffect(each, entries))
-  const others = [...changes, ...overridesIn(status, entries)].sort((a, b) => a.id - b.id)
-  const admission = admissionText(status, pending, decided, changes)
+  const ofTraffic = trafficChangesIn(status, entries)
+  const others = [...new Set([...changes, ...ofTraffic]), ...overridesIn(status, entries)].sort((a, b) => a.id - b.id)
+  const admission = admissionText(status, pending, decided, changes) || trafficAdmissionText(status, pending, ofTraffic)
   // An exclusion may be found both on the list and in the audit log.
   const ofOutages = [...decided, ...onlyListed].map(
     ({ isChanged, words }) => `${slo.name} ${isChanged ? 'spends less because' : 'leaves out'} ${words}`,

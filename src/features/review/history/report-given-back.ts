@@ -27,12 +27,13 @@ export interface GivenBack extends Restored {
   readonly entry: DecisionRow
 }
 
-/** The SLO's status with these outages in place of what they are now, and at this target. Of two with one number, the later counts. */
+/** The SLO's status with these outages in place of what they are now, and at this target and traffic. Of two with one number, the later counts. */
 export function statusWith(
   status: SloStatus,
   pending: readonly PendingImpact[],
   restored: readonly Restored[],
   target = status.target,
+  traffic = status.traffic,
 ): SloStatus {
   const { logged } = assessmentOf(status)
   const byNumber = new Map(restored.map(({ number, outage }) => [number, outage]))
@@ -41,7 +42,7 @@ export function statusWith(
     ...logged.incidents.filter(({ number }) => !byNumber.has(`#${number}`)),
     ...outages.flatMap((outage) => ('kind' in outage ? [] : outage)),
   ].sort((a, b) => a.startsAt - b.startsAt)
-  const changed = { ...logged, target, incidents }
+  const changed = { ...logged, target, traffic, incidents }
   const whole = logged.measured ? measuredStatus(changed, logged.measured) : { ...changed, ...computeSpending(changed) }
   const isReplaced = (each: PendingImpact): boolean =>
     isListed(each) && byNumber.has((isHeldCost(each) ? each.lowered : each)?.label ?? '')
