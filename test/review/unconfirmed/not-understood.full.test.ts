@@ -415,3 +415,14 @@ describe('a bare yes after another exchange', () => {
     expect(await team.logged()).toBe(0)
   })
 })
+
+test.each(['action: buy milk', 'lesson: read the manual'])(
+  'a lone “%s” holds nothing, until an outage is told',
+  async (line) => {
+    const { team, thread } = await threadAfter([line])
+    expect((await team.aside('/slo deploy')).text).toMatch(/^Yes(?!.*U1)/s)
+    expect((await team.aside('/slo actions')).text.includes('buy milk')).toBe(line.startsWith('action'))
+    await thread.say('cause: the pool ran dry')
+    expect(await team.gate()).toBe('unconfirmed')
+  },
+)

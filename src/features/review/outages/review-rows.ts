@@ -6,6 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Facts, Review, ReviewedIncident, Snapshot } from '../../../declarations/domain/review.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { compact } from '../../../declarations/reply.ts'
+import { LINE_GROUPS } from '../../../store/line-groups.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { OutageRow, StoredOutage } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
@@ -96,6 +97,14 @@ export interface Revision {
 /** A sum has an outage too, but no facts and no lines. */
 const isMoreThanSum = ({ facts = [], lines, incidents }: Review): boolean =>
   facts.some((each) => incidents[0] || tellsOfOutage(each)) || lines.some(({ kind }) => kind !== 'unsorted')
+
+const FOLLOW_UPS: readonly string[] = ['action', 'unsorted', ...LINE_GROUPS.lessons]
+
+/** An action or a lesson doesn't say that anything failed. Once more has been told, taking that back lifts no hold. */
+const hasOnlyFollowUps = ({ facts = [], incidents, lines }: Review, found: OutageRow | undefined): boolean =>
+  (!found || parseReviewListing(found)?.hasOnlyFollowUps === true) &&
+  facts.length + incidents.length === 0 &&
+  lines.every(({ kind }) => FOLLOW_UPS.includes(kind))
 
 const isTimed = ({ incidents }: Review): boolean => incidents.some(({ clocked }) => clocked)
 
@@ -189,6 +198,7 @@ async function buildListing(
     ...gatheredIn(old),
     ...(mayBeOtherOutage(revision.before, after) && { retoldAt: asker.now.epochMilliseconds }),
     isReported: isReported(revision, old, (await loadSlos(context)).length > 0) || undefined,
+    hasOnlyFollowUps: hasOnlyFollowUps(after, found) || undefined,
     ...withdrawalOf(revision, old),
     ...revision.listing,
   }

@@ -35,7 +35,7 @@ export interface UnloggedOutage
   readonly numberedIn: string | null
   /** Empty if nobody has named the service. */
   readonly name: string
-  /** It's of a service or a target that has no saved SLO, so it spends no budget here. */
+  /** It's of a service or a target that has no saved SLO, or only has actions and lessons, so it spends no budget here. */
   readonly isUnrelated: boolean
   /** The threads in which a verdict has asked for its size, each behind its channel and a slash. */
   readonly askedIn?: readonly string[] | undefined

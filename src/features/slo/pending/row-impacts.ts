@@ -126,6 +126,7 @@ function reviewImpact(row: ListedOutage, listing: ReviewListing, reader: ListRea
     isOnlyMentioned: isQuiet && !told.slo && !listing.hasLostSlo,
     isPartial: rangesOf(told.incident)?.some(lacksEnd) ? undefined : isPartial,
     isJoined: joined !== undefined,
+    isUnrelated: told.isUnrelated || (listing.hasOnlyFollowUps === true && !told.incident),
     isDismissed: bare.isDismissed || (isWithdrawn === true && !told.incident),
   }
   return seenAt === undefined || ranges ? impact : upgradedFinding(impact, listing, isQuiet)
