@@ -180,7 +180,7 @@ function askerOf(interaction: Interaction): Asker {
   const readOnly = mayWrite(interaction)
     ? undefined
     : "You're not allowed to write here, so I haven't changed anything."
-  return Object.assign(asker, lookups, { isGuest: !inServer && !direct, readOnly })
+  return Object.assign(asker, lookups, { cannotPost: !inServer && !direct, readOnly })
 }
 
 /** Discord also reports a message as updated when it's pinned or gets a link preview, however long after its last edit. */

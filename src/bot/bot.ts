@@ -1,5 +1,7 @@
 // The bot's interface for adapters. `answer` takes what somebody typed, said or pressed, and returns a reply and where it goes.
 
+import { seesWorkspace } from '../access/checks.ts'
+import { hasOtherCompany } from '../access/viewer.ts'
 import { asCall, type Call, type ForeignCall } from '../declarations/call.ts'
 import { type Commands, findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Asker, Context } from '../declarations/context.ts'
@@ -95,7 +97,7 @@ function createCore(options: BotOptions): Core {
     termCache,
     onStoreProblem,
     storeBreaker: createStoreBreaker(store, onStoreProblem),
-    libraryFor: ({ workspace, isOutsider }) => library().withTerms(isOutsider ? [] : termCache.peek(workspace)),
+    libraryFor: (asker) => library().withTerms(seesWorkspace(asker) ? termCache.peek(asker.workspace) : []),
     threadOrder: createThreadOrder(),
     worked: createWorked(commands),
     typed: createNotation(commands, prefix),
@@ -197,7 +199,7 @@ export function createBot(options: BotOptions): Bot {
         isInternal = restsOnOtherChannels(made.answer, context)
         return made
       })
-      return isInternal && (await asker.hasOutsiders()) ? undefined : { blocks, answer }
+      return isInternal && (await hasOtherCompany(asker)) ? undefined : { blocks, answer }
     },
 
     async teamBudgets(asker) {

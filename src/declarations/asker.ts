@@ -1,5 +1,6 @@
 // Who asks, where and when, and what an adapter can look up on its platform.
 
+import type { Standing } from '../access/viewer.ts'
 import type { History, InChannel, OwnMessage, Recent, ThreadMessage } from './history.ts'
 import type { Thread } from './thread.ts'
 
@@ -30,15 +31,9 @@ interface Conversation {
 export type Notation = 'plain' | 'named'
 
 /** Who asks, where and when. `zone` gives the IANA name in the person's profile, where there is one; it may have to be fetched. */
-export interface Asker extends InChannel {
-  readonly workspace: string
+export interface Asker extends Standing, InChannel {
   readonly person: string
   readonly name: string
-  readonly place: string
-  /** The parent channel, if the place is a thread that the platform treats as a channel. */
-  readonly channel?: string | undefined
-  /** The place is a thread that not everybody in its channel can read. */
-  readonly isPrivateThread: boolean
   /** The platform's id of the thread, if the platform doesn't treat threads as channels. */
   readonly thread?: string
   /** The place is a direct chat with the bot. A private reply or a form in a channel isn't. */
@@ -52,18 +47,14 @@ export interface Asker extends InChannel {
   /** False for a message that can't be answered to its author alone. */
   readonly canWhisper?: false
   /** The bot isn't a member of the place, so it can answer but can't post on its own. */
-  readonly isGuest: boolean
+  readonly cannotPost: boolean
   /** The workspace is the asker's alone, as in direct messages on some platforms. */
   readonly isAlone?: boolean
   readonly conversation?: Conversation
-  /** Why the person may not change anything here, if that's so. */
-  readonly readOnly?: string | undefined
   /** It's no person, but a watch. */
   readonly isUnasked?: true
   /** No verdict waits for this work, so it leaves requests to the work that one may wait for. */
   readonly canWait?: true
-  /** Another company's user in a shared channel, who may only read what belongs to that channel. */
-  readonly isOutsider: boolean
   /** The person is known to have the right to manage the channel. */
   readonly manager: boolean
   readonly zone?: () => Promise<string | undefined>
@@ -102,10 +93,6 @@ export interface Asker extends InChannel {
   readonly parent?: () => Promise<ThreadMessage | undefined>
   /** That message, if the question is about it. Its text is empty if it couldn't be read. */
   readonly above?: { readonly text: string; readonly isApp?: boolean | undefined }
-  /** Whether people of another company can read the place, or else that channel. True if that's unknown. */
-  readonly hasOutsiders: (otherChannel?: string) => Promise<boolean>
-  /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
-  readonly isRestricted: (person?: string) => Promise<boolean>
   /** Says what keeps the bot from posting here, and how to fix it. Undefined if nothing is known to. */
   readonly barred?: () => Promise<string | undefined>
   /** Shows that an answer is on its way, until the function that it returns is called. Never throws. */

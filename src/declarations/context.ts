@@ -1,5 +1,6 @@
 // The context: what a command may use besides its arguments.
 
+import { AMONG_MEMBERS } from '../access/viewer.ts'
 import type { StoreBreaker } from '../store/lazy-store.ts'
 import type { Ms } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
@@ -26,14 +27,8 @@ import type { Watcher } from './watcher.ts'
 
 export type { Asker, Notation } from './asker.ts'
 
-/** For a platform that has no guests and shares no place with another company. Every adapter has to say so, or else look it up. */
-export const INSIDER = {
-  isPrivateThread: false,
-  isGuest: false,
-  isOutsider: false,
-  hasOutsiders: async () => false,
-  isRestricted: async () => false,
-} satisfies Partial<Asker>
+/** An asker among members only, in a place where the bot can post. */
+export const INSIDER = { ...AMONG_MEMBERS, cannotPost: false } satisfies Partial<Asker>
 
 /** What outlives a message. The features implement these, and src/cli/open.ts passes them in. */
 export interface Services {

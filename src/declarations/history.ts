@@ -1,17 +1,19 @@
 // What people wrote to each other in a thread or a channel. It's only read if NINES_READ_THREADS allows that, and when somebody there asks.
 
+import { seesChannel } from '../access/checks.ts'
+import type { Standing } from '../access/viewer.ts'
 import { within } from '../runtime/timeout.ts'
 import { Refusal } from './refusal.ts'
 import type { Thread } from './thread.ts'
 
 interface InThread {
   readonly thread: Thread
-  readonly asker: { readonly recent?: unknown; readonly parent?: unknown; readonly isPrivateThread: boolean }
+  readonly asker: Standing & { readonly recent?: unknown; readonly parent?: unknown }
 }
 
 /** A thread that Nines knows nothing of yet, but that has earlier messages, is being joined late right now. */
-export const isJoinedLate = ({ thread, asker: { recent, parent, isPrivateThread } }: InThread): boolean =>
-  thread.isJoinedLate ?? (Object.keys(thread).length === 0 && !!recent && (!!parent || isPrivateThread))
+export const isJoinedLate = ({ thread, asker }: InThread): boolean =>
+  thread.isJoinedLate ?? (Object.keys(thread).length === 0 && !!asker.recent && (!!asker.parent || !seesChannel(asker)))
 
 export interface ThreadMessage {
   /** A mention, or the name of an app or of somebody in a transcript. */

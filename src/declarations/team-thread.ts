@@ -1,6 +1,7 @@
 // Tells a team's thread from other conversations, and whether its talk has got ahead of its record.
 
 import { hash } from 'node:crypto'
+import { asAnyReader } from '../access/viewer.ts'
 import type { Context } from './context.ts'
 import type { ThreadMessage } from './history.ts'
 import type { Reply } from './reply.ts'
@@ -72,6 +73,6 @@ const NO_TERMS = [] as const
  */
 export async function forAllReaders(context: Context): Promise<Context> {
   const { asker, library } = context
-  if (asker.isOutsider || !(await asker.hasOutsiders().catch(() => true))) return context
-  return { ...context, asker: { ...asker, isOutsider: true }, library: library.withTerms(NO_TERMS) }
+  const reader = await asAnyReader(asker)
+  return reader === asker ? context : { ...context, asker: reader, library: library.withTerms(NO_TERMS) }
 }

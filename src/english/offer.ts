@@ -1,5 +1,6 @@
 // Words the question before a write: all that it would do, and the clauses of the message that it leaves out.
 
+import { isOfCompany } from '../access/checks.ts'
 import { allOf, type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
 import type { Context, ReaderContext } from '../declarations/context.ts'
@@ -173,7 +174,7 @@ export async function askBeforeAll(calls: readonly Call[], context: Context): Pr
 /** Makes the writes of a guest, or of another company, wait for a yes. */
 export async function askIfGuest(calls: readonly Call[], context: Context): Promise<Candidate | undefined> {
   const { asker } = context
-  return calls[0] && (asker.isOutsider || (await asker.isRestricted())) ? askBeforeAll(calls, context) : undefined
+  return calls[0] && !(await isOfCompany(asker)) ? askBeforeAll(calls, context) : undefined
 }
 
 /** The writes of a reading that need no question of their own. */

@@ -142,7 +142,7 @@ async function readChange(
       post.example,
     )
   refuseOtherRhythm(when, post.example, 'when')
-  if (asker.isGuest) throw new Refusal('barred', "I'm not a member here, so I can't post every week.", '/nines help')
+  if (asker.cannotPost) throw new Refusal('barred', "I'm not a member here, so I can't post every week.", '/nines help')
   const { day, time = '09:00', zone } = readWeeklyTime(when, post.example)
   return { day, time, zone: zone ?? (await context.zones.get()) ?? 'UTC' }
 }

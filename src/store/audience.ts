@@ -1,12 +1,6 @@
-// Who may read a review's lines and its card. Every read of them goes through `mayRead` or its SQL twin, `readableIn`.
-//
-// A line stays where it was written: in its channel, direct message or private thread. We can't tell which channels are private, so all
-// count as such. Sharing an SLO or logging on one shares incidents, never lines. Only a button that says so sets `sharedWith`.
-// An unsorted note is private to its thread, even if that is public.
-// A stored document stays there too, until somebody publishes it to the workspace.
+// Narrows a query to the lines or documents that may be read in a place. These are the rules of src/access/rules.ts in SQL.
 
 import { type RawBuilder, sql } from 'kysely'
-import type { ReviewLine } from './schema.ts'
 
 /** Where an answer will be shown. */
 export interface Audience {
@@ -18,31 +12,8 @@ export interface Audience {
   readonly isPrivate?: boolean | undefined
 }
 
-/** The parts of an Asker that say where they are. */
-interface Asker {
-  readonly workspace: string
-  readonly place: string
-  readonly channel?: string | undefined
-  readonly conversation?: { readonly id: string }
-  readonly isPrivateThread?: boolean | undefined
-}
-
-export const audienceOf = ({ workspace, place, channel = place, conversation, isPrivateThread }: Asker): Audience => ({
-  workspace,
-  place: channel,
-  thread: isPrivateThread ? place : conversation?.id,
-  isPrivate: isPrivateThread,
-})
-
 /** The `privateTo` of whatever is written there. */
 export const privateTo = ({ thread, isPrivate }: Audience): string | null => (isPrivate && thread) || null
-
-type Row = Pick<ReviewLine, 'place' | 'privateTo' | 'sharedWith'>
-
-export function mayRead({ place, thread, isPrivate }: Audience, row: Row): boolean {
-  if (row.sharedWith === place && !isPrivate) return true
-  return row.place === place && (row.privateTo ? row.privateTo === thread : !isPrivate)
-}
 
 /** `mayRead` for the lines of a query. */
 export function readableIn({ place, thread = '', isPrivate }: Audience, lines = 'review_lines'): RawBuilder<boolean> {

@@ -252,7 +252,7 @@ function pointAtRows(thread: OldThread, { rows }: Channel): boolean {
   return entries.some(({ outage }) => outage)
 }
 
-function audienceOf({ audience, review, kind, toldBy, json }: Row, { withLines }: Channel): string {
+function viewerOf({ audience, review, kind, toldBy, json }: Row, { withLines }: Channel): string {
   const isHiddenSum = kind === 'sum' && !json.isReported && !withLines.has(review)
   if (audience === 'thread' || toldBy === 'guests' || isHiddenSum) return 'thread'
   return json.isDirect ? 'direct' : 'channel'
@@ -267,7 +267,7 @@ function outageRows(row: Row, channel: Channel): Json[] {
   const common = {
     ...columns,
     subject: JSON.stringify(json),
-    audience: audienceOf(row, channel),
+    audience: viewerOf(row, channel),
     part: 0,
     state: 'open',
   }

@@ -1,5 +1,7 @@
 // Finds the SLO that a name means: without case and accents, and with one slip in a longer name if only one SLO is that near.
 
+import { maySee } from '../access/rules.ts'
+import { viewerOf } from '../access/viewer.ts'
 import type { Asker } from '../declarations/context.ts'
 import { distance } from '../format/distance.ts'
 import { cacheRecent } from '../runtime/recent.ts'
@@ -70,11 +72,11 @@ export const rivalsFor = (name: string | null | undefined, slos: readonly SloRow
 /** Another company's user in a shared channel reads only that channel's own. */
 export const readableBy = (asker: Asker, rows: readonly SloRow[]): readonly SloRow[] =>
   readable(rows, placeOf(asker))
-    .filter(({ place }) => !asker.isOutsider || place === placeOf(asker))
+    .filter((slo) => maySee(viewerOf(asker), { slo }) !== 'nothing')
     .map((slo) => withDueTarget(slo, asker.now.epochMilliseconds))
 
 /** Who reads the incidents of these SLOs outside the asker's place, as the start of a sentence. Undefined if nobody does. */
 export function otherReaders(slos: readonly SloRow[], asker: Asker): string | undefined {
   if (slos.some(({ shared }) => shared > 0)) return 'Other channels'
-  return asker.isPrivateThread ? 'People outside this thread' : undefined
+  return viewerOf(asker).isPrivate ? 'People outside this thread' : undefined
 }

@@ -16,6 +16,7 @@ const SHARED = [
   'format',
   'runtime',
   'store',
+  'access',
   'declarations',
   'content',
   'values',

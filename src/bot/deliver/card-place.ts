@@ -1,8 +1,9 @@
 // Decides whether a turn needs its review's card, where the card is posted, and what the reply can leave to the card.
 
+import { mayRead } from '../../access/rules.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import type { Asker } from '../../declarations/context.ts'
 import type { Card } from '../../declarations/reply.ts'
-import { audienceOf, mayRead } from '../../store/audience.ts'
 import type { ReviewCard } from '../../store/schema.ts'
 import type { Outcome } from '../turn/outcome.ts'
 import type { TurnResult } from '../turn/turn.ts'
@@ -33,7 +34,7 @@ export function wantedCard({ card, writes, outcome }: TurnResult, isMessage: boo
 
 /** Picks the review's card in the asker's conversation, or else the last of its cards that the asker may read. */
 export function cardFor(asker: Asker, cards: readonly ReviewCard[]): ReviewCard | undefined {
-  const readable = cards.filter((each) => mayRead(audienceOf(asker), each))
+  const readable = cards.filter((each) => mayRead(viewerOf(asker), each))
   return readable.find(({ thread }) => thread === asker.conversation?.id) ?? readable.at(-1)
 }
 

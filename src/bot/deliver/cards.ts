@@ -5,6 +5,8 @@
 
 import { hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
+import { seesWorkspace } from '../../access/checks.ts'
+import { asAskerIn, viewerOf } from '../../access/viewer.ts'
 import { mayHaveOutsiders, type Poster, type PostOutcome } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
 import { type Asker, type Context, INSIDER } from '../../declarations/context.ts'
@@ -12,7 +14,7 @@ import { aside, withParts } from '../../declarations/parts.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Card, type Reply, text } from '../../declarations/reply.ts'
 import { layOut } from '../../replies/layout.ts'
-import { audienceOf, privateTo } from '../../store/audience.ts'
+import { privateTo } from '../../store/audience.ts'
 import { Trace } from '../../store/card-inputs.ts'
 import { type CardKey, cardNames, NOWHERE, quoting } from '../../store/review-cards.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
@@ -105,19 +107,18 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   /** Renders a card as it is now. Undefined if its thread has gone on to another review, and `later` if we can't tell who would see it. */
   async function renderCard(row: ReviewCard, now: Temporal.Instant): Promise<Reply | 'later' | undefined> {
     const { workspace, place, room, thread, zone } = row
-    const nobody: Asker = {
+    const inChannel: Asker = {
       ...INSIDER,
       ...{ workspace, place, person: '', name: '', direct: false, manager: false, now },
       ...(thread !== null && { conversation: { id: thread } }),
       ...(room !== '' && { thread: room }),
-      ...(row.privateTo && { place: row.privateTo, channel: place, isPrivateThread: true }),
       zone: async () => zone,
       hasOutsiders: () => mayHaveOutsiders(poster, row),
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     }
     try {
       let isInternal = false
-      const reply = await render(callOf(row), nobody, (card, context) => {
+      const reply = await render(callOf(row), asAskerIn(inChannel, row), (card, context) => {
         isInternal = restsOnOtherChannels(card.answer, context)
         return withLastChange(card, row.lastChange, context)
       })
@@ -200,7 +201,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const at = now.epochMilliseconds
     const dueAt = dueTime(asker)
     // The id comes from the review, so two people who start on the same incident at once get one card.
-    const privateThread = privateTo(audienceOf(asker))
+    const privateThread = privateTo(viewerOf(asker))
     const id = `${privateThread ? `${privateThread}/` : ''}${cardNames(card).at(-1)}`
     const key = existing ?? { workspace, place: placeOf(asker), id }
     if (!existing)
@@ -236,8 +237,8 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
 
   /** Appends the card to the reply if the bot can't post a card here by itself. Otherwise it returns undefined. */
   async function withCardInline(outcome: Outcome, card: Card, asker: Asker): Promise<Outcome | undefined> {
-    const barred = !asker.isGuest && (await asker.barred?.())
-    if (!asker.isGuest && !barred) return undefined
+    const barred = !asker.cannotPost && (await asker.barred?.())
+    if (!asker.cannotPost && !barred) return undefined
     const why = text(NO_REMINDER, barred ? ` ${barred}` : '')
     // Small print would move out of the card, into the reply's own line.
     const { blocks } = await render(card.call, asker)
@@ -282,7 +283,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   }
 
   async function readableBy(asker: Asker): Promise<readonly CardDescription[]> {
-    if (asker.isOutsider) return []
+    if (!seesWorkspace(asker)) return []
     const latest = await (await store()).reviewCards.latest(asker.workspace, LOOKED_AT)
     const readable: ReviewCard[] = []
     const known = new Map<string, boolean | undefined>([[asker.place, true]])

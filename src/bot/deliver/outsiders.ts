@@ -3,6 +3,8 @@
 // A member gets the same answer there as anywhere else, but alone. What an answer rests on is taken from what its turn has read, so that
 // no feature can forget to say it.
 
+import { seesWorkspace } from '../../access/checks.ts'
+import { hasOtherCompany } from '../../access/viewer.ts'
 import { partsOf } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { note, withParts } from '../../declarations/parts.ts'
@@ -52,8 +54,8 @@ export function restsOnOtherChannels(shown: unknown, { asker, library }: Context
 export async function isForMemberAlone({ outcome, request }: TurnResult, context: Context): Promise<boolean> {
   const { asker } = context
   const values = request ? partsOf(request.call).map(({ raw }) => raw) : []
-  if (asker.isOutsider || !restsOnOtherChannels([outcome.reply, values], context)) return false
-  return asker.hasOutsiders().catch(() => true)
+  if (!seesWorkspace(asker) || !restsOnOtherChannels([outcome.reply, values], context)) return false
+  return hasOtherCompany(asker)
 }
 
 function toMember({ act, reply }: Outcome, input: Input): Outcome {

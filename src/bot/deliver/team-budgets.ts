@@ -1,5 +1,6 @@
 // Finds the budgets of the channels that a person is in. Each is read in its own channel, so it says what `/slo` says there.
 
+import { seesWorkspace } from '../../access/checks.ts'
 import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
 import type { Reply } from '../../declarations/reply.ts'
@@ -23,7 +24,7 @@ export async function loadTeamBudgets(
   { slos }: Store,
   read: (call: Call, asker: Asker) => Promise<Reply>,
 ): Promise<TeamBudgets> {
-  const all = asker.isOutsider ? [] : await slos.ofWorkspace(asker.workspace)
+  const all = !seesWorkspace(asker) ? [] : await slos.ofWorkspace(asker.workspace)
   const { here = [], elsewhere = [] } = Object.groupBy(new Set(all.map(({ place }) => place)), (place) =>
     place === asker.place ? 'here' : 'elsewhere',
   )

@@ -1,5 +1,6 @@
 // Widens what a question reads from its thread to its channel, if NINES_READ_THREADS is `channels`.
 
+import { seesChannel } from '../../access/checks.ts'
 import type { Asker } from '../../declarations/context.ts'
 import {
   beginsAsIncident,
@@ -71,7 +72,7 @@ export async function withOutageThread(
 /** @param loadThread loads what the asker's own thread remembers */
 export async function withChannelTalk(asker: Asker, loadThread: () => Promise<Thread>): Promise<Asker> {
   const { channelReader: channel, recent, now } = asker
-  if (!channel || asker.isPrivateThread) return asker
+  if (!channel || !seesChannel(asker)) return asker
   const about = await channel.describe(placeOf(asker), true)
   // A thread whose review began before the channel was read as a whole stays with that review.
   if (about && isIncidentChannel(about.name) && !isReview(await loadThread())) {

@@ -1,5 +1,7 @@
 // Runs the call that was read, and gathers the parts of its reply.
 
+import { seesChannel } from '../../access/checks.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import { type Call, withArguments } from '../../declarations/call.ts'
 import { findSubcommand, hasTrait, isCalculation } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
@@ -124,10 +126,10 @@ async function afterChange(
 /** Warns that outsiders can see a change to a logged incident, if it was made in a private thread or on another channel's SLO. */
 function visibilityWarning(reply: Reply, asker: Asker): string | undefined {
   const isOnOthersSlo = reply.notices?.some(({ place }) => place !== placeOf(asker))
-  if (!changesLedger(reply) || reply.saysWhoSees || !(isOnOthersSlo || asker.isPrivateThread)) return undefined
-  const who = asker.isPrivateThread ? 'People outside this thread' : 'Other channels'
+  if (!changesLedger(reply) || reply.saysWhoSees || !(isOnOthersSlo || !seesChannel(asker))) return undefined
+  const who = viewerOf(asker).isPrivate ? 'People outside this thread' : 'Other channels'
   const isShared = reply.receipts?.some(({ before }) => before.incidents.some((it) => it.linesFrom === placeOf(asker)))
-  const lines = isShared && !asker.isPrivateThread ? '' : " The review's lines stay in here."
+  const lines = isShared && seesChannel(asker) ? '' : " The review's lines stay in here."
   return `${who} can see the incident's times, share, severity, lead and note.${lines}`
 }
 
@@ -154,7 +156,7 @@ async function notifyOwningChannels(
   for (const { place, blocks } of notices.filter((notice) => notice.place !== placeOf(asker))) {
     const who = person(await nameOf(asker))
     const bare = { blocks, answer: { type: answer.type } }
-    const reply = asker.isPrivateThread
+    const reply = !seesChannel(asker)
       ? { ...bare, blocks: [text(who, " changed this channel's incidents from a private thread.")] }
       : layOut(withParts<Reply>(bare, note('Changed by ', who, ' in another channel.')))
     tell?.(asker.workspace, place, await buttons.keep(reply))

@@ -1,5 +1,6 @@
 // Once all calls of a message are made, lets the channel place the outage that they have reported: it may know that one already.
 
+import { seesChannel, seesWorkspace } from '../../access/checks.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
@@ -14,7 +15,7 @@ import type { Turn, TurnResult } from '../turn/turn.ts'
 /** A typed command does what it's told, and neither a direct chat nor a private thread has a channel's history. */
 export function mayReport(input: Input, { subject }: Thread, asker: Asker): boolean {
   const isTyped = 'say' in input ? input.say.trim().startsWith('/') : !('press' in input || 'fill' in input)
-  const isInChannel = asker.conversation && !asker.direct && !asker.isPrivateThread && !asker.isOutsider
+  const isInChannel = asker.conversation && !asker.direct && seesChannel(asker) && seesWorkspace(asker)
   const isPlaced = subject?.incidents[0] !== undefined || subject?.told.some(({ from }) => from !== undefined)
   return Boolean(isInChannel) && !asker.readOnly && !isTyped && !isPlaced
 }

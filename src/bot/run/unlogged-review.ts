@@ -1,5 +1,8 @@
 // Keeps a thread from losing its unlogged review, to which nothing else leads. The thread stays with it, or gets a way back.
 
+import { seesChannel } from '../../access/checks.ts'
+import { mayRead } from '../../access/rules.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -7,7 +10,6 @@ import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
 import { MOST_EARLIER, type Subject, type Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
-import { audienceOf, mayRead } from '../../store/audience.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { isAnswerTo } from '../thread/answered-question.ts'
@@ -54,14 +56,14 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   const key = { workspace: asker.workspace, place: placeOf(asker), review }
   const rows = (await lookups.read(({ reviews }) => reviews.lines(key, []))) ?? []
   const unlogged = rows.filter(({ removed, incident, kind }) => !removed && incident === null && !FIELDS.includes(kind))
-  const lines = unlogged.filter((line) => mayRead(audienceOf(asker), line))
+  const lines = unlogged.filter((line) => mayRead(viewerOf(asker), line))
   // A direct chat that only looks at another incident keeps its review, as it does after "new conversation".
   const isKept =
     asker.direct && !answered.writes && told[0] && scope.incidents.length === 0 && !answered.changes?.earlier
   if (lines.length === 0 && !isKept) return answered
 
   const expiry =
-    !asker.direct && !asker.isPrivateThread && told[0]
+    !asker.direct && seesChannel(asker) && told[0]
       ? "This thread's earlier outage is still unconfirmed."
       : `This thread's earlier review isn't logged, so ${lines[0] ? `its ${plural(lines.length, 'line')}` : 'it'} will expire.`
   const call = sloCall('go-back', { review, subject: printJson(scope) })

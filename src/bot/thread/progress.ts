@@ -1,5 +1,6 @@
 // Saves what an input has done to its thread: at its end, and before a call that may take minutes, so that the thread can go on meanwhile.
 
+import { isMember } from '../../access/checks.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { messagesKey } from '../../declarations/kept-messages.ts'
@@ -77,13 +78,11 @@ export function createProgress(
     if (!message && !reply) return
     const text = cut(message ?? '', LONGEST_PASTE)
     const isForeign =
-      asker.readOnly !== undefined ||
-      asker.isOutsider ||
       asker.forwarded !== undefined ||
       'isPasted' in input ||
       hasForeignText(text) ||
       readAlert(text) !== undefined ||
-      (await asker.isRestricted().catch(() => true))
+      !(await isMember(asker))
     const words = { text, isTrusted: isForeign ? 0 : 1 } as const
     const { workspace, room } = key
     // A message that was deleted or forgotten meanwhile must stay that way.

@@ -2,6 +2,8 @@
 // nothing of that copy is stored as a fact.
 
 import { isDeepStrictEqual } from 'node:util'
+import { seesWorkspace } from '../../access/checks.ts'
+import { isGuest } from '../../access/viewer.ts'
 import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, hasTrait, isCalculation, type Proposals } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -229,7 +231,7 @@ function mayCount(
   { call, message, translation, unread = [] }: CallRequest,
   { asker, commands }: Context,
 ): boolean {
-  if (isOfModel || asker.readOnly || asker.isOutsider || unread[0]) return false
+  if (isOfModel || asker.readOnly || !seesWorkspace(asker) || unread[0]) return false
   if (!message) return proposal !== undefined
   // A model has placed what the built-in reader can't, such as the number in "incident 1 was really 08:00-08:55".
   const correctsTimes = (part: Call): boolean =>
@@ -245,8 +247,7 @@ async function findProposal({ awaits, request, event }: TurnResult, copy: Contex
   const isMeant = event.code === 'confirm' || (isOffer && !!message && meansFirst(awaits, request, message))
   const found =
     awaits.proposal ?? (isMeant || isOffer ? await proposalsOf(copy)?.proposalOf(awaits, isMeant, copy) : undefined)
-  if (!found || (message && isRemark(message, found, copy.thread)) || (await copy.asker.isRestricted?.()))
-    return undefined
+  if (!found || (message && isRemark(message, found, copy.thread)) || (await isGuest(copy.asker))) return undefined
   // "Sorry, that was Friday" tells of the last outage again.
   const corrects = message && found.outages && CORRECTS.test(message.masked) && !ADDS.test(message.masked)
   const last = copy.thread.waiting?.at(-1)?.proposal?.outages

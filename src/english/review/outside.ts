@@ -1,5 +1,6 @@
 // Reads a sentence that belongs to no review yet. It may begin one, end a logged incident, or ask about one.
 
+import { isMember } from '../../access/checks.ts'
 import { allOf, partsOf as callsOf, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
@@ -10,7 +11,6 @@ import { confirmation } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { freshSubject } from '../../features/review/calls.ts'
 import { hasOutage, isUnderReview } from '../../features/review/reading.ts'
-import { isMember } from '../../features/slo/command-context.ts'
 import { loadUnloggedOutages } from '../../features/slo/pending/channel-list.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'

@@ -1,6 +1,8 @@
 // /nines documents: lists what may be read here, a page at a time, and shows what can be done with each.
 
 import { z } from 'zod'
+import { mayRead } from '../../access/rules.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import { homeCall, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { otherwise } from '../../declarations/option.ts'
@@ -8,7 +10,6 @@ import { type Block, bold, buttons, list, menu, type Reply, spans, text } from '
 import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
-import { audienceOf, mayRead } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/documents.ts'
 import { count } from '../../values/literals.ts'
 import { withStore } from '../slo/command-context.ts'
@@ -44,7 +45,7 @@ function menusFor(entries: readonly Entry[], context: Context): Block[] {
   const stored = entries.flatMap((entry) =>
     entry.row ? { ...entry.row, label: label(entry), version: versionsOf([entry.row]) } : [],
   )
-  const fromHere = stored.filter((row) => mayRead(audienceOf(asker), row))
+  const fromHere = stored.filter((row) => mayRead(viewerOf(asker), row))
   const unpublished = fromHere.filter(({ isPublished }) => !isPublished && !asker.isAlone)
   const unlogged = fromHere.filter(mayBeLogged)
   return [

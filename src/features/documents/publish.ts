@@ -1,5 +1,6 @@
 // Publishes uploads to the whole workspace, after a question that says who will see them.
 
+import { isGuest } from '../../access/viewer.ts'
 import { type Call, homeCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
@@ -12,7 +13,7 @@ import { changeReply, loadVersions, saveDocuments, titlesText, VERSIONS, version
 
 /** A guest can't read what the workspace has published, so they can't put words into its answers either. */
 export async function refuseGuest({ asker }: Context): Promise<void> {
-  if (await asker.isRestricted?.())
+  if (await isGuest(asker))
     throw new Refusal(
       'not-yours',
       "Only full members can change what the whole workspace reads, and I can't confirm that you're one.",

@@ -1,12 +1,13 @@
 // Decides which documents may be read where a question is asked: the folder's, the published ones, and those stored right there.
 
+import { seesPublished } from '../../access/checks.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import { isListed } from '../../runtime/config.ts'
-import { cachePerObject } from '../../runtime/recent.ts'
 import type { SearchIndex } from '../../runtime/search-index.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
-import { audienceOf, type DocumentAudience, privateTo } from '../../store/audience.ts'
+import { type DocumentAudience, privateTo } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/documents.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import { withStore } from '../slo/command-context.ts'
@@ -15,16 +16,9 @@ import type { Folder } from './folder.ts'
 import { SOME_SKIPPED } from './search-index.ts'
 import { storedDocument } from './stored-indexes.ts'
 
-/** An answer needs it several times, and it takes requests to the platform. */
-const checkInternal = cachePerObject(async (asker: Asker): Promise<boolean> => {
-  if (asker.isOutsider) return false
-  const doubts = await Promise.all([asker.hasOutsiders(), asker.isRestricted()]).catch(() => [true])
-  return !doubts.includes(true)
-})
-
 /** If the platform doesn't say who is asking or reading along, they count as strangers. */
 export async function documentAudience(asker: Asker): Promise<DocumentAudience> {
-  return { ...audienceOf(asker), isInternal: await checkInternal(asker) }
+  return { ...viewerOf(asker), isInternal: await seesPublished(asker) }
 }
 
 /** The setting that keeps the operator's folder from this workspace or channel, if one does. */
@@ -44,7 +38,7 @@ export async function readableFolder({ asker, documents }: Context): Promise<Fol
 /** The stored documents that may be read here. The platform is only asked who reads along if something is published. */
 export async function readableRows(context: Context): Promise<{ rows: ListedDocument[]; audience: DocumentAudience }> {
   const list = (audience: DocumentAudience) => withStore(context, ({ documents }) => documents.list(audience))
-  const widest = { ...audienceOf(context.asker), isInternal: true }
+  const widest = { ...viewerOf(context.asker), isInternal: true }
   const rows = await list(widest)
   if (!rows.some(({ isPublished }) => isPublished)) return { rows, audience: widest }
   const audience = await documentAudience(context.asker)

@@ -1,5 +1,7 @@
 // Deletes a stored document. It asks first and has no Undo, so that a pasted password is gone at once.
 
+import { mayChange } from '../../access/rules.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import { homeCall } from '../../declarations/call.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { digestOf } from '../../declarations/overwrite.ts'
@@ -7,7 +9,6 @@ import { checkOwner } from '../../declarations/people.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
-import { audienceOf, mayRead } from '../../store/audience.ts'
 import { withStore } from '../slo/command-context.ts'
 import { refuseGuest } from './publish.ts'
 import { documentAudience } from './readable.ts'
@@ -24,7 +25,7 @@ export const removeDocument = subcommand({
     const row = await withStore(context, ({ documents }) => documents.find(audience, id))
     if (!row) throw changedSince()
     if (row.isPublished) await refuseGuest(context)
-    if (!mayRead(audienceOf(asker), row))
+    if (!mayChange(viewerOf(asker), { document: row }))
       await checkOwner(asker, row.setBy, 'stored that in another channel', '/nines documents')
     const title = titlesText([row])
     const version = digestOf([row.digest, row.isPublished])

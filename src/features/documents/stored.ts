@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { viewerOf } from '../../access/viewer.ts'
 import type { Call } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { needed } from '../../declarations/option.ts'
@@ -9,7 +10,7 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../declarations/reply.ts'
 import { countText, plural } from '../../format/numbers.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { audienceOf, privateTo } from '../../store/audience.ts'
+import { privateTo } from '../../store/audience.ts'
 import { digestOf, type ListedDocument, WORKSPACE_LIMITS } from '../../store/documents.ts'
 import type { DocumentRow } from '../../store/schema.ts'
 import { plainText } from '../../values/literals.ts'
@@ -29,11 +30,11 @@ export const storedAnswer = z.strictObject({
 type Content = Pick<DocumentRow, 'path' | 'title' | 'date' | 'text'>
 
 /** The documents of this channel or private thread, without those that others have published. */
-export const storedHere = (asker: Asker) => ({ ...audienceOf(asker), isInternal: false })
+export const storedHere = (asker: Asker) => ({ ...viewerOf(asker), isInternal: false })
 
 /** @param identity what tells it from the others of its place. Two replicas that store it at once then agree on its id. */
 export function newDocument(content: Content, identity: string, asker: Asker): DocumentRow {
-  const audience = audienceOf(asker)
+  const audience = viewerOf(asker)
   const home = { workspace: asker.workspace, place: audience.place, privateTo: privateTo(audience) }
   const id = createHash('sha256')
     .update(JSON.stringify([home, identity]))

@@ -1,6 +1,7 @@
 // Keeps uploaded files whole. Another text under the same name and title replaces a document, and Undo brings the old one back.
 
 import { setImmediate } from 'node:timers/promises'
+import { viewerOf } from '../../access/viewer.ts'
 import { homeCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Asker, Context, TextFile } from '../../declarations/context.ts'
@@ -85,7 +86,7 @@ type Uploads = Record<'added' | 'replaced' | 'known', DocumentRow[]>
 function uploadsText({ added, replaced, known }: Uploads, { asker }: Context): string {
   const published = replaced.filter(({ isPublished }) => isPublished)
   const masked = [...added, ...replaced].filter(({ text }) => text.includes(MASK))
-  const room = asker.isPrivateThread ? 'thread' : 'channel'
+  const room = viewerOf(asker).isPrivate ? 'thread' : 'channel'
   return compact([
     added.length > 0 && `I kept ${titlesText(added)} to answer questions in this ${asker.direct ? 'chat' : room}.`,
     replaced.length > 0 && `I replaced ${titlesText(replaced)}.`,

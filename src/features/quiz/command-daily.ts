@@ -131,7 +131,7 @@ async function withValues(
 ): Promise<ScheduleInput> {
   const { asker } = context
   // Nobody else could see or stop it, and it would begin once the bot is added.
-  if (asker.isGuest) throw new Refusal('barred', (await postingProblem(context)) ?? NOT_A_MEMBER, '/quiz practice')
+  if (asker.cannotPost) throw new Refusal('barred', (await postingProblem(context)) ?? NOT_A_MEMBER, '/quiz practice')
   const { time = old.time, zone = old.zone ?? (await context.zones.get()), topics: about = old.topics ?? [] } = args
   const on = args.days?.(old.days ?? DAYS) ?? old.days ?? DAYS
   if (on.length === 0) throw new Refusal('no-days', 'That leaves no day for a question.', '/quiz pause')

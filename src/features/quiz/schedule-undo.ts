@@ -97,7 +97,7 @@ export const undo = subcommand({
         return announced(noScheduleReply('off', context, `Undone. ${NO_SCHEDULE}`), context)
       }
       const settings = parseJsonAs(settingsSchema, before)
-      if (!settings || asker.isGuest) throw changedSince()
+      if (!settings || asker.cannotPost) throw changedSince()
       return restore({ ...settings, pause: settings.pause, setBy: current?.setBy ?? asker.person })
     }),
 })

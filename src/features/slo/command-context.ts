@@ -1,5 +1,8 @@
 // What the /slo subcommands share: access to the store, the SLOs that a channel may read or change, and which one a name means.
 
+import { isMember, seesChannel } from '../../access/checks.ts'
+import { mayChange, maySee, OPEN } from '../../access/rules.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, buttons } from '../../declarations/reply.ts'
@@ -108,7 +111,7 @@ function namesNear(name: string | undefined, slos: readonly SloRow[]): readonly 
 
 /** Returns the SLO if it belongs to the asker's channel, and throws a Refusal otherwise. */
 export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
-  if (slo.place === placeOf(asker)) return slo
+  if (mayChange(viewerOf(asker), { slo })) return slo
   throw new Refusal(
     'not-here',
     `${slo.name} belongs to another channel, which shares it with this one. Change it there.`,
@@ -116,11 +119,7 @@ export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
   )
 }
 
-/** The value of an SLO's `shared` column if other channels may log incidents on it. */
-export const OPEN = 2
-
-export const mayLog = (slo: SloRow, asker: Asker): boolean =>
-  slo.place === placeOf(asker) || (slo.shared === OPEN && !asker.isOutsider)
+export const mayLog = (slo: SloRow, asker: Asker): boolean => mayChange(viewerOf(asker), { incidentsOn: slo })
 
 /** Returns the SLO if the asker's channel may log and change its incidents, and throws a Refusal otherwise. */
 export function writableSlo(slo: SloRow, asker: Asker): SloRow {
@@ -137,17 +136,13 @@ export function writableSlo(slo: SloRow, asker: Asker): SloRow {
  * another company reads along, or if the platform doesn't say how things stand now.
  */
 export async function channelToShareWith(slo: SloRow, asker: Asker): Promise<string | undefined> {
-  const { channelReader: reader, isPrivateThread } = asker
-  if (!reader || isPrivateThread || slo.place === placeOf(asker) || !mayLog(slo, asker)) return undefined
+  const { channelReader: reader } = asker
+  if (!reader || !seesChannel(asker) || slo.place === placeOf(asker) || !mayLog(slo, asker)) return undefined
   const [here, there] = await Promise.all([reader.describe(placeOf(asker)), reader.describe(slo.place)])
   if (here?.isPrivate !== false || !there || there.isShared || here.isStale || there.isStale) return undefined
   // A private channel's name is only for its members.
   return there.isPrivate || !there.name ? `${slo.name}’s channel` : `#${there.name}`
 }
-
-/** Somebody whom the platform can't tell about isn't one. */
-export const isMember = async (asker: Asker): Promise<boolean> =>
-  !asker.readOnly && !asker.isOutsider && !(await asker.isRestricted().catch(() => true))
 
 export async function checkMember({ asker }: Context): Promise<void> {
   if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
@@ -155,4 +150,6 @@ export async function checkMember({ asker }: Context): Promise<void> {
 
 /** The names and reasons of decisions stay in their channel. A private thread may have members who can't read that. */
 export const maySeeNames = ({ place }: Pick<InPlace, 'place'>, asker: Asker): boolean =>
-  place === placeOf(asker) && !asker.isPrivateThread
+  maySee(viewerOf(asker), { decisionsOf: place }) === 'review'
+
+export { isMember, OPEN }

@@ -1,6 +1,7 @@
 // /slo connect, disconnect and discover: which series in Prometheus measure an SLO.
 
 import { z } from 'zod'
+import { seesWorkspace } from '../../access/checks.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -48,7 +49,7 @@ const discoveredObjective = ({ target, days }: Origin) => ({ target, window: `${
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
 function refuseOutsider({ asker }: Context): void {
-  if (asker.isOutsider)
+  if (!seesWorkspace(asker))
     throw new Refusal('not-yours', 'Only people from the workspace that added me can do that.', '/slo')
 }
 

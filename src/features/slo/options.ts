@@ -1,5 +1,6 @@
 // The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
+import { OPEN } from '../../access/rules.ts'
 import type { ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -12,7 +13,7 @@ import { printPhases, readPhases } from '../../values/outage/phases.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { nameAnswer, numberAnswer, shareAnswer, whenAnswer } from '../../values/slo-answers.ts'
 import { valuesIn } from '../../values/values.ts'
-import { OPEN, SET_EXAMPLE } from './command-context.ts'
+import { SET_EXAMPLE } from './command-context.ts'
 
 const words = (name: string, expects: string, likely?: readonly string[]): ValueKind<string> => ({
   name,

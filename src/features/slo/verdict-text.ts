@@ -1,5 +1,6 @@
 // Words the verdict on a deploy. Chat, the gate, MCP and a language model's answers all get it from here.
 
+import { seesChannel } from '../../access/checks.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { BudgetStatus, Override, SloStatus } from '../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../declarations/domain/pending.ts'
@@ -147,7 +148,7 @@ export function outageName(
 export const howToAnswer = (isHeard: boolean): string => (isHeard ? ' Reply here.' : ' Mention me with the answer.')
 
 export const hearsReplies = ({ asker, watcher }: Context): boolean =>
-  asker.direct || (!asker.isPrivateThread && watcher?.isWatched(asker.workspace, placeOf(asker)) === true)
+  asker.direct || (seesChannel(asker) && watcher?.isWatched(asker.workspace, placeOf(asker)) === true)
 
 function sizeWords(
   outage: UnloggedOutage,

@@ -1,6 +1,7 @@
 // /nines token: makes, lists and revokes the tokens with which an assistant or a pipeline reads a channel's record.
 
 import { z } from 'zod'
+import { isMember, seesChannel } from '../../access/checks.ts'
 import { type Call, homeCall } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { needed, optional, type ValueKind } from '../../declarations/option.ts'
@@ -46,9 +47,8 @@ const loadTokens = (context: Context): Promise<TokenRow[]> =>
 
 /** Why the asker can't have a token here, if that's so. */
 async function whyNot(asker: Asker): Promise<string | undefined> {
-  if (asker.isPrivateThread) return 'A token reads a whole channel, so ask for it outside this private thread.'
-  if (asker.isOutsider || asker.readOnly || (await asker.isRestricted()))
-    return 'Only full members of this workspace who may write here can have a token.'
+  if (!seesChannel(asker)) return 'A token reads a whole channel, so ask for it outside this private thread.'
+  if (!(await isMember(asker))) return 'Only full members of this workspace who may write here can have a token.'
   // The console has no members to ask about.
   if (!asker.isIn || (await ifAnswered(asker.isIn(placeKey(asker).place)))) return undefined
   return "A token only works while you're in its channel, and I can't check that here. Ask in a channel that I'm in."

@@ -1,11 +1,11 @@
 // The open actions of the channel's other incidents, so that the model can name one in a call that changes it.
 
+import { viewerOf } from '../../access/viewer.ts'
 import type { Context } from '../../declarations/context.ts'
 import { incidentKeys, type Review } from '../../features/review/reading.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
-import { audienceOf } from '../../store/audience.ts'
 import type { ReviewLine, SloRow } from '../../store/schema.ts'
 import { terms } from '../../values/scan/words.ts'
 import { lineName, lineText } from '../record-text.ts'
@@ -41,7 +41,7 @@ export async function loadOtherActions(
   const found: { slo: SloRow; action: ReviewLine; rank: number }[] = []
   // One query for each SLO, because a line doesn't say which SLO its incident is on.
   for (const slo of slos) {
-    const open = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(asker), slos: [slo] }))
+    const open = await withStore(context, ({ reviews }) => reviews.openActions({ ...viewerOf(asker), slos: [slo] }))
     found.push(...open.filter(isElsewhere).map((action) => ({ slo, action, rank: rank(action) })))
   }
   return found

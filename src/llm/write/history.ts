@@ -1,5 +1,7 @@
 // The team's other incidents for the model, with their causes and what became of their actions, and the channel's unlogged reviews.
 
+import { seesChannel } from '../../access/checks.ts'
+import { viewerOf } from '../../access/viewer.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
@@ -20,7 +22,6 @@ import {
 } from '../../features/review/reading.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { shortened } from '../../format/text.ts'
-import { audienceOf } from '../../store/audience.ts'
 import { cardNames } from '../../store/review-cards.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
@@ -51,7 +52,7 @@ async function otherIncidents(
 ): Promise<Past[]> {
   const now = context.asker.now.epochMilliseconds
   const latest = (await loadUnplannedIncidents(slos, now - RECENT_MS, now + 1, context)).toReversed()
-  const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(context.asker), slos }))
+  const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...viewerOf(context.asker), slos }))
   const open = new Set(actions.map(({ incidentPlace, incident }) => incidentId(incidentPlace, incident)))
   const withOpenActions = latest.filter(({ slo, incident }) => open.has(incidentId(slo.place, incident.number)))
   const all = [...similar, ...withOpenActions.slice(0, MOST.withOpenActions), ...latest]
@@ -102,7 +103,7 @@ function subjectIn(row = ''): Subject | undefined {
  */
 async function recentReviews(own: Review, context: Context): Promise<OtherReview[]> {
   const { asker } = context
-  if (asker.isPrivateThread) return []
+  if (!seesChannel(asker)) return []
   const [here, now] = [{ workspace: asker.workspace, place: placeOf(asker) }, asker.now.epochMilliseconds]
   const cards = await withStore(context, ({ reviewCards }) =>
     reviewCards.recent(here.workspace, here.place, MOST.cards),

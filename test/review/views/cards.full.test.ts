@@ -335,11 +335,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('commands get their card in the channel, or in the reply where nothing can be posted', async () => {
     await using world = openWorld(await fresh())
     const { command } = await world.replica()
-    for (const more of [{}, { workspace: 'alone', isGuest: true } as const]) {
+    for (const more of [{}, { workspace: 'alone', cannotPost: true } as const]) {
       await command('/slo set checkout 99.9', more)
       await command('/slo log checkout yesterday 14:02-14:49', more)
       const reply = await command('/slo note cause: two primaries', more)
-      expect(/Still missing.*no reminder/s.test(reply)).toBe('isGuest' in more)
+      expect(/Still missing.*no reminder/s.test(reply)).toBe('cannotPost' in more)
     }
     await command('/slo log checkout yesterday 10:00-10:10')
     expect(world.posts[0]).toMatchObject({ thread: '' })

@@ -1,6 +1,7 @@
 // /slo actions: who owns what, a person's own actions, and their export.
 
 import { z } from 'zod'
+import { seesWorkspace } from '../../../access/checks.ts'
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
@@ -312,7 +313,7 @@ export const actionsSubcommand = subcommand({
 async function readable(actions: readonly ReviewLine[], { asker }: Context): Promise<readonly ReviewLine[]> {
   const here = [asker.place, asker.channel]
   const homeOf = ({ place, privateTo }: ReviewLine): string => privateTo ?? place
-  const others = asker.isOutsider ? [] : [...new Set(actions.map(homeOf))].filter((place) => !here.includes(place))
+  const others = !seesWorkspace(asker) ? [] : [...new Set(actions.map(homeOf))].filter((place) => !here.includes(place))
   const isIn = new Map(await Promise.all(others.map(async (place) => [place, await asker.isIn?.(place)] as const)))
   return actions.filter((action) => {
     const home = homeOf(action)

@@ -1,12 +1,12 @@
 // Finds an action among all of the channel's, by its words, its owner, its ticket or the reference that a list gives it.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadMentionReplacer, nameOf } from '../../../declarations/people.ts'
 import { confirmation, quoted, Refusal } from '../../../declarations/refusal.ts'
 import { mention, withoutMentions } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { isSamePerson } from '../../../values/actions.ts'
 import { NONE } from '../../../values/due-day.ts'
@@ -37,7 +37,7 @@ export function actionReference(action: ReviewLine, others: readonly ReviewLine[
 
 /** The channel's open actions, or those of one SLO. */
 export async function openHere(name: string | undefined, context: Context): Promise<readonly ReviewLine[]> {
-  const audience = audienceOf(context.asker)
+  const audience = viewerOf(context.asker)
   if (name === undefined) return withStore(context, ({ actions }) => actions.open(audience))
   const slos = await slosMeant(name, context)
   const unlogged = (await loadUnloggedHistory(context, name, true)).flatMap(({ slo, lines }) => (slo ? lines : []))
@@ -111,7 +111,7 @@ export async function findActions(phrase: string, context: Context, search: Sear
   )
   const all = search.slo
     ? await openHere(search.slo, context)
-    : await withStore(context, ({ actions }) => actions.all(audienceOf(context.asker)))
+    : await withStore(context, ({ actions }) => actions.all(viewerOf(context.asker)))
   const isOwn = (action: ReviewLine): boolean => own.has(action.id)
   const isWanted = ({ done }: ReviewLine): boolean => Boolean(done) === (search.isDone ?? false)
   const preferring = (actions: readonly ReviewLine[], test: typeof isOwn) =>

@@ -1,6 +1,7 @@
 // Reminds the owner of an action once on its due day, in the review's thread, and /slo reminders, which turns that off.
 
 import { z } from 'zod'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Poster } from '../../../declarations/adapter.ts'
 import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -13,7 +14,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { personOf } from '../../../format/mentions.ts'
 import { todayOf } from '../../../replies/action-text.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
-import { audienceOf, privateTo } from '../../../store/audience.ts'
+import { privateTo } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { dueText, partlyReadDeadline } from '../../../values/due-day.ts'
@@ -113,7 +114,7 @@ async function whyNoReminder(
   context: Context,
 ) {
   const { asker } = context
-  const home = privateTo(audienceOf(asker)) ?? placeOf(asker)
+  const home = privateTo(viewerOf(asker)) ?? placeOf(asker)
   if (!due) {
     const deadline = partlyReadDeadline(task, clock)
     return deadline && `Which day is ${quoted(deadline, 80)}? Action ${number} has no due day until you set one.`
@@ -148,7 +149,7 @@ export const remindersSubcommand = subcommand({
   options: { turn: optional(oneOf('switch', ['on', 'off']), 'Leave it out to see how it is') },
   example: '/slo reminders off',
   async run({ turn }, context): Promise<Reply> {
-    const audience = audienceOf(context.asker)
+    const audience = viewerOf(context.asker)
     const home = privateTo(audience) ?? audience.place
     const here = audience.isPrivate ? 'thread' : 'channel'
     const isOff = await withStore(context, async ({ actions }) => {

@@ -1,10 +1,11 @@
 // Links that open the tracker's form for an action. Whoever follows one submits the ticket as themselves.
 
+import { mayRead } from '../../../access/rules.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { type Button, compact, link, type Span } from '../../../declarations/reply.ts'
-import { audienceOf, mayRead } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { ticketLink } from '../../../values/tracker.ts'
 import { withStore } from '../../slo/command-context.ts'
@@ -18,7 +19,7 @@ async function loadAddress(action: ReviewLine, context: Context): Promise<string
   const lines = await withStore(context, ({ reviews }) =>
     reviews.lines(action, place && number ? [{ place, number }] : []),
   )
-  const audience = audienceOf(context.asker)
+  const audience = viewerOf(context.asker)
   const first = lines.find((line) => line.link && !line.removed && line.incident === number && mayRead(audience, line))
   return first?.link ?? undefined
 }

@@ -1,8 +1,8 @@
 // Finds the outage for a correction or **Add to review** in a thread that only a watch has read, and that therefore points at no review.
 
+import { isMember } from '../../../access/checks.ts'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { isMember } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { hasOwnReview } from '../record/find.ts'

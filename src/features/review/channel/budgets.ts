@@ -1,5 +1,6 @@
 // Makes every reply with a budget say what is still unconfirmed, and offer to settle that.
 
+import { isMember } from '../../../access/checks.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, type Part, ranked, withParts } from '../../../declarations/parts.ts'
@@ -9,7 +10,7 @@ import { namingOutage, plainLabel } from '../../../replies/outage-labels.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { withoutProposals } from '../../slo/assumptions.ts'
-import { isMember, placeKey, withStore } from '../../slo/command-context.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
 import { decisionsInForceText } from '../../slo/decisions/in-force.ts'
 import { overridePart } from '../../slo/decisions/override.ts'
 import { timeText } from '../../slo/incident-time.ts'

@@ -1,5 +1,7 @@
 // Finishes, assigns, postpones or moves an action, for a verb, a sentence or a list's button. Without a change it opens a form.
 
+import { mayChange, mayRead } from '../../../access/rules.ts'
+import { asAskerIn, viewerOf } from '../../../access/viewer.ts'
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
@@ -9,12 +11,10 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText, todayOf } from '../../../replies/action-text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import { audienceOf, mayRead } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { readActionName } from '../../../values/review/action-name.ts'
-import { placeOf } from '../../../values/slo-names.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { loadOwnActions } from '../actions/actions.ts'
@@ -90,7 +90,7 @@ async function move(action: ReviewLine, { incident, name }: Values, context: Con
   const isThere = action.incident ? `${action.incident}` === incident : referredKey(incident) === action.review
   if (isThere) throw new Refusal('changed-since', 'That action is there already.')
   if (action.done) throw new Refusal('changed-since', 'That action is done, so it stays where it is.')
-  if (action.place !== placeOf(context.asker))
+  if (!mayChange(viewerOf(context.asker), { line: action }))
     throw new Refusal('not-yours', 'That action was written in another channel, so move it there.')
   const { text: words, owner, due, ticket } = action
   const values = defined({ owner: owner ?? '', due: due ?? '', ticket: ticket ?? '', incident, name })
@@ -119,7 +119,7 @@ async function findByName({ line, to, unsure, or }: Values, raw: Raw, context: C
 /** A button's action is one of this channel's, or one of the asker's own in a channel that they're in. */
 async function findPressed({ line, review }: Values, context: Context): Promise<ReviewLine> {
   const { id = 0 } = readActionName(line)
-  const [here] = await withStore(context, ({ reviews }) => reviews.find(audienceOf(context.asker), [id]))
+  const [here] = await withStore(context, ({ reviews }) => reviews.find(viewerOf(context.asker), [id]))
   const action = here ?? (await loadOwnActions(context, id))[0]
   if (action?.kind === 'action' && action.review === review && !action.removed) return action
   throw new Refusal(
@@ -130,9 +130,8 @@ async function findPressed({ line, review }: Values, context: Context): Promise<
 
 /** Changes an action from outside its channel, as on a home tab. Only the asker gets the reply, because it quotes the action. */
 async function changeFromAfar(action: ReviewLine, change: Raw, context: Context): Promise<Reply> {
-  const { conversation, thread, channel, ...person } = context.asker
-  const where = action.privateTo ? { place: action.privateTo, channel: action.place } : { place: action.place }
-  const asker = { ...person, ...where, isPrivateThread: Boolean(action.privateTo) }
+  const { conversation, thread, ...person } = context.asker
+  const asker = asAskerIn(person, action)
   const there = { ...context, asker, thread: {}, subjectWrite: () => undefined }
   const { answer, receipts } = await delegateTo(sloCall('line', { ...change, line: idOf(action) }), there)
   const after = receipts?.[0]?.after.lines.find(({ id }) => id === action.id) ?? action
@@ -159,7 +158,7 @@ export const changeAction = subcommand({
   async run(args, context, raw): Promise<Reply> {
     const { review, incident, later, shown } = args
     const action = review ? await findPressed(args, context) : await findByName(args, raw, context)
-    const isHere = mayRead(audienceOf(context.asker), action)
+    const isHere = mayRead(viewerOf(context.asker), action)
     if (incident && isHere) return move(action, args, context)
     const due = later ? await postponed(action, later, context) : raw.due
     const change = shown

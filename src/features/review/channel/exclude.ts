@@ -1,5 +1,7 @@
 // /slo exclude and /slo include: whether an outage, logged or not, counts against its budget. It stays in lists and searches.
 
+import { seesChannel } from '../../../access/checks.ts'
+import { OPEN } from '../../../access/rules.ts'
 import type { Asker } from '../../../declarations/asker.ts'
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -24,7 +26,6 @@ import {
   checkMember,
   loadSlos,
   mayLog,
-  OPEN,
   requireChannelSlo,
   slosMeant,
   withStore,
@@ -275,7 +276,7 @@ function checkPlace(found: NumberedOutage, reason: string | undefined, asker: As
 async function decideCounting(call: Call, reason: string | undefined, context: Context): Promise<Reply> {
   const { asker } = context
   if (!asker.direct) await checkMember(context)
-  if (asker.isPrivateThread)
+  if (!seesChannel(asker))
     throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
   const meant = await findMeant(call, reason === undefined, context)
   for (const found of meant) checkPlace(found, reason, asker)

@@ -1,5 +1,6 @@
 // Finds the incident that the channel already has for a thread's new report, and the call that continues it.
 
+import { isGuest } from '../../../access/viewer.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Reported } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -86,7 +87,7 @@ async function findMatch(own: Review, text: string, context: Context): Promise<M
   const { facts, incident } = toldOutageOf(own)
   // "GitHub was down" may have nothing to do with the only SLO.
   const isOfOther = own.slo ? facts.doubts?.some(({ service }) => service) : (incident ?? own.service ?? own.target)
-  if (isOfOther || (await context.asker.isRestricted())) return undefined
+  if (isOfOther || (await isGuest(context.asker))) return undefined
   const recently = own.clock.now.epochMilliseconds - RECENT_DAYS * DAY_MS
   const day = facts.day ? Date.parse(facts.day) : Infinity
   const known = await loadKnown(own, Math.min(incident?.startsAt ?? day, recently) - DAY_MS, context)

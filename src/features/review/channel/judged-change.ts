@@ -1,5 +1,7 @@
 // Runs a change so that the audit log notes if it gives budget back. If a guest's could open the gate, it's rolled back and waits for a member.
 
+import { isMember } from '../../../access/checks.ts'
+import { asInsider } from '../../../access/viewer.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import { findSubcommand, hasTrait } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -10,14 +12,14 @@ import { planText } from '../../../replies/values-text.ts'
 import { actingWith, currentActor, type Judge } from '../../../store/decisions.ts'
 import { Veto } from '../../../store/errors.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { isMember, loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { markGivenBack, type Surroundings } from '../../slo/decisions/given-back.ts'
 import { mayOpenGate } from '../../slo/decisions/guest-changes.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 
 /** A private thread or a direct chat can change an outage's SLO too, although it isn't shown the list. */
 async function loadSurroundings(context: Context): Promise<Surroundings> {
-  const asker = { ...context.asker, isPrivateThread: false, isOutsider: false, direct: false }
+  const asker = { ...asInsider(context.asker), direct: false }
   const all = await loadChannelList({ ...context, asker, hidesOtherReviews: undefined })
   const rows = await withStore(context, ({ outages }) => outages.open(placeKey(asker), asker.now.epochMilliseconds))
   const pending = all

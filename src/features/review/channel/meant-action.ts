@@ -1,12 +1,13 @@
 // Makes the channel's actions one list: a change finds its action in any review, and a new action goes to the latest incident.
 
+import { isMember } from '../../../access/checks.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, note, ranked, withParts } from '../../../declarations/parts.ts'
 import { openQuestions } from '../../../declarations/question-back.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { cut } from '../../../format/text.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readActionName } from '../../../values/review/action-name.ts'
@@ -14,7 +15,7 @@ import { linesToKeep } from '../../../values/review/labels.ts'
 import { readLineName } from '../../../values/review/line-name.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
-import { checkMember, isMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { checkMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { actionReference, type FoundActions, findActions, idOf, noAction, whichAction } from '../actions/find-action.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { findLines } from '../editing/edit-line.ts'
@@ -83,7 +84,7 @@ async function loadRecent(call: Call, context: Context) {
 async function isDoneInLatest(action: ReviewLine, call: Call, context: Context): Promise<boolean> {
   const incident = Number((await loadRecent(call, context))[0]?.call.raw.incident)
   if (!incident || incident === action.incident) return false
-  const all = await withStore(context, ({ actions }) => actions.all(audienceOf(context.asker)))
+  const all = await withStore(context, ({ actions }) => actions.all(viewerOf(context.asker)))
   return all.some((each) => each.incident === incident && each.number === action.number)
 }
 

@@ -2,6 +2,7 @@
 //
 // The two reviews then overlap, which is what makes them count once, and makes them one when either is logged.
 
+import { seesChannel } from '../../../access/checks.ts'
 import { type Choice, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { mayBeOfIncident } from '../../../declarations/history.ts'
@@ -47,7 +48,7 @@ const USE_TEAM_SLO: Choice = { label: "Use my team's SLO", call: sloCall('team-s
 /** The button is the same whether or not any other channel has an SLO, so it gives none away. */
 export async function teamSloChoice(context: Context): Promise<Choice | undefined> {
   const { asker } = context
-  const isInChannel = asker.channelReader && asker.conversation && !asker.readOnly && !asker.isPrivateThread
+  const isInChannel = asker.channelReader && asker.conversation && !asker.readOnly && seesChannel(asker)
   return isInChannel && !(await loadSlos(context)).some(({ place }) => place === placeOf(asker))
     ? USE_TEAM_SLO
     : undefined

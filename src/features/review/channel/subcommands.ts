@@ -1,5 +1,6 @@
 // Lets the subcommands of /slo see and change the channel's unconfirmed outages, whether a person or a model calls them.
 
+import { isMember } from '../../../access/checks.ts'
 import { type Call, type Raw, withArguments } from '../../../declarations/call.ts'
 import { type Command, type Effect, hasTrait, type Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -8,7 +9,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { checkMember, isMember } from '../../slo/command-context.ts'
+import { checkMember } from '../../slo/command-context.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { idOf } from '../actions/find-action.ts'
 import { unlessUnfit } from '../offers/proposals.ts'

@@ -1,6 +1,7 @@
 // What watching adds to a verdict: since when the team's talk is unread, and an early card for a finding that holds up a deploy.
 
 import type { z } from 'zod'
+import { seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
@@ -64,7 +65,7 @@ export async function noteAsked({ state, impact }: Verdict, context: Context): P
     if (!listing.isAsked) await outages.moveReminder(row, row.remindAt ?? 0, HAS_HELD_UP)
     const { room } = originOf(asker)
     const askedIn = [...new Set([...(listing.askedIn ?? []), `${placeOf(asker)}/${room}`])].slice(-MOST_ASKED_IN)
-    if (room && !asker.direct && !asker.isPrivateThread)
+    if (room && !asker.direct && seesChannel(asker))
       await outages.amend(row, listingColumns({ ...listing, askedIn }).subject)
   })
 }

@@ -1,6 +1,7 @@
 // Brings back what "start over" or an Undo has removed of a review: its lines, its unlogged outages, and its place in the thread.
 
 import { z } from 'zod'
+import { viewerOf } from '../../../access/viewer.ts'
 import { badButton } from '../../../declarations/buttons.ts'
 import { parseJsonAs } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
@@ -10,7 +11,6 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewKey } from '../../../store/reviews.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
@@ -70,7 +70,7 @@ async function restoredRows(values: Values, { asker }: Context, store: Store) {
   const key = { ...placeKey(asker), review: values.review }
   const [ofLines, ofOutages] = [parseRevisions(values.lines), parseRevisions(values.unlogged)]
   // The ids of expired lines are reused, so the review has to match too.
-  const lines = (await store.reviews.find(audienceOf(asker), [...ofLines.keys()]))
+  const lines = (await store.reviews.find(viewerOf(asker), [...ofLines.keys()]))
     .filter(({ id, revision, removed, review }) => removed && review === key.review && ofLines.get(id) === revision)
     .map((line): ReviewLine => ({ ...line, removed: 0, ...nextRevisionColumns(line, ['removed']) }))
   const outages = (await readUnlogged(store, key, NO_SUBJECT, asker.now))

@@ -1,5 +1,6 @@
 // Changes one line of a review: an action is done or open again, a line is reworded, moved, split or dropped.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, defined, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -9,7 +10,6 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { MENTION } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { owner, withoutDueDay, withoutOwner } from '../../../values/actions.ts'
 import { dueDay, dueDayIn } from '../../../values/due-day.ts'
@@ -295,7 +295,7 @@ export const moveLines = subcommand({
     // Buttons of earlier releases name the detection by the id of its row instead of 0.
     const rows = await withStore(context, ({ reviews }) =>
       reviews.find(
-        audienceOf(context.asker),
+        viewerOf(context.asker),
         moves.map(([id = 0]) => id),
       ),
     )

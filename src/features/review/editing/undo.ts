@@ -1,6 +1,7 @@
 // Takes back a change to a review as a whole and in one transaction: its lines, its fields, and its incidents, logged or not.
 
 import { z } from 'zod'
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, parseJsonAs, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -12,7 +13,6 @@ import { withTalkUnsettled } from '../../../declarations/team-thread.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { withRedo } from '../../../replies/redo.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import { REMOVED_TEXT_RETENTION_MS } from '../../../store/removed-text.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -69,9 +69,7 @@ type Values = Args<typeof OPTIONS>
 
 async function earlierLines(values: Values, context: Context): Promise<ReviewLine[]> {
   const revisions = parseRevisions(values.lines)
-  const found = await withStore(context, ({ reviews }) =>
-    reviews.find(audienceOf(context.asker), [...revisions.keys()]),
-  )
+  const found = await withStore(context, ({ reviews }) => reviews.find(viewerOf(context.asker), [...revisions.keys()]))
   const isOnlyLines = (values.after ?? values.unlogged ?? values.held ?? values.names) === undefined
   if (isOnlyLines && !found.some(({ review }) => review === values.review)) throw changedSince()
   // Once a line's history is erased, it can't show whether its later changes were undone.

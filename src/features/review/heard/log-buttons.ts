@@ -2,6 +2,7 @@
 //
 // A button carries the values that it shows, and nobody's words.
 
+import { isMember } from '../../../access/checks.ts'
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { ranked } from '../../../declarations/parts.ts'
@@ -17,7 +18,7 @@ import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { dateTimeText, lengthText } from '../../../values/time.ts'
 import { percentText, roughText } from '../../slo/assumptions.ts'
-import { channelToShareWith, isMember, loadSlos } from '../../slo/command-context.ts'
+import { channelToShareWith, loadSlos } from '../../slo/command-context.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'

@@ -1,5 +1,6 @@
 // What **Log** and **Change** do: save the outage that the button shows, log it, and go on to the thread's lines.
 
+import { seesChannel } from '../../../access/checks.ts'
 import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -180,7 +181,7 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
     const reply = lacksEnd ? withEndQuestion(saved) : withParts(saved, !review.incidents[0] && caveat(NO_END))
     return { ...reply, nextCalls: compact([lines]) }
   }
-  if (incidents[0] && !context.asker.isPrivateThread)
+  if (incidents[0] && seesChannel(context.asker))
     await refreshRows(review, { act: 'tells', columns: { toldBy: 'members' }, listing: { kind: 'review' } }, context)
   // `log-review` asks for the SLO, or says why this channel can't log on it.
   if (!slo || !mayLog(slo, context.asker))

@@ -1,5 +1,6 @@
 // Asks a thread once, on the next weekday, about an outage that nobody has logged or dismissed.
 
+import { OPEN } from '../../../access/rules.ts'
 import { mayHaveOutsiders, type Poster } from '../../../declarations/adapter.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Button, bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
@@ -8,7 +9,6 @@ import type { OutageRow } from '../../../store/schema.ts'
 import { SEVERAL } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { OPEN } from '../../slo/command-context.ts'
 import { incidentToOutages, timeText } from '../../slo/incident-time.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'

@@ -2,6 +2,7 @@
 //
 // A new outage of the same service looks much alike, so a thread has to name the day or call itself a retro.
 
+import { isGuest } from '../../../access/viewer.ts'
 import type { Retro } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Heard } from '../../../declarations/domain/heard.ts'
@@ -103,7 +104,7 @@ export async function findRetro(question: string, context: Context): Promise<Ret
     (context.thread.countedAt ?? context.thread.read ?? start ?? end ?? seconds ?? own.service)
       ? []
       : await loadRecentIncidents(own, context)
-  const talk = all[0] && !(await context.asker.isRestricted()) ? await loadTalk(context) : []
+  const talk = all[0] && !(await isGuest(context.asker)) ? await loadTalk(context) : []
   const opening = talk.filter(({ isOutsider }) => !isOutsider).slice(0, OPENING)
   const said = [{ text: question, at: own.clock.now.epochMilliseconds }, ...opening].map(({ text, at }) => ({
     text: cut(text, LONGEST_READ),

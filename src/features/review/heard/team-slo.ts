@@ -1,5 +1,6 @@
 // **Use my team's SLO**: opens another public channel's SLO from a channel that has none, such as an incident's.
 
+import { OPEN } from '../../../access/rules.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed } from '../../../declarations/option.ts'
@@ -11,7 +12,7 @@ import { cut } from '../../../format/text.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { buttonsOrMenu, checkMember, loadSlos, OPEN, withStore } from '../../slo/command-context.ts'
+import { buttonsOrMenu, checkMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { promiseText, saveSlo } from '../../slo/set.ts'
 import { linesReply } from '../editing/save-and-reply.ts'
 import { moveRowsTo } from '../outages/rows.ts'

@@ -1,5 +1,6 @@
 // What an answer says if the thread may tell of an outage that it doesn't count: the thread can't be read, or seems to have none.
 
+import { seesWorkspace } from '../../../access/checks.ts'
 import { allOf, type Call, sloCall } from '../../../declarations/call.ts'
 import type { Hearing } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -49,7 +50,7 @@ async function unseenIncident(why: Unseen, call: Call, record: Review, context: 
   const mayName = ['measure', 'review', 'postmortem', 'write', 'recall'].includes(call.form)
   const logged = whichIncident(mayName ? recent.slice(-1) : [], call, clock, false).choices
   const [latest] =
-    context.asker.conversation && !context.asker.isOutsider ? await loadRecentIncidents(record, context) : []
+    context.asker.conversation && seesWorkspace(context.asker) ? await loadRecentIncidents(record, context) : []
   const unlogged = latest?.review && {
     label: cut(`Unconfirmed: ${latest.slo.name}, ${incidentText(latest.incident, clock)}`, 70),
     call: allOf([continueCall(latest, 'same'), call]),

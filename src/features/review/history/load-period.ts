@@ -1,8 +1,8 @@
 // Loads the incidents of a period, logged or unconfirmed, each with the review lines that the channel may read.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import { incidentName } from '../../../store/review-cards.ts'
 import type { PastLine } from '../../../store/reviews.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
@@ -128,7 +128,7 @@ export const asLogged = (all: readonly PastIncident[]): PastIncident[] =>
 
 /** Loads the incidents that touch the period, the earliest first. */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
-  const audience = audienceOf(context.asker)
+  const audience = viewerOf(context.asker)
   const [from, to] = [period.from - REVIEW_SPAN_MS, exclusiveEnd(period) + REVIEW_SPAN_MS]
 
   async function load(owner: SloRow): Promise<PastIncident[]> {

@@ -1,5 +1,6 @@
 // Names the watched talk of a period that hasn't been read, for reports and for a watch's status.
 
+import { seesWatches } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -38,7 +39,7 @@ export async function unreadText(all: readonly Unread[], clock: Clock, context: 
   if (all.length === 0) return undefined
   const { asker } = context
   const here = placeKey(asker)
-  const isAmongMembers = !asker.isOutsider && !asker.isPrivateThread && !(await asker.hasOutsiders())
+  const isAmongMembers = await seesWatches(asker)
   const watches = isAmongMembers ? await withStore(context, (store) => store.watches.ofTeam(here)) : []
   const listed = all.slice(0, MOST_LISTED).map(({ place, source, startsAt, reason }) => {
     const watch = watches.find((each) => each.place === place && each.source === source)

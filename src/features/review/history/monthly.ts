@@ -70,7 +70,7 @@ export const monthly = subcommand({
     ),
   async run({ turn }, context): Promise<Reply> {
     const { asker } = context
-    if (turn === 'on' && asker.isGuest)
+    if (turn === 'on' && asker.cannotPost)
       throw new Refusal('barred', "I'm not a member here, so I can't post every month.", '/nines help')
     const key = { ...placeKey(asker), kind: KIND }
     const [zone = 'UTC', barred] = await Promise.all([context.zones.get(), ifAnswered(asker.barred?.())])

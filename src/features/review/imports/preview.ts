@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { isGuest } from '../../../access/viewer.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { cannotRead } from '../../../declarations/history.ts'
@@ -402,7 +403,7 @@ export async function keepOffer(
 /** Forwarded words have no author. */
 async function isByMember({ author, isOutsider }: SuggestedLine, asker: Asker): Promise<boolean> {
   const person = personOf(author)
-  return author !== '' && !isOutsider && !(person && (await asker.isRestricted(person)))
+  return author !== '' && !isOutsider && !(person && (await isGuest(asker, person)))
 }
 
 /** Splits lines into members' own, and those from a guest, another company or a forwarded message. */

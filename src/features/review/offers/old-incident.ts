@@ -1,6 +1,7 @@
 // Asks before a sentence edits, or runs a what-if on, an old incident that it doesn't name. A typed command means the
 // last incident, but a sentence in a thread without a review may be about an outage that nobody has reported yet.
 
+import { seesChannel } from '../../../access/checks.ts'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -30,7 +31,7 @@ async function defaultReview(call: Call, context: Context): Promise<Review | und
  * private thread, an incident that is still running or was changed recently needs no question.
  */
 export async function askIfOldIncident(call: Call, context: Context): Promise<void> {
-  const { conversation, isPrivateThread, now } = context.asker
+  const { conversation, now } = context.asker
   if (!conversation || call.raw.incident !== undefined || hasOwnReview(context)) return
   // Ignore a refusal here, because the call reports the same problem when it runs.
   const review = await defaultReview(call, context).catch((error: unknown) => {
@@ -41,6 +42,6 @@ export async function askIfOldIncident(call: Call, context: Context): Promise<vo
   const { workspace, place } = review.slo
   const row = await withStore(context, ({ slos }) => slos.incident(workspace, place, incident.number))
   const isGoingOn = incident.endsAt === null || (row?.changedAt ?? 0) > now.epochMilliseconds - GOING_ON_MS
-  if (isGoingOn && !isPrivateThread) return
+  if (isGoingOn && seesChannel(context.asker)) return
   throw whichIncident([{ slo: review.slo, incident }], call, review.clock, call.form === 'note')
 }

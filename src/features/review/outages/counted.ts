@@ -3,6 +3,7 @@
 // That's the time which a dismissed review has gained since, or what a language model had counted in 1.9.
 
 import { hash } from 'node:crypto'
+import { isMember } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -10,7 +11,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Phase, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { isMember, placeKey } from '../../slo/command-context.ts'
+import { placeKey } from '../../slo/command-context.ts'
 import { excludedTimes } from '../../slo/gained-time.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'

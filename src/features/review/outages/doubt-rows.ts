@@ -1,5 +1,6 @@
 // Works out what a review's unresolved questions may add to its cost, and the row that makes verdicts count that.
 
+import { isMember } from '../../../access/checks.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
@@ -8,7 +9,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { keyOf, type OutageKey } from '../../../store/outage-writes.ts'
 import type { OutageRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { isMember, loadSlos } from '../../slo/command-context.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import { type ListingPart, parseReviewListing } from '../../slo/pending/listing.ts'
 import { hasUncountedPart, incidentAtWorst } from '../facts/doubts.ts'

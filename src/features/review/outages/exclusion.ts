@@ -1,5 +1,6 @@
 // Takes an outage out of the budget, or counts it again, in one transaction.
 
+import { OPEN } from '../../../access/rules.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import type { Entry } from '../../../store/decisions.ts'
@@ -7,7 +8,7 @@ import { type Exclusion, keyOf } from '../../../store/outage-writes.ts'
 import { nextRevisionColumns } from '../../../store/revisions.ts'
 import type { Act, IncidentRow, Ms, OutageRow, SloRow, StoredOutage } from '../../../store/schema.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
 import { auditColumns, INCIDENT_COLUMNS } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'

@@ -1,6 +1,8 @@
 // Plans the rows of a review's outages: who has told them, who may see them, and how long they stay.
 
 import { randomUUID } from 'node:crypto'
+import { isMember, isOfCompany } from '../../../access/checks.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Asker } from '../../../declarations/asker.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Facts, Review, ReviewedIncident, Snapshot } from '../../../declarations/domain/review.ts'
@@ -12,7 +14,7 @@ import type { OutageRow, StoredOutage } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { checkMember, isMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { checkMember, loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
@@ -128,7 +130,7 @@ async function findTeller(
 ): Promise<OutageRow['toldBy']> {
   const { before, after } = revision
   if (known && figuresText(before) === figuresText(after)) return known.toldBy
-  const teller = context.asker.isOutsider || (await context.asker.isRestricted()) ? 'guests' : 'members'
+  const teller = (await isOfCompany(context.asker)) ? 'members' : 'guests'
   const earlier = earlierOutages(revision, context)
   if (earlier.length === 0 || known?.toldBy === teller) return teller
   // Times of day take the place of a calculation's bare length.
@@ -193,7 +195,7 @@ async function buildListing(
     kind: isTimed(after) || after.subject.isApart || old.kind === 'review' ? 'review' : 'sum',
     about: fresh.about ?? earlierDay,
     origin: old.origin ?? originOf(asker),
-    link: asker.direct || asker.isPrivateThread ? undefined : await linkOf(old, asker),
+    link: asker.direct || viewerOf(asker).isPrivate ? undefined : await linkOf(old, asker),
     ...whileRead(old, after),
     ...gatheredIn(old),
     ...(mayBeOtherOutage(revision.before, after) && { retoldAt: asker.now.epochMilliseconds }),

@@ -1,5 +1,6 @@
 // Counts an outage again if it was excluded while it ran, and people have told of more trouble since. That happens once.
 
+import { isMember } from '../../../access/checks.ts'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
@@ -9,7 +10,7 @@ import { keyOf } from '../../../store/outage-writes.ts'
 import type { IncidentRow, Ms, SloRow } from '../../../store/schema.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
-import { isMember, loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
 import { STILL_FAILING } from '../../slo/decisions/entry-text.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'

@@ -3,6 +3,8 @@
 // Such a row has an SLO, times, shares and a link. Anybody's words wait for a press.
 
 import { randomUUID } from 'node:crypto'
+import { isMember, seesChannel } from '../../../access/checks.ts'
+import { OPEN } from '../../../access/rules.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { mayBeOfIncident, namesWhole } from '../../../declarations/history.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -10,7 +12,7 @@ import type { OutageWrite } from '../../../store/outage-writes.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import { type Ms, type OutageRow, SEVERAL, type SloRow } from '../../../store/schema.ts'
 import { placeOf, rivalsFor } from '../../../values/slo-names.ts'
-import { isMember, loadSlos, OPEN, placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import {
   type Listing,
@@ -34,13 +36,13 @@ export const joinWrites = (...all: readonly OutageWrites[]): Required<OutageWrit
 
 /** Who may see what a member says here. */
 export function audienceHere(asker: Asker): OutageRow['audience'] {
-  if (!asker.conversation || asker.isPrivateThread) return 'thread'
+  if (!asker.conversation || !seesChannel(asker)) return 'thread'
   return asker.direct ? 'direct' : 'channel'
 }
 
 /** @param isDirect the row is marked so that only its own direct chat sees it */
 export const mayList = async ({ asker }: Context, isDirect = false): Promise<boolean> =>
-  asker.conversation !== undefined && (isDirect || !asker.direct) && !asker.isPrivateThread && isMember(asker)
+  asker.conversation !== undefined && (isDirect || !asker.direct) && seesChannel(asker) && isMember(asker)
 
 /** The key of the one row of a kind that a thread may have. Old buttons hold these prefixes. */
 export const threadRow = (prefix: 'later' | 'unread', { asker }: Context): string =>

@@ -3,11 +3,12 @@
 // If somebody else saves first, the edits are applied again to their result. So edits of different fields never
 // overwrite each other, even across replicas.
 
+import { isMember, seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Review, ReviewedIncident } from '../../../declarations/domain/review.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { isMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
 import { isAddedTwice } from '../../slo/same-outage.ts'
 import type { Edit } from '../record/edits.ts'
@@ -45,7 +46,7 @@ export async function saveEdits(
   const { asker } = context
   const slos = await loadSlos(context)
   const sharedWith = (await sharesLinesWith(review, asker)) && review.slo?.place
-  const mayBeShared = review.slo?.place !== review.key.place || asker.isPrivateThread
+  const mayBeShared = review.slo?.place !== review.key.place || !seesChannel(asker)
   const correctedIn = mayBeShared ? await channelForCorrections(review, asker) : undefined
   // The platform may be slow to answer these, and remembers its answers. So they're asked before the workspace's queue is held.
   await Promise.all([isMember(asker), findOwner(review.slo, context)])

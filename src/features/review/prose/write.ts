@@ -1,5 +1,6 @@
 // /slo write: the language model drafts the postmortem, or a short text for some reader. A draft never changes the record.
 
+import { seesChannel } from '../../../access/checks.ts'
 import { type Call, defined, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Model, Task } from '../../../declarations/model.ts'
@@ -126,7 +127,7 @@ async function reviewFor(which: Which, message: string | undefined, context: Con
 /** The context that also reads the thread in which the outage was handled, if it may. */
 async function withOwnThread(record: Review, context: Context): Promise<Context> {
   const { asker } = context
-  if (!asker.lookingBackOn || asker.isPrivateThread) return context
+  if (!asker.lookingBackOn || !seesChannel(asker)) return context
   const room = await findRoom(record, context)
   if (!room || room === (asker.thread ?? asker.place)) return context
   const { review } = record.key

@@ -5,12 +5,13 @@
 // target.
 
 import { createHash } from 'node:crypto'
+import { maySee } from '../../../access/rules.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { beginsAsIncident, namesWhole } from '../../../declarations/history.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { audienceOf, mayRead } from '../../../store/audience.ts'
 import type { IncidentKey, NewLine, ReviewKey } from '../../../store/reviews.ts'
 import type { IncidentRow, Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -41,7 +42,8 @@ import {
 } from './review.ts'
 import { unconfirmedLabels } from './waiting.ts'
 
-export const isShown = (line: NewLine, asker: Asker): boolean => !line.removed && mayRead(audienceOf(asker), line)
+export const isShown = (line: NewLine, asker: Asker): boolean =>
+  !line.removed && maySee(viewerOf(asker), { line }) === 'review'
 
 /** Derives a new review's key. It isn't random, so that two replicas that start the same review at once agree. */
 function keyFor({ incidents, told, round }: Subject, { conversation, person }: Asker): string {

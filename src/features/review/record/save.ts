@@ -1,10 +1,12 @@
 // Works out the rows that edits to a review write, and loads the review once they're written.
 
 import { isDeepStrictEqual } from 'node:util'
+import { mayRead } from '../../../access/rules.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { createQueue } from '../../../runtime/queue.ts'
-import { audienceOf, mayRead, privateTo } from '../../../store/audience.ts'
+import { privateTo } from '../../../store/audience.ts'
 import { LINE_COLUMNS } from '../../../store/reviews.ts'
 import type { IncidentRow, ReviewLine, SloRow } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
@@ -110,7 +112,7 @@ export async function loadSaved(plan: SavePlan, context: Context): Promise<Saved
     incidents: [...written.incidents, ...written.logged],
     hasGains,
     unlogged,
-    lines: [...written.added, ...written.lines].filter((line) => mayRead(audienceOf(context.asker), line)),
+    lines: [...written.added, ...written.lines].filter((line) => mayRead(viewerOf(context.asker), line)),
   }
 }
 
@@ -238,7 +240,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
         ? { incidentPlace: slo.place, incident: incident.number }
         : { at: asker.now.epochMilliseconds }),
       number: Math.max(0, ...numbered.map(({ kind, number }) => (kind === line.kind ? number : 0))) + 1,
-      privateTo: privateTo({ ...audienceOf(asker), ...(line.kind === 'unsorted' && { isPrivate: true }) }),
+      privateTo: privateTo({ ...viewerOf(asker), ...(line.kind === 'unsorted' && { isPrivate: true }) }),
       setBy: line.setBy || asker.person,
     })
   }

@@ -1,7 +1,8 @@
 // Picks the lines of a review that its SLO's channel can be shown, numbers them for that channel, and decides who sees their changes.
 
+import { mayRead } from '../../../access/rules.ts'
+import { hasOtherCompany } from '../../../access/viewer.ts'
 import type { Asker } from '../../../declarations/context.ts'
-import { mayRead } from '../../../store/audience.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import { channelToShareWith } from '../../slo/command-context.ts'
 import type { Review } from './review.ts'
@@ -36,7 +37,7 @@ export async function channelForCorrections(review: Review, asker: Asker): Promi
   const { slo } = review
   if (!slo) return undefined
   if (isLoggedShared(review)) return (await channelToShareWith(slo, asker)) && slo.place
-  return (await asker.hasOutsiders(slo.place).catch(() => true)) ? undefined : slo.place
+  return (await hasOtherCompany(asker, slo.place)) ? undefined : slo.place
 }
 
 /** An action's state and day are left out, so that both channels can go on tracking it. */

@@ -3,11 +3,11 @@
 // The store picks the texts that hold any of the words. The index doesn't outlive its search, so a line that was dropped, or added on
 // another replica, is never out of date.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Concept } from '../../../content/entry.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Searchable } from '../../../runtime/search-index.ts'
 import { SearchIndex } from '../../../runtime/search-index.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { IncidentKey, IncidentText } from '../../../store/reviews.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { keywords, patternsOf } from '../../../values/review/keywords.ts'
@@ -126,7 +126,7 @@ export async function indexIncidents(
   const wanted = searchWords(query, slos)
   if (wanted.length === 0 || slos.length === 0) return index
   const entries = findEntries(query, context)
-  const reader = { ...audienceOf(context.asker), slos }
+  const reader = { ...viewerOf(context.asker), slos }
   const texts = await withStore(context, ({ reviews }) =>
     reviews.containing(reader, likePatterns(wanted, entries), MOST_TEXTS),
   )

@@ -1,9 +1,9 @@
 // The one search of a team's history. It ranks the logged incidents and the documents that may be read here together.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { shortened, withStop } from '../../../format/text.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
@@ -121,7 +121,7 @@ export async function incidentsNaming(name: string, most: number, scope: Scope, 
   if (slos.length === 0 || parts.length === 0) return []
   const isWanted = await incidentFilter(scope, context)
   const texts = await withStore(context, ({ reviews }) =>
-    reviews.containing({ ...audienceOf(context.asker), slos }, [`%${parts.join('%')}%`], MOST_INCIDENTS.texts),
+    reviews.containing({ ...viewerOf(context.asker), slos }, [`%${parts.join('%')}%`], MOST_INCIDENTS.texts),
   )
   const naming = texts.filter((each) => hasName(each.text, name) && isWanted(incidentId(each)))
   const latest = [...Map.groupBy(naming, ({ kind }) => kind === 'incident').values()].flatMap((ofKind) =>

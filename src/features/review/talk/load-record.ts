@@ -1,10 +1,11 @@
 // Loads the part of a team's record that a reading may be about.
 
+import { seesChannel } from '../../../access/checks.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { audienceOf } from '../../../store/audience.ts'
 import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { placeOf } from '../../../values/slo-names.ts'
@@ -86,7 +87,7 @@ async function subjectOfLine(line: ReviewLine, { listed, slos, asker, store }: C
 async function subjectsWithOpenActions(channel: Channel): Promise<Subject[]> {
   const { listed, slos, asker, store } = channel
   const keys = listed.map(({ review }) => review)
-  const ofLogged = slos.length > 0 ? await store.reviews.openActions({ ...audienceOf(asker), slos }) : []
+  const ofLogged = slos.length > 0 ? await store.reviews.openActions({ ...viewerOf(asker), slos }) : []
   const ofListed = keys.length > 0 ? await store.outages.lines(placeKey(asker), keys) : []
   const open = [...ofLogged, ...ofListed].filter(({ kind, done }) => kind === 'action' && !done)
   return compact(await Promise.all(open.slice(-MOST.withActions).map((line) => subjectOfLine(line, channel))))
@@ -124,9 +125,7 @@ export async function loadRecord(asked: Context, near: readonly Ms[] = []): Prom
     const { clock } = own.review
     const since = Math.min(clock.now.epochMilliseconds - RECORD_DAYS * DAY_MS, ...near) - NEAR_MS
     // A private thread may have members who can't read its channel.
-    const ever = asker.isPrivateThread
-      ? { outages: [], facts: [] }
-      : await store.reviews.everRead(placeKey(asker), since)
+    const ever = !seesChannel(asker) ? { outages: [], facts: [] } : await store.reviews.everRead(placeKey(asker), since)
     const former = compact(ever.outages.map((row) => formerReading(row, clock)))
     const withdrawn = ever.outages.flatMap(({ review, number }) => {
       const outage = former.find(({ id, isWithdrawn }) => isWithdrawn && id === `${review}/${number}`)

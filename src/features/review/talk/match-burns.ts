@@ -3,6 +3,7 @@
 // The outage's mark keeps what chat said. Later readings only see and change that, and the outage is then matched again.
 
 import { isDeepStrictEqual } from 'node:util'
+import { seesWorkspace } from '../../../access/checks.ts'
 import type { Command, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { TimeSpan } from '../../../declarations/domain/prometheus.ts'
@@ -203,7 +204,7 @@ function mayNeedMatch(outage: UnloggedOutage): boolean {
 
 /** Brings the matches of the channel's unconfirmed outages up to date. Without Prometheus, they stay as they're stored. */
 export async function matchBurns(context: Context): Promise<void> {
-  if (!context.prometheus || context.store.isEmpty?.() || context.asker.isOutsider) return
+  if (!context.prometheus || context.store.isEmpty?.() || !seesWorkspace(context.asker)) return
   if (!(await loadSlos(context)).some(({ indicator }) => indicator)) return
   const open = (await loadChannelList(context)).filter(mayNeedMatch)
   const silent = new Set<string>()

@@ -1,6 +1,7 @@
 // The one reading that turns a team's talk into changes of its record. It stores nothing.
 
 import { randomUUID } from 'node:crypto'
+import { isGuest } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { ThreadMessage } from '../../../declarations/history.ts'
 import type { Model } from '../../../declarations/model.ts'
@@ -45,7 +46,7 @@ const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”
 /** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. */
 export async function toSaid(messages: readonly ThreadMessage[], { asker }: Context): Promise<Said[]> {
   const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
-  const areGuests = await Promise.all(people.map((person) => asker.isRestricted(person)))
+  const areGuests = await Promise.all(people.map((person) => isGuest(asker, person)))
   const marked = messages.map(({ text, forwarded, ...message }) => ({
     ...message,
     text: maskSecrets(text),

@@ -1,5 +1,6 @@
 // The card of a review: what it holds now, short enough for a phone, with the buttons that change it.
 
+import { seesChannel } from '../../../access/checks.ts'
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -292,7 +293,7 @@ export const card = subcommand({
     const costs = await costsOfReview(stored, context)
     const review = asMeasured(stored, costs)
     const isShared =
-      !context.asker.isPrivateThread && review.incidents.some(({ linesFrom }) => linesFrom === review.key.place)
+      seesChannel(context.asker) && review.incidents.some(({ linesFrom }) => linesFrom === review.key.place)
     const doubts = review.facts
       ? doubtsOf(toldOutageOf(review)).flatMap(({ choice, text }) => (choice ? text : []))
       : []

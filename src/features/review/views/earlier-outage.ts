@@ -1,5 +1,7 @@
 // Finds the earlier outage with the same cause that a card names, in the channel's own record.
 
+import { seesWorkspace } from '../../../access/checks.ts'
+import { hasOtherCompany } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { shortened, withStop } from '../../../format/text.ts'
 import { incidentName } from '../../../store/review-cards.ts'
@@ -73,7 +75,7 @@ export async function findEarlierOutage(
   const { asker } = context
   const cause = joinedCauses(review).slice(0, LONGEST_INCIDENT_QUERY)
   const [first] = review.incidents
-  if (!cause || !first || asker.isOutsider || context.hidesOtherReviews) return undefined
+  if (!cause || !first || !seesWorkspace(asker) || context.hidesOtherReviews) return undefined
   const slos = (await loadSlos(context)).filter(({ place }) => place === placeOf(asker))
   const match = lineMatcher(cause, slos, context)
   // The search also finds words in a timeline or an action, which don't make it the same cause.
@@ -82,6 +84,6 @@ export async function findEarlierOutage(
   const [best] = (await loadSimilar(cause, review, slos, context))
     .filter((each) => each.endsAt !== null && each.endsAt < first.startsAt && hasSameCause(each))
     .sort((a, b) => Math.sign(b.open.length) - Math.sign(a.open.length) || b.startsAt - a.startsAt)
-  if (!best || (await asker.hasOutsiders().catch(() => true))) return undefined
+  if (!best || (await hasOtherCompany(asker))) return undefined
   return { name: best.name, text: earlierText(best, review.clock.zone) }
 }

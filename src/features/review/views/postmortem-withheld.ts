@@ -1,7 +1,7 @@
 // Says beside a postmortem that the team's own channel has lines on its outage which may not be shown here.
 
+import { mayRead } from '../../../access/rules.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { mayRead } from '../../../store/audience.ts'
 import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'

@@ -1,5 +1,6 @@
 // Tells a question in a watched channel which outage its thread is about, so that the thread needn't be read again.
 
+import { seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { isAtTopLevel } from '../../../declarations/history.ts'
 import { loadTalk } from '../../../declarations/team-thread.ts'
@@ -21,7 +22,7 @@ async function loadReadCursors(talkSince: Ms, context: Context): Promise<CursorR
   const { asker, watcher } = context
   const { workspace, incidentChannel } = asker
   const here = placeOf(asker)
-  if (asker.isPrivateThread || !watcher?.isWatched(workspace, here)) return []
+  if (!seesChannel(asker) || !watcher?.isWatched(workspace, here)) return []
   const thread = isAtTopLevel(asker) ? '' : originOf(asker).room
   const all = await withStore(context, async ({ watches }) => {
     // A watch reads a thread from its start, but nothing older than itself at the top level.

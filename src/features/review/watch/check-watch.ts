@@ -1,8 +1,8 @@
 // Checks whether a team may watch a channel, as its audience is right now, and ends the watches that may not go on.
 
+import { OPEN } from '../../../access/rules.ts'
 import type { WatchedChannel } from '../../../declarations/watching.ts'
 import type { EndReason, WatchRow } from '../../../store/schema.ts'
-import { OPEN } from '../../slo/command-context.ts'
 import { fitsPattern, isPattern, ownSlos, type Team } from './channels.ts'
 import { endWatch } from './end-watch.ts'
 

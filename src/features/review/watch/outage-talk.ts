@@ -1,5 +1,6 @@
 // Fetches what people said about an outage in the asker's own watched channel, for a question or a draft in another of its threads.
 
+import { seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { mergeMessages, RECENT_MS, type ThreadMessage } from '../../../declarations/history.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -99,7 +100,7 @@ async function loadOutageTalk(review: Review | undefined, context: Context): Pro
 export async function withOutageTalk(review: Review | undefined, context: Context): Promise<Context> {
   const { asker, watcher } = context
   // An incident's channel is read as a whole anyway.
-  if (!asker.recent || asker.isPrivateThread || asker.incidentChannel) return context
+  if (!asker.recent || !seesChannel(asker) || asker.incidentChannel) return context
   if (!watcher?.isWatched(asker.workspace, placeOf(asker))) return context
   const [own, earlier] = await Promise.all([asker.recent(), loadOutageTalk(review, context)])
   const added = earlier.filter(({ at, author }) => !own.messages.some((it) => it.at === at && it.author === author))

@@ -1,5 +1,6 @@
 // Says beside a postmortem that its outage isn't logged, because a written postmortem looks as if it were saved.
 
+import { seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
@@ -11,7 +12,7 @@ export function withExpiryNote(reply: Reply, review: Review, context: Context): 
   const hasOpenAction = review.lines.some(({ kind, done }) => kind === 'action' && !done)
   const when = hasOpenAction ? 'its actions are done, or in a year' : 'its last change'
   const expiry = caveat(
-    context.asker.direct || context.asker.isPrivateThread
+    context.asker.direct || !seesChannel(context.asker)
       ? `This review isn't logged, so I'll delete it 30 days after ${when}.`
       : 'This outage is unconfirmed until somebody logs it.',
   )

@@ -1,6 +1,7 @@
 // What the commands that decide something share: who may use them, their reasons and their replies.
 
 import { z } from 'zod'
+import { seesChannel } from '../../../access/checks.ts'
 import type { Answer } from '../../../declarations/answer.ts'
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -37,7 +38,7 @@ export const reasonKind: ValueKind<string> = {
 export async function sloToDecideOn(name: string | undefined, context: Context): Promise<SloRow> {
   const { asker } = context
   await checkMember(context)
-  if (asker.isPrivateThread)
+  if (!seesChannel(asker))
     throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
   if (asker.forwarded !== undefined)
     throw new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")

@@ -1,5 +1,6 @@
 // /slo override: a member opens the gate for a while, with a reason. It changes no figure.
 
+import { seesWorkspace } from '../../../access/checks.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Override } from '../../../declarations/domain/budget.ts'
@@ -210,7 +211,7 @@ export function overridePart(verdict: Verdict, context: Context): Part | undefin
   const { asker, allowsOverrides } = context
   const { slo } = verdict.assessment.logged
   const mayOverride =
-    allowsOverrides && isSavedSlo(slo) && maySeeNames(slo, asker) && !asker.readOnly && !asker.isOutsider
+    allowsOverrides && isSavedSlo(slo) && maySeeNames(slo, asker) && !asker.readOnly && seesWorkspace(asker)
   if (!mayOverride || answerOf(verdict) !== 'no') return undefined
   const button = context.button('Override…', sloCall('override-form', { name: slo.name }))
   return { ...ranked('answer', button), sparesWorking: true }

@@ -1,12 +1,13 @@
 // Shows what was read from a table of incidents, and stores those that aren't logged yet.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, compact, list, spans, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { cut, listText } from '../../../format/text.ts'
-import { audienceOf, privateTo } from '../../../store/audience.ts'
+import { privateTo } from '../../../store/audience.ts'
 import { IMPORTED } from '../../../store/imports.ts'
 import type { NewLine } from '../../../store/reviews.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -104,7 +105,7 @@ function reviewLines(
     review: `${IMPORTED}${number}`,
     incidentPlace: where.place,
     incident: number,
-    privateTo: privateTo(audienceOf(asker)),
+    privateTo: privateTo(viewerOf(asker)),
     number: 1,
     zone: null,
     role: null,

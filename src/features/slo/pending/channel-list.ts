@@ -1,6 +1,9 @@
 // Reads a channel's list of what isn't confirmed, and decides who sees what of it.
 
 import { hash } from 'node:crypto'
+import { seesChannel, seesWatches, seesWorkspace } from '../../../access/checks.ts'
+import { maySee, OPEN } from '../../../access/rules.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -10,7 +13,7 @@ import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { formerKeysOf, placeOf } from '../../../values/slo-names.ts'
-import { loadSlos, OPEN, placeKey, withStore } from '../command-context.ts'
+import { loadSlos, placeKey, withStore } from '../command-context.ts'
 import { isLogged, isSavedSlo, type SloStatus } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
 import { isAlike, overlap } from '../same-outage.ts'
@@ -177,14 +180,16 @@ async function loadWithLapsed(context: Context): Promise<UnloggedOutage[]> {
   const earlier = asker.direct
     ? compact([thread.subject?.review, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
     : undefined
-  if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
-    return []
+  if (earlier?.length === 0 || !seesChannel(asker) || context.hidesOtherReviews || context.store.isEmpty?.()) return []
   const channel = placeKey(asker)
   const rows = await withStore(context, (store) => readWithLapsed(store, channel, asker.now.epochMilliseconds, earlier))
-  const hidesNames = rows.some(({ unread }) => unread) && (asker.isOutsider || (await asker.hasOutsiders()))
+  const hidesNames = rows.some(({ unread }) => unread) && !(await seesWatches(asker))
   const all = hidesNames ? rows.map(withoutChannelNames) : rows
-  if (!asker.isOutsider) return earlier ? all : [...all, ...(await loadOnOpenSlos(all, context))]
-  const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
+  if (seesWorkspace(asker)) return earlier ? all : [...all, ...(await loadOnOpenSlos(all, context))]
+  const barred = all.filter(({ slo, subject }) => {
+    const outage = { listedIn: channel.place, slo: slo ?? (subject.slo === undefined ? undefined : null) }
+    return maySee(viewerOf(asker), { outage }) === 'nothing'
+  })
   return all.filter(({ review }) => !barred.some((each) => each.review === review))
 }
 

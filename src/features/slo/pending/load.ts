@@ -1,5 +1,6 @@
 // Loads all that is pending for an asker, and gives a budget its assessment.
 
+import { seesChannel } from '../../../access/checks.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
@@ -63,7 +64,7 @@ function afterRecount(row: UnloggedOutage, { asker, heardReview }: Context): Unl
 function countsPrivately({ kind, toldBy, slo, incident, isDismissed }: UnloggedOutage, { asker }: Context): boolean {
   if (isDismissed) return false
   if (!hasReview({ kind })) return kind === 'report'
-  return slo !== undefined && incident !== undefined && (asker.direct || asker.isPrivateThread || toldBy === 'guests')
+  return slo !== undefined && incident !== undefined && (asker.direct || !seesChannel(asker) || toldBy === 'guests')
 }
 
 /** A private row only counts in the worst case, and gets no buttons. */

@@ -1,5 +1,6 @@
 // Turns a row of a channel's list into what it may have cost, on which SLO.
 
+import { OPEN } from '../../../access/rules.ts'
 import type { Doubt } from '../../../declarations/domain/pending.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
@@ -10,7 +11,7 @@ import type { ToldPhase } from '../../../store/slos.ts'
 import { isOfSubject } from '../../../values/review/unlogged.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { OPEN, usualSlos } from '../command-context.ts'
+import { usualSlos } from '../command-context.ts'
 import { incidentsOfOutages } from '../incident-time.ts'
 import { lacksEnd, rangesOf, withRanges } from '../size.ts'
 import { hasReview, type UnloggedOutage } from './impact.ts'

@@ -1,6 +1,7 @@
 // /slo watch since=: says what reading the past means, and begins it once a member has pressed the button.
 
 import { hash } from 'node:crypto'
+import { seesWatches } from '../../../../access/checks.ts'
 import { sloCall } from '../../../../declarations/call.ts'
 import { Refusal } from '../../../../declarations/refusal.ts'
 import { type Block, buttons, compact, type Reply, text } from '../../../../declarations/reply.ts'
@@ -85,7 +86,7 @@ async function hasRead(last: PastReadingRow, from: Ms, channels: readonly PastCh
 export async function orderPast(since: string, terms: string | undefined, team: Team): Promise<Reply> {
   const { workspace, place, store, context, now } = team
   const from = await readSince(since, team)
-  if (await context.asker.hasOutsiders())
+  if (!(await seesWatches(context.asker)))
     throw new Refusal('not-here', "I can't do that here, because another company can read along.")
   const channels = await listChannels(team)
   if (readable(channels).length === 0) {
