@@ -32,11 +32,13 @@ function openWorld(config: StoreConfig) {
   const world = {
     posts,
     edits: 0,
+    hasOutsiders: false,
     members: ['U1', 'mia'],
     before: async (): Promise<PostOutcome | undefined> => undefined,
   }
   const poster: Poster = {
     names,
+    hasOutsiders: async () => world.hasOutsiders,
     isIn: async (_, __, person) => world.members.includes(person),
     post: async (_, __, reply, ___, within) =>
       (await world.before()) ?? {
@@ -111,6 +113,64 @@ async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {
   for (const spy of spies) spy.mockRestore()
   return statements
 }
+
+describe('a card names an earlier outage with the same cause', () => {
+  const CAUSE = 'cause: the connection pool was exhausted'
+  const LOG = '/slo log checkout 2026-11-10 14:02-14:12'
+  const NAMED = 'A similar cause on 10 Nov'
+  async function reviewed({ say }: Replica, day: string, lines: readonly string[], where = inThread(day)) {
+    for (const line of lines[0] === LOG ? lines : [timeline(`11-${day}`), ...lines]) await say(line, where)
+  }
+
+  test.each([
+    ['logged', [LOG], '#1 on checkout'],
+    ['unconfirmed', [], 'U1'],
+  ])('if that is %s, with its action until that is done', async (_, more, label) => {
+    await using world = openWorld(await freshSqlite())
+    const one = await world.replica()
+    await one.command('/slo set checkout 99.9 30d')
+    await reviewed(one, '10', [...more, CAUSE, 'action: raise the pool size'])
+    await reviewed(one, '20', ['cause: connection pool exhausted again'])
+    expect(world.texts().at(-1)).toContain(
+      `${NAMED} (${label}): the connection pool was exhausted. Its action is still open: raise the pool size.`,
+    )
+    await one.say('action 1 is done', inThread('10'))
+    expect(world.texts().at(-1)).toContain(NAMED)
+    expect(world.texts().at(-1)).not.toContain('still open')
+    expect(world.texts()[0]).not.toContain('A similar cause')
+    await expectUpToDate(world, one)
+  })
+
+  test.each([
+    ['has another cause', ['cause: the connection to the bank timed out'], inThread('10')],
+    [
+      'only has the words in an action',
+      ['cause: a bad deploy', 'action: alert when the connection pool is exhausted'],
+      inThread('10'),
+    ],
+    ['is in another channel', [CAUSE], inThread('10', 'C2')],
+    ['is in a private thread', [CAUSE], { ...inThread('10', 'P1'), channel: 'C1', isPrivateThread: true }],
+  ])('but not if that %s', async (_, lines, where) => {
+    await using world = openWorld(await freshSqlite())
+    const one = await world.replica()
+    await one.command('/slo set checkout 99.9 30d shared=open')
+    await reviewed(one, '10', [LOG, ...lines], where)
+    await reviewed(one, '20', [CAUSE])
+    expect(world.texts().at(-1)).toContain('pool was exhausted')
+    expect(world.texts().at(-1)).not.toContain('A similar cause')
+  })
+
+  test('but not where another company reads along', async () => {
+    await using world = openWorld(await freshSqlite())
+    world.hasOutsiders = true
+    const one = await world.replica()
+    await one.command('/slo set checkout 99.9 30d')
+    await reviewed(one, '10', [LOG, CAUSE])
+    await reviewed(one, '20', [CAUSE])
+    expect(world.texts().at(-1)).toContain('pool was exhausted')
+    expect(world.texts().at(-1)).not.toContain('A similar cause')
+  })
+})
 
 describe('only a card that may change is redrawn', () => {
   test("after /slo log, the statements don't grow with reviews outside the SLO's window", async () => {

@@ -82,6 +82,7 @@ import { hiddenText } from '../wording/caveats.ts'
 import { isUndated, reviewTitle } from '../wording/what-happened.ts'
 import { backChoices } from './back-call.ts'
 import { type CardChoice, marksOf, readingBlocks, readingChoices, sizesOf } from './card-reading.ts'
+import { findEarlierOutage } from './earlier-outage.ts'
 import { buildReviewAnswer } from './summary.ts'
 import { causeText } from './summary-text.ts'
 
@@ -304,6 +305,7 @@ export const card = subcommand({
       const line = spans(`Action ${action.number}: ${actionText(short, review.clock, 'due')}`)
       return { text: line, buttons: [doneButton(action, context)] }
     })
+    const earlier = await findEarlierOutage(stored, context)
     const balances = await withOtherOutages(costs, stored, context)
     const choices = await cardChoices(stored, context)
     const unconfirmed = (await loadChannelList(context)).filter((each) => each.review === stored.key.review)
@@ -329,6 +331,7 @@ export const card = subcommand({
         ),
         ...paragraph(joinedCauses(review) && causeText(review, 160), actionsLine(review)),
         ...(items.length > 0 ? [rows(items)] : []),
+        ...paragraph(earlier?.text),
         ...smallPrint(
           (again === 'yes' || marksOf(stored).length === 0) && gapsLine(review),
           isShared && `Its lines and actions are shared with ${review.slo?.name}’s channel.`,
@@ -337,8 +340,10 @@ export const card = subcommand({
         ...cardButtons(choices, review, context),
       ],
       answer: buildReviewAnswer('card', stored, costs),
+      ...(earlier && { hasOtherReviews: true }),
       card: {
         ...buildCard(stored, choices),
+        quotes: earlier?.name,
         ...(isWatched && { call: sloCall('card', reviewArguments(stored)) }),
         ...(again === 'yes' && { again: true }),
         ...(costs.some((cost) => 'problem' in cost) && { lacksFigures: true }),
