@@ -36,6 +36,7 @@ import { roundedLeft } from '../../slo/range.ts'
 import { chatSizeOf } from '../../slo/seen.ts'
 import { firstSeenAt } from '../../slo/seen-text.ts'
 import { hasVagueStart } from '../../slo/size.ts'
+import { inWholeEvents } from '../../slo/whole-events.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { Review } from '../record/review.ts'
 
@@ -112,13 +113,13 @@ export function standingLines(status: SloStatus): string[] {
     const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
     return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
   })
-  const gap = amount(traffic || measured ? left : roundedLeft(status))
+  const gap = amount(traffic || measured ? inWholeEvents(left, status) : roundedLeft(status))
   const rest = sign(left) < 0 ? `${gap} over` : `${gap} left${share(left)}`
   const shown = shownCase(status)
   return compact([
     shown
       ? seenBalanceLine(shown)
-      : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(budget)} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
+      : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(inWholeEvents(budget, status))} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
     countedTimeText('It only', period),
     listed[0] && `${plural(counted.length, 'incident')} in the window:`,
     ...listed,
