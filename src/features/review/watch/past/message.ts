@@ -95,7 +95,7 @@ async function questionBlocks(statuses: readonly BudgetStatus[], team: Team): Pr
     })
   }
   if (asked.length === 0) return []
-  const which = asked.length > 1 ? 'these' : 'this one'
+  const which = asked.length > 1 ? 'the outages below' : 'the outage below'
   const subject = asked.length > 1 ? 'each' : 'it'
   return [
     text(bold(`Today's budget depends on ${which}.`), ` From when to when was ${subject}, and what share failed?`),
