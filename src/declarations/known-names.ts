@@ -82,6 +82,9 @@ export interface KnownCalls {
     overriding: Words<'name length reason'>
     'undo-override': Words<'id'>
     rename: Words<'name to'>
+    hours: Words<'name hours maintenance'>
+    'save-hours': Words<'name revision hours maintenance holidays zone from'>
+    'hours-from-today': Words<'name revision'>
     audit: Words<'name incident before'>
     exclude: Words<'incident reason name'>
     include: Words<'incident name'>
@@ -162,7 +165,7 @@ export interface KnownCalls {
     review: Words<'part incident name'>
     'same-incident': Words<'review subject'>
     separate: Words<'review lines unlogged subject undo was'>
-    set: Words<'name target window shared traffic from new'>
+    set: Words<'name target window shared traffic from hours maintenance holidays zone new'>
     settle: Words<'correction answer text kind'>
     'settle-talk': 'until'
     'share-lines': Words<'review told incident name last'>

@@ -44,6 +44,7 @@ import { BURNS } from './slo/measured.ts'
 import { REMOVE } from './slo/remove.ts'
 import { LATENCY_SLO, SAVE } from './slo/save.ts'
 import { SAVED_SLO_RULES } from './slo/saved-target.ts'
+import { SET_HOURS } from './slo/set-hours.ts'
 import { WEEKLY } from './slo/weekly.ts'
 import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
 import { TEAM_TERMS } from './team-terms.ts'
@@ -59,6 +60,7 @@ export const INTENTS: readonly Intent[] = [
   IMPORT,
   RELATIVE,
   PASTE,
+  SET_HOURS,
   OUTAGE_LINE,
   LABELLED,
   PLAIN_FORM,

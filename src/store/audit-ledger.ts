@@ -59,19 +59,23 @@ export async function auditImported(db: Db, act: 'log' | 'remove', row: Incident
 }
 
 /** What an entry keeps of an SLO. `measuredBy` is a digest of its queries. */
-export type SloFigures = Pick<SloRow, 'target' | 'window' | 'traffic' | 'scheduled' | 'shared'> & {
+export type SloFigures = Pick<SloRow, 'target' | 'window' | 'traffic' | 'scheduled' | 'schedule' | 'shared'> & {
+  /** Only a calendar window has it. A schedule has its own. */
+  readonly zone?: string
   readonly measuredBy: string | null
 }
 
 function objectiveOf(slo: SloRow | undefined): SloFigures | undefined {
   if (!slo || slo.removed) return undefined
-  const { target, window, shared, traffic = null, scheduled = null, indicator } = slo
+  const { target, window, shared, traffic = null, scheduled = null, schedule, zone, indicator } = slo
   return {
     target,
     window,
     shared,
     traffic,
     scheduled,
+    ...(schedule && { schedule }),
+    ...(!window.endsWith('d') && { zone }),
     measuredBy: indicator ? hash('sha256', indicator).slice(0, 8) : null,
   }
 }

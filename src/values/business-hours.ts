@@ -14,11 +14,11 @@ const OPEN = '(?:business|office|work(?:ing)?|trading|market|opening|core|peak|s
 const NAMED_HOURS = `(?!peak)${OPEN}[ -]hours`
 const DAY_RANGE = `${WEEKDAY} ?(?:-|–|to|through|until) ?${WEEKDAY}`
 // "99.9-30d" and "7 to 14 days" aren't hours.
-const HOURS = String.raw`(?<![\d.,])${HOUR}${UNTIL}${HOUR}(?: ?${ZONE_NAME})?(?![\d.,]\d| ?(?:%|[dw]\b|days?|weeks?|months?|nines))`
+const HOURS = String.raw`(?<![\d.,])${HOUR}${UNTIL}${HOUR}(?: ?${ZONE_NAME})?(?![\d.,]\d| ?(?:%|[dw]\b|days?|weeks?\b|months?|nines))`
 const LEAD = '(?:(?:but|only|just|during|in|on|for|from|between|within|our|normal|regular) )*'
 const THEN_HOURS = `,? ${LEAD}${HOURS}`
 /** "Sunday 02:00-04:00" is one outage, but "Sundays" and "every Sunday" come round. */
-const EACH_WEEK = `(?:${DAY_RANGE}|every (?:${WEEKDAY}|day)|[a-z]{3,6}days|daily)`
+const EACH_WEEK = `(?:${DAY_RANGE}|every (?:${WEEKDAY}|day)|[a-z]+days|daily)`
 const EXCEPT = '(?:excluding|excl\\.?|except|not(?: counting| including)?|no|without|minus)(?: for| on| at)?'
 const LIMITS = [
   `(?:${EXCEPT} )?(?:maintenance(?: \\w+){0,2}:? )?${EACH_WEEK}${THEN_HOURS}`,

@@ -212,9 +212,9 @@ test.each([
   'remember: web is 99.9 over 28 days, Mon-Fri 9-17',
   'remember: web during business hours is 99.9 over 28 days',
   'our SLO for web is 99.9 over 28 days on weekdays only',
-])('%s saves nothing until somebody agrees to all hours', async (said) => {
+])('%s saves nothing until somebody says which hours count', async (said) => {
   const { reply, press } = await played(said)
-  expect(reply.text).toContain("I don't support business hours")
+  expect(reply.text).toContain('Should web only count Mon-Fri')
   const saved = { name: 'web', windowSeconds: 28 * 86_400, saved: 'new' }
   expect((await press('Save it for all hours')).answer).toMatchObject(saved)
 })

@@ -39,7 +39,7 @@ const OF_ANY_CHANGE: readonly OptionWords[] = [
   {
     said: PLANNED,
     isUsed: (raws, text) =>
-      hasOption(raws, 'planned', 'excluded') || isQuoted('planned', raws) || isPartlyPlanned(text),
+      hasOption(raws, 'planned', 'excluded', 'maintenance') || isQuoted('planned', raws) || isPartlyPlanned(text),
   },
   { said: wordSet('private shared'), isUsed: (raws) => hasOption(raws, 'shared', 'sharing') },
 ]

@@ -39,6 +39,12 @@ const { read, expects, example } = duration({ name: 'counted time', sample: '210
 /** It's only ever given by name, so that it takes no length of a sentence. */
 const countedTime: ValueKind<Ratio> = { name: 'hours', read, expects, example }
 
+function withCountedTime(month: Window, seconds = month.seconds): Window {
+  if (compare(seconds, month.seconds) > 0)
+    throw outOfRange(`${aboutText(seconds)} don't fit in ${spanText(month.seconds)}.`)
+  return { ...month, seconds }
+}
+
 /** A month that is only given as a length ends with the last outage, whenever that was. */
 const billingWindow = (month: Window, downtime: readonly ParsedOutage[]): Window =>
   month.kind === 'calendar' ? month : { ...month, ends: Math.max(0, ...downtime.map(({ to }) => to ?? 0)) }
@@ -104,9 +110,7 @@ export const slaCredit = calculator({
     tiers: z.array(z.strictObject({ below: z.number(), credit: z.number(), downSeconds: z.number() })),
   },
   async run({ tiers: { list, name }, month: billed, counted: hours, bill, downtime, availability, per }, context) {
-    if (hours && compare(hours, billed.seconds) > 0)
-      throw outOfRange(`${aboutText(hours)} don't fit in ${spanText(billed.seconds)}.`)
-    const month = hours ? { ...billed, seconds: hours } : billed
+    const month = withCountedTime(billed, hours)
     if (downtime && availability)
       throw refusal('too-many', 'The downtime and the availability say the same thing. Leave one out.', 'downtime')
     if (!downtime && !availability)

@@ -70,6 +70,10 @@ const READERS: Readers = {
     const [incident, share] = firstWord(text)
     return sloCall('confirm', { incident, share })
   },
+  hours(words) {
+    const [name, hours] = nameFirst(words)
+    return sloCall('hours', { name, ...(hours && { hours }) })
+  },
   graph: (words) => sloCall('graph', whichIncident(words)),
   similar: ({ text }) => sloCall('similar', { text }),
   // "U1," would pass for a name.

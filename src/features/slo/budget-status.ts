@@ -9,6 +9,7 @@ import { prometheusOf } from '../../prometheus/prometheus.ts'
 import { sumOf } from '../../prometheus/steps.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import { countedLength } from '../../values/hours/counted.ts'
 import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { asCorrected } from './assumptions.ts'
@@ -24,6 +25,7 @@ import {
   type SloStatus,
   savedAt,
   type UnmeasuredStatus,
+  withSchedule,
 } from './ledger.ts'
 import { countsRequests, elapsedSpan, isMeasured, measuredStatus, parseIndicator, windowEnding } from './measured.ts'
 import { findOverride } from './pending/override-cover.ts'
@@ -46,7 +48,8 @@ async function loadMeasuredStatus(
     throw new NoData("That's too long to read from Prometheus. Ask for a year or less.")
   const { origin } = indicator
   // If the SLO came from recording rules with this very target and window, their own figure is fetched to compare with ours.
-  const isComparable = origin?.target === target && period.to === now && now - period.from === origin.days * DAY_MS
+  const isComparable =
+    !period.schedule && origin?.target === target && period.to === now && now - period.from === origin.days * DAY_MS
   const [recordedFigure, steps] = await Promise.all([
     isComparable ? prometheus.recordedFigure(origin, now) : undefined,
     prometheus.steps(indicator, span, now, waitMs),
@@ -87,22 +90,23 @@ async function loadRecordFrom(
 
 /**
  * Works out what an SLO has spent and left, from Prometheus if it's connected and from its logged incidents otherwise.
- * If Prometheus has no numbers, the result has a `problem` instead.
+ * If Prometheus has no numbers, or no time of the period counts, the result has a `problem` instead.
  * @param waitMs limits the wait for Prometheus, for replies that are still useful without the budget
  */
 export async function loadBudgetStatusForPeriod(
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'> & Partial<Pick<Context, 'allowsOverrides'>>,
   clock: Clock,
-  period = periodAt(slo, clock.now),
+  asked = periodAt(slo, clock.now),
   waitMs?: number,
 ): Promise<BudgetStatus> {
+  const now = clock.now.epochMilliseconds
+  const period = withSchedule(slo, asked, now)
   const [incidents, policy, inForce] = await Promise.all([
     loadIncidents(slo, period, context),
     withStore(context, ({ slos }) => slos.policy(slo.workspace, slo.place)),
     context.allowsOverrides ? withStore(context, ({ decisions }) => decisions.inForce(slo)) : [],
   ])
-  const now = clock.now.epochMilliseconds
   const { target } = objectiveUntil(slo, period.to, now)
   const recordFrom = await loadRecordFrom(slo, period, clock, context)
   const minimum = policy?.minimum ?? undefined
@@ -117,6 +121,11 @@ export async function loadBudgetStatusForPeriod(
     recordFrom,
     override: findOverride(slo, inForce, now),
   }
+  if (period.schedule && countedLength(period) === 0)
+    return {
+      ...of,
+      problem: `It has no budget ${period.text}, because its hours, maintenance and holidays leave no time that counts.`,
+    }
   const indicator = parseIndicator(slo)
   if (!indicator) return { ...of, ...computeSpending(of) }
   return loadMeasuredStatus(of, indicator, context, waitMs).catch((error: unknown) => {

@@ -15,13 +15,15 @@ import { deploy, freeze } from './deploy.ts'
 import { incidentAnswer } from './edit.ts'
 import { exportAnswer, exported } from './export.ts'
 import { gate, gateAnswer } from './gate.ts'
+import { hoursForm, hoursFromToday, saveHours } from './hours/form.ts'
 import { importAnswer, imported, importing, readingTable } from './import/subcommands.ts'
 import { undoImport } from './import/undo.ts'
 import { ownBudgets } from './own-budgets.ts'
 import { policy, policyAnswer, restore } from './policy.ts'
 import { redo } from './redo.ts'
 import { show, slosAnswer } from './remaining.ts'
-import { forget, offer, set, sloAnswer } from './set.ts'
+import { forget, sloAnswer } from './set.ts'
+import { offer, set } from './set-command.ts'
 import { remainingAnswer } from './status.ts'
 import { tracker, trackerAnswer } from './tracker.ts'
 import { trafficSubcommand } from './traffic.ts'
@@ -50,6 +52,9 @@ export const slo = command({
     tracker,
     override,
     rename,
+    hours: hoursForm,
+    'save-hours': saveHours,
+    'hours-from-today': hoursFromToday,
     audit: auditLog,
     'override-form': overrideForm,
     overriding,

@@ -19,6 +19,7 @@ import { valuesIn } from '../../values/values.ts'
 import { openShareText, precisionFor } from './amounts.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { correctedNameText, loadSlos, slosMeant, withStore } from './command-context.ts'
+import { limitText } from './hours/text.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
 import { type BudgetStatus, exclusiveEnd } from './ledger.ts'
 import { impactText } from './measured-text.ts'
@@ -152,14 +153,14 @@ export async function ledgerChange(
   const undo = more.undo ?? ofLedger
   const state = removed ? 'remove' : incident.endsAt === null ? 'end' : 'edit'
   const numbers = listText(all.map(({ number }) => `#${number}`))
-  const headline = `${lead} ${numbers} on ${slo.name}: ${all.map((each) => incidentText(each, clock)).join('; ')}.`
+  const headline = `${lead} ${numbers} on ${slo.name}: ${all.map((each) => incidentText(each, clock, slo)).join('; ')}.`
   const { subject } = context.thread
   const earlier = revision === 1 && subject?.slo === slo.name ? subject.incidents : []
   const remarks = removed ? [] : ledgerRemarks(incident, earlier, status)
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
   // The SLO's channel may not see what this one has unconfirmed.
   const notice = [
-    text(`${headline} `, ...balanceText(status, promiseText(slo), remarks, context)),
+    text(`${headline} `, ...balanceText(status, promiseText(slo) + limitText(status.period), remarks, context)),
     ...buttons([ofLedger && context.button('Undo', ofLedger), working]),
   ]
   const reply: LedgerChange['reply'] = {
@@ -186,7 +187,7 @@ export async function ledgerChange(
   }
   const balance = balanceText(
     likely,
-    promiseText(slo),
+    promiseText(slo) + limitText(status.period),
     [...remarks, correctedNameText(more.name, slo), measured],
     context,
   )

@@ -25,6 +25,7 @@ import { lengthText } from '../../values/time.ts'
 import { TRAFFIC_ANNOTATION } from '../../values/traffic.ts'
 import { chooseSlo, slosMeant, withStore } from './command-context.ts'
 import { type Cells, writeCsv } from './csv.ts'
+import { allHoursText } from './hours/text.ts'
 import { incidentToOutages, isoText } from './incident-time.ts'
 import { incidentLength, isCalendar, meanShare, targetAsRatio, windowDays } from './ledger.ts'
 import { parseIndicator } from './measured.ts'
@@ -108,7 +109,8 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
     )
   })
   const note = slos.every(parseIndicator) ? '' : '# indicatorRef is a placeholder: define an SLI of that name.\n'
-  return `${note}${documents.join('---\n')}`
+  const allHours = allHoursText('This file counts', slos)
+  return `${note}${allHours && `#${allHours}\n`}${documents.join('---\n')}`
 }
 
 const csvCells = (row: Incident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
@@ -251,7 +253,7 @@ export const exported = subcommand({
       const { rules, note } = await prometheusRules(slo, await makeErrorRatioQuery(slo, errors, anyway === 'yes'))
       return {
         blocks: [
-          text(`Alert rules for ${slo.name}.${note}`),
+          text(`Alert rules for ${slo.name}.${note}${allHoursText('They go by', [slo])}`),
           { kind: 'file', name: `${slug(slo.name)}.rules.yaml`, text: rules },
         ],
         answer: { type, format: as, text: rules },
@@ -270,6 +272,7 @@ export const exported = subcommand({
           slos.every(parseIndicator)
             ? ''
             : " The indicator is a placeholder for any that isn't connected to Prometheus.",
+          allHoursText('The file counts', slos),
         ),
         { kind: 'file', name: 'slos.yaml', text: yaml },
         ...(rows.length > 0 ? csv : []),

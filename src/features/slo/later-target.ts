@@ -40,7 +40,7 @@ export function readFirstDay(given: string, clock: Clock): Temporal.PlainDate {
   const nextMonth = `${todayOf(clock).add({ months: 1 }).with({ day: 1 })}`
   throw new Refusal(
     'bad-when',
-    'A target can begin today or on a later day. Which date do you mean?',
+    'A change can begin today or on a later day. Which date do you mean?',
     `/slo set checkout 99.9 from=${nextMonth}`,
     ['today', nextMonth],
     'from',

@@ -1,43 +1,40 @@
-// Saves, changes and forgets the SLOs of a channel.
+// Saves, changes and forgets the SLOs of a channel. set-command.ts has /slo set itself.
 
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { type Raw, sloCall } from '../../declarations/call.ts'
+import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
-import { needed, optional } from '../../declarations/option.ts'
+import { optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
-import { readArgs, subcommand } from '../../declarations/subcommand.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../math/rational.ts'
 import { asUpkeep } from '../../store/attempt.ts'
 import { SLO_COLUMNS } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { businessHoursIn } from '../../values/business-hours.ts'
-import { todayOf } from '../../values/day.ts'
+import { parseSchedule, weekAt } from '../../values/hours/schedule.ts'
 import { daysInMonths } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { targetAnswer } from '../../values/slo-answers.ts'
-import { findName, formerKeysOf, LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
-import { type Target, target } from '../../values/target.ts'
-import { eventsPerSecond, trafficText, usualTraffic } from '../../values/traffic.ts'
+import { LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
+import type { Target } from '../../values/target.ts'
+import { eventsPerSecond, trafficText } from '../../values/traffic.ts'
 import {
   correctedNameText,
   loadChannelSlos,
   loadSlos,
-  OPEN,
   requireChannelSlo,
   SET_EXAMPLE,
   sloMeant,
   withStore,
 } from './command-context.ts'
 import { FIRST_REVISION, nextRevisionColumns, untilWritten } from './history.ts'
+import { keepsZone } from './hours/change.ts'
 import { threadAboutSlo } from './incident.ts'
-import { firstDay, firstDayText, readFirstDay, scheduledText } from './later-target.ts'
 import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
-import { window as overKind, sharing, sloName, yesOrNo } from './options.ts'
+import { sloName } from './options.ts'
 
 export const sloAnswer = z.strictObject({
   type: z.literal('slo'),
@@ -49,6 +46,11 @@ export const sloAnswer = z.strictObject({
   shared: z.boolean().optional(),
   connected: z.literal(true).optional(),
   eventsPerDay: z.number().optional(),
+  /** As they are today, if it has a schedule. */
+  hours: z.string().optional(),
+  maintenance: z.string().optional(),
+  holidays: z.array(z.string()).optional(),
+  zone: z.string().optional(),
   saved: z.enum(['new', 'changed', 'asked', 'removed']),
 })
 
@@ -104,20 +106,6 @@ export function latencyRefusal(name: string, raw: Raw, latency: string): Refusal
   ).offering([{ label: `Save ${name} without it`, call: sloCall('set', { ...raw, name, window }) }])
 }
 
-/** Throws a Refusal if the window is a latency, or limits the SLO to a part of the week. It offers to save the SLO without that limit. */
-function refuseLimits(name: string, raw: Raw): void {
-  const latency = latencyIn(raw.window ?? '')
-  if (latency) throw latencyRefusal(name, raw, latency)
-  const hours = businessHoursIn(raw.window ?? '')
-  if (!hours) return
-  const window = hours.rest.replace(/^(?:over|per|in) /i, '')
-  throw new Refusal(
-    'bad-window',
-    `I don't support business hours, so I haven't saved ${name} with ${quoted(hours.words)}. I can only count every hour of the week.`,
-    SET_EXAMPLE,
-  ).offering([{ label: 'Save it for all hours', call: sloCall('set', { ...raw, window }) }])
-}
-
 export const readName = (given: string): string => {
   const name = withoutMentions(given).trim().replace(/\s+/g, ' ')
   if (nameKey(name) === '' || name.length > LONGEST_NAME || !/[\p{L}\p{N}]/u.test(name))
@@ -129,10 +117,10 @@ export const readName = (given: string): string => {
 export const targetToPercent = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
 
 type SloChange = Partial<
-  Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled'>
+  Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled' | 'schedule' | 'zone'>
 >
 
-/** The row to store after a change. `zone` is for a calendar window that is new. */
+/** The row to store after a change. `zone` is for a calendar window that is new. Throws a Refusal if its parts don't go together. */
 export function nextRevision(
   stored: SloRow | undefined,
   name: string,
@@ -145,6 +133,15 @@ export function nextRevision(
   const before = stored?.removed === 0 ? stored : undefined
   const percent = change.target ?? before?.target
   if (percent === undefined) throw new Refusal('changed-since', `${name} has just been forgotten.`, '/slo')
+  const { traffic, schedule } = { ...before, ...change }
+  if (traffic && schedule) {
+    const message = `An SLO can't have both a traffic and hours, maintenance or holidays, because I don't know how many events fall into which hours. I've left ${name} as it was.`
+    throw new Refusal(
+      'bad-hours',
+      message,
+      `/slo set ${name} ${before?.traffic ? 'traffic=none' : 'hours=none maintenance=none holidays=none'}`,
+    )
+  }
   return {
     ...(before ?? {
       workspace,
@@ -157,12 +154,12 @@ export function nextRevision(
       indicator: null,
       traffic: null,
       scheduled: null,
+      schedule: null,
       ...FIRST_REVISION,
     }),
     ...change,
     target: percent,
-    // A calendar window keeps its zone, so a colleague in another zone who changes the target doesn't move the start of the month.
-    zone: before && isCalendar(before.window) ? before.zone : zone,
+    zone: change.zone ?? (before && keepsZone(before) ? before.zone : zone),
     setBy: person,
     since: now.epochMilliseconds,
     ...(stored && nextRevisionColumns(stored, SLO_COLUMNS)),
@@ -170,19 +167,30 @@ export function nextRevision(
 }
 
 /** An SLO after and before it was saved. `before` is undefined for a new SLO. */
-interface Saved {
+export interface Saved {
   readonly row: SloRow
   readonly before: SloRow | undefined
 }
 
-/** Changes an SLO of the asker's channel, or saves a new one if the change has a target. */
-export async function saveSlo(name: string, change: SloChange, context: Context): Promise<Saved> {
+/** Changes an SLO of the asker's channel, or saves a new one if the change has a target. A change may depend on the SLO as it's stored then. */
+export async function saveSlo(
+  name: string,
+  change: SloChange | ((before: SloRow | undefined) => SloChange),
+  context: Context,
+): Promise<Saved> {
   const { zone } = await clockOf({ ...context, thread: {} })
   return withStore(context, (store) =>
     untilWritten(async () => {
       const stored = (await loadChannelSlos(store, context.asker)).find(({ key }) => key === nameKey(name))
-      const row = nextRevision(stored, name, change, context.asker, zone)
-      return (await store.slos.put(row)) ? { row, before: stored?.removed === 0 ? stored : undefined } : undefined
+      const before = stored?.removed === 0 ? stored : undefined
+      const row = nextRevision(
+        stored,
+        name,
+        typeof change === 'function' ? change(before) : change,
+        context.asker,
+        zone,
+      )
+      return (await store.slos.put(row)) ? { row, before } : undefined
     }),
   )
 }
@@ -221,166 +229,14 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
   return ` It has ${trafficText(traffic)}, ${unit}.`
 }
 
-const savedHere = async (name: string, context: Context): Promise<SloRow | undefined> =>
-  (await loadSlos(context)).find(({ key, place }) => key === nameKey(name) && place === placeOf(context.asker))
-
-/** The objective that a call would save, and the question whether to save it. */
-async function proposedObjective(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
-  const name = readName(given)
-  refuseLimits(name, raw)
-  const saved = await savedHere(name, context)
-  const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
-  const objective = { name, target: targetToPercent(goal), window }
-  const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
-  const since = await firstDayText(raw.from, context)
-  return { objective, question: `Should I remember that ${name} is ${promiseText(objective)}${since}?${replaced}` }
-}
-
-const changesMoreThanTarget = ({ window, shared, traffic }: Raw): boolean => Boolean(window || shared || traffic)
-
-const TARGET = needed(target, 'Its target, such as 99.9', "What's your SLO?")
-
-/** The target of the saved SLO, for a call that only changes something else. Throws a Refusal that asks for one otherwise. */
-async function savedTarget(name: string, context: Context, raw: Raw): Promise<Target> {
-  const saved = changesMoreThanTarget(raw) ? await savedHere(name, context) : undefined
-  return readArgs({ target: TARGET }, saved ? { target: `${saved.target}%` } : {}, context, SET_EXAMPLE).target
-}
-
-/** Throws a Refusal that asks which is meant if the name is one that an SLO had before. */
-async function askIfRenamed(name: string, raw: Raw, context: Context): Promise<void> {
-  const slo = findName(name, await loadSlos(context))
-  if (slo?.place !== placeOf(context.asker) || !formerKeysOf(slo).includes(nameKey(name))) return
-  const question = `${name} is now called ${slo.name}. Do you mean that, or a new SLO? Pipelines that still ask for ${name} would get the new one.`
-  throw new Refusal('which', question, SET_EXAMPLE).offering([
-    { label: `Change ${slo.name}`, call: sloCall('set', { ...raw, name: slo.name }) },
-    { label: 'Save a new SLO', call: sloCall('set', { ...raw, new: 'yes' }) },
-  ])
-}
-
-/** Saves a target for a later day. Undefined if that day is today, which makes it a change like any other. */
-async function scheduleTarget(name: string, target: string, raw: Raw, context: Context): Promise<Reply | undefined> {
-  const slo = await savedHere(name, context)
-  const clock = await clockOf(context)
-  const day = readFirstDay(raw.from ?? '', clock)
-  if (day.equals(todayOf(clock))) return undefined
-  if (
-    !slo ||
-    changesMoreThanTarget({ ...raw, window: raw.window && readWindow(raw.window) !== slo.window ? raw.window : '' })
-  )
-    throw new Refusal(
-      'bad-when',
-      "Only a saved SLO's target can begin on a later day, so I've changed nothing.",
-      `/slo set ${name} ${target}`,
-    )
-  const since = day.toZonedDateTime(isCalendar(slo.window) ? slo.zone : clock.zone).epochMilliseconds
-  const saved = await saveSlo(
-    name,
-    { scheduled: target === slo.target ? null : JSON.stringify({ target, since }) },
-    context,
-  )
-  return savedReply(
-    saved,
-    text(bold(slo.name), ` stays at ${promiseText(slo)} for now.`, scheduledText(saved.row, saved.before)),
-    context,
-  )
-}
-
-async function savedHeadline({ row, before }: Saved, context: Context): Promise<Block> {
-  return text(
-    before ? 'Changed: ' : 'Saved: ',
-    bold(row.name),
-    ` is ${promiseText(row)}${row.shared > 0 ? ', and other channels can read it, with the notes of its incidents' : ''}.`,
-    row.shared === OPEN ? " They can log and correct incidents too, and I'll post each change here." : '',
-    unitText(row, before),
-    scheduledText(row),
-    before ? '' : await hiddenSloText(row, context),
-  )
-}
-
-export const set = subcommand({
-  about: 'Save an SLO for this channel',
-  traits: { savesSlo: true },
-  forModel: 'proposal',
-  changes: true,
-  stakes: 'corrects',
-  options: {
-    name: needed(sloName, 'What the SLO is for, such as checkout', "What's the SLO for?"),
-    target: optional(
-      { ...target, answer: targetAnswer },
-      'Its target, such as 99.9. A saved SLO keeps its own by default',
-    ),
-    window: optional(overKind, 'Such as 30d, or "calendar month"; 30 days by default'),
-    shared: { ...optional(sharing, 'Let other channels read it, or log on it too'), needsPress: true },
-    traffic: optional(usualTraffic, 'To count events: 2M a day'),
-    from: optional(firstDay, 'The day on which a new target begins'),
-    new: { ...optional(yesOrNo, "Whether a renamed SLO's old name is for a new one"), needsPress: true },
-  },
-  example: SET_EXAMPLE,
-  lacks: (raw) => (raw.target || changesMoreThanTarget(raw) ? [] : ['target']),
-  async effect({ name, target: goal, window, shared, traffic }, context, raw): Promise<Effect> {
-    const { question } = await proposedObjective(
-      name,
-      goal ?? (await savedTarget(name, context, raw)),
-      window,
-      context,
-      raw,
-    )
-    const sharing = shared === undefined ? '' : ` Other channels ${shared ? 'will' : "won't"} see it.`
-    return {
-      question: question + sharing,
-      ...((raw.from !== undefined || traffic !== undefined || shared === OPEN) && { isSummary: true }),
-    }
-  },
-  async overwrites({ name }, context): Promise<Overwrite | undefined> {
-    const saved = await savedHere(readName(name), context)
-    return saved && { values: [saved.key, saved.revision] }
-  },
-  async run(
-    { name: given, target: newTarget, window: over, shared, traffic, from, new: isNew },
-    context,
-    raw,
-  ): Promise<Reply> {
-    if (isNew !== 'yes') await askIfRenamed(given, raw, context)
-    const goal = newTarget ?? (await savedTarget(given, context, raw))
-    const name = readName(given)
-    refuseLimits(name, raw)
-    if (targetToPercent(goal) === '100')
-      throw new Refusal(
-        'bad-target',
-        '100% leaves no error budget to keep track of. Which target do you mean?',
-        SET_EXAMPLE,
-        ['99.9', '99.99'],
-        'target',
-      )
-    const later = from && (await scheduleTarget(name, targetToPercent(goal), raw, context))
-    if (later) return later
-    const window = over === undefined ? undefined : readWindow(over)
-    const saved = await saveSlo(
-      name,
-      {
-        target: targetToPercent(goal),
-        ...(window && { window }),
-        ...(shared !== undefined && { shared }),
-        ...(traffic !== undefined && { traffic: traffic || null }),
-      },
-      context,
-    )
-    const { row } = saved
-    const calendar =
-      window === '30d' && /month/i.test(over ?? '')
-        ? context.button('Calendar month', sloCall('set', { name, target: row.target, window: 'calendar month' }))
-        : undefined
-
-    return savedReply(saved, await savedHeadline(saved, context), context, calendar)
-  },
-})
-
 export function buildSloAnswer(
-  row: Pick<SloRow, 'name' | 'target' | 'window' | 'zone' | 'shared' | 'indicator' | 'traffic'>,
+  row: Pick<SloRow, 'name' | 'target' | 'window' | 'zone' | 'shared' | 'indicator' | 'traffic' | 'schedule'>,
   saved: z.infer<typeof sloAnswer>['saved'],
   now: Temporal.Instant,
 ): Reply['answer'] {
   const { from, to, kind } = periodAt(row, now)
+  const schedule = parseSchedule(row.schedule)
+  const { hours, maintenance } = schedule ? weekAt(schedule, now.epochMilliseconds) : {}
   return {
     type: 'slo',
     name: row.name,
@@ -391,41 +247,10 @@ export function buildSloAnswer(
     ...(row.shared > 0 && { shared: true }),
     ...(row.indicator && { connected: true }),
     ...(row.traffic && { eventsPerDay: toNumber(mul(eventsPerSecond(row.traffic), ratio(86_400))) }),
+    ...(schedule && { ...defined({ hours, maintenance }), holidays: schedule.holidays, zone: schedule.zone }),
     saved,
   } as Reply['answer']
 }
-
-/** Offers to save an SLO that somebody mentioned without asking to save it. */
-export const offer = subcommand({
-  about: 'Ask whether an SLO that was told should be remembered',
-  hidden: 'plumbing',
-  options: {
-    name: needed(sloName, 'What the SLO is for'),
-    target: needed(target, 'Its target'),
-    window: optional(overKind, 'Its window'),
-  },
-  async run({ name: given, target: goal, window: over }, context, raw): Promise<Reply> {
-    const { objective, question } = await proposedObjective(given, goal, over, context, raw)
-    const { now, zone } = await clockOf(context)
-    const label = `Save ${objective.name}: ${over === 'month' ? `${objective.target}% a month` : promiseText(objective)}`
-    return {
-      blocks: [text(question), ...buttons([context.button(label, sloCall('set', raw))])],
-      answer: buildSloAnswer({ ...objective, zone, shared: 0 }, 'asked', now),
-      awaits: { kind: 'confirm', call: sloCall('set', raw) },
-      // Until the SLO is saved, the thread's calculations use the proposed target and window.
-      thread: {
-        about: sloCall('offer', raw),
-        question: {
-          wanted: 'budget',
-          facts: {
-            ...threadAboutSlo(objective, sloCall('offer')).question?.facts,
-            ...(context.thread.subject?.told[0] && { outages: context.thread.subject.told }),
-          },
-        },
-      },
-    }
-  },
-})
 
 /** Stands for an SLO's incidents and their lines as they are now. Empty if it has none. */
 export const loggedWork = (slo: SloRow, context: Context): Promise<number[]> =>

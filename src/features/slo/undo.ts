@@ -18,6 +18,7 @@ import { placeOf } from '../../values/slo-names.ts'
 import { loadChannelSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply, noIncident } from './edit.ts'
 import { auditColumns, earlier, isAsLeftBy, untilWritten } from './history.ts'
+import { countsText } from './hours/receipt.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
 import { incidentToOutages } from './incident-time.ts'
 import { confirmUndo, lateText, SURE, undoQuestion } from './late-undo.ts'
@@ -244,7 +245,11 @@ async function undoSlo(row: SloRow, revision: number, context: Context): Promise
     blocks: [
       next.removed
         ? text('Forgotten: ', bold(next.name), `.${along}`)
-        : text('Restored: ', bold(next.name), ` is ${promiseText(next)}${source}.${unitText(next, row)}`),
+        : text(
+            'Restored: ',
+            bold(next.name),
+            ` is ${promiseText(next)}${source}.${unitText(next, row)}${countsText(next, row, context.asker.now.epochMilliseconds)}`,
+          ),
     ],
     answer: buildSloAnswer(next, next.removed ? 'removed' : 'changed', context.asker.now),
     thread: next.removed

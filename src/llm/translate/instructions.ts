@@ -45,7 +45,8 @@ export const HINTS: Readonly<Record<string, string>> = {
   'nines no-team': 'who does what',
   'nines no-systems': 'their setup',
   'nines no-self': 'what are you?',
-  'nines no-hours': 'business hours',
+  'slo set':
+    'hours, weekly maintenance and holidays too, which are no outage. A list replaces the last, and none removes it',
   'nines no-weights': 'weighted SLOs',
 }
 

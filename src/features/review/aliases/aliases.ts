@@ -33,7 +33,7 @@ export const GROUPS = {
 export const JOBS = [
   {
     title: 'Set up',
-    names: ['set', 'policy', 'rename', 'forget', 'join', 'tracker'],
+    names: ['set', 'hours', 'policy', 'rename', 'forget', 'join', 'tracker'],
     example: '/slo set checkout 99.9 30d',
   },
   {

@@ -31,7 +31,8 @@ import {
   yesOrNo,
 } from '../../slo/options.ts'
 import { isShareOpen } from '../../slo/phases.ts'
-import { inDays, promiseText, readWindow, set } from '../../slo/set.ts'
+import { inDays, promiseText, readWindow } from '../../slo/set.ts'
+import { set } from '../../slo/set-command.ts'
 import { rangesOf } from '../../slo/size.ts'
 import { hasVagueTimes } from '../../slo/size-text.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'

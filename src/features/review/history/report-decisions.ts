@@ -8,6 +8,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { SloFigures } from '../../../store/audit-ledger.ts'
 import type { Act, DecisionRow, Ms } from '../../../store/schema.ts'
+import { dateText } from '../../../values/day.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { maySeeNames, withStore } from '../../slo/command-context.ts'
 import { AS_PLANNED, entryText, FROM_CHAT, numberIn, whoText, whyText } from '../../slo/decisions/entry-text.ts'
@@ -18,6 +19,7 @@ import { isInPeriod, isListed, isOnSlo, outageText } from '../../slo/pending/imp
 import { withFigures } from '../../slo/pending/text.ts'
 import { resultOf, type SloResult } from '../../slo/result.ts'
 import { entriesGivingBack, findGivenBack, type GivenBack, type Restored, statusWith } from './report-given-back.ts'
+import { findLateHours, type LateHours } from './report-hours.ts'
 import { fewText, type ReportDecisions } from './report-summary.ts'
 
 /** An outage of the period that no figure counts. */
@@ -215,6 +217,13 @@ function trafficAdmissionText(
     : `But ${slo.name} ${outcomeText('met', otherwise)} because ${who} raised its usual traffic from ${old}.`
 }
 
+function lateHoursText(status: SloStatus, late: LateHours | undefined): string {
+  if (!late) return ''
+  const { entry, otherwise, isJoint } = late
+  const change = `${whoText(entry)} changed its hours on ${dateText(entry.at, status.clock.zone)}, after an outage was known`
+  return `But ${status.slo.name} ${outcomeText(resultOf(status), otherwise)} because ${change}${isJoint ? ', and because of what it leaves out' : ''}.`
+}
+
 async function loadGivenBack(
   status: SloStatus,
   pending: readonly PendingImpact[],
@@ -258,7 +267,11 @@ async function decisionsOn(
   const changes = entries.filter((each) => isWithin(targetChangeIn(each)?.since) && tookEffect(each, entries))
   const ofTraffic = trafficChangesIn(status, entries)
   const others = [...new Set([...changes, ...ofTraffic]), ...overridesIn(status, entries)].sort((a, b) => a.id - b.id)
-  const admission = admissionText(status, pending, decided, changes) || trafficAdmissionText(status, pending, ofTraffic)
+  const admission =
+    compact([
+      admissionText(status, pending, decided, changes),
+      lateHoursText(status, findLateHours(status, pending, decided, entries)),
+    ]).join(' ') || trafficAdmissionText(status, pending, ofTraffic)
   // An exclusion may be found both on the list and in the audit log.
   const ofOutages = [...decided, ...onlyListed].map(
     ({ isChanged, words }) => `${slo.name} ${isChanged ? 'spends less because' : 'leaves out'} ${words}`,

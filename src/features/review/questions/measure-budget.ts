@@ -184,7 +184,7 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
     ...costs.map((cost) => unknownCostText(cost) && ` ${unknownCostText(cost)}`),
-    ...costs.map(countedPartsText),
+    ...costs.map((cost) => countedPartsText(cost)),
     ...costs.map(overlapText),
     uncountedText(last.slo, last.incidents),
     outsideText(review, costs),

@@ -18,6 +18,7 @@ import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { requireData } from '../../slo/budget-status.ts'
 import { outagesInWords } from '../../slo/calls.ts'
 import { loadSlos, sloMeant } from '../../slo/command-context.ts'
+import { countedPartsText } from '../../slo/hours/text.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
 import { incidentLength, isLogged } from '../../slo/ledger.ts'
@@ -123,6 +124,7 @@ async function budgetAhead(
       text(
         bold(leftText(status)),
         ` (${objectiveText(status)}) if ${what} on ${day}, and ${meanwhile} until then.`,
+        countedPartsText({ ...status, incidents: ahead }, "That's"),
         status.met &&
           !hasEnough(status, minimum) &&
           ` That's less than the ${minimum}% that your policy wants for a deploy.`,

@@ -29,6 +29,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { precisionFor } from '../../slo/amounts.ts'
 import { overAt } from '../../slo/cost.ts'
 import { WHICH } from '../../slo/edit.ts'
+import { countedPartsText } from '../../slo/hours/text.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
@@ -150,7 +151,8 @@ function balanceSpans(
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
   const asOf = isRecent ? '' : balance.period.to < now || all.length > 1 ? ' when it was over' : ' as of today'
   const left = leftText(balance, precisionFor(context), ' of error budget')
-  return spans(' ', bold(left), `${asOf} (${namedObjectiveText(balance, all)}).`)
+  const part = all.length === 1 && countedPartsText({ ...balance, incidents })
+  return spans(' ', bold(left), `${asOf} (${namedObjectiveText(balance, all)}).`, part)
 }
 
 type Writer = (review: Review, balances: readonly BudgetStatus[], context: Context) => readonly Block[]

@@ -1,17 +1,22 @@
 // Words an entry of the audit log, as in "excluded U3 on checkout (50 minutes, today)".
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../../declarations/outage.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
+import { zoneLabel } from '../../../format/zone.ts'
 import type { LoggedFigures, SloFigures } from '../../../store/audit-ledger.ts'
 import type { Act, DecisionRow, Ms, OutageKind, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
+import { parseSchedule } from '../../../values/hours/schedule.ts'
+import { scheduleText } from '../hours/text.ts'
 import { incidentText } from '../incident.ts'
 import { incidentsOfOutages, timeText } from '../incident-time.ts'
+import { periodAt } from '../ledger.ts'
 import { promiseText } from '../set.ts'
 
 type Figures = LoggedFigures | readonly Outage[]
@@ -78,15 +83,29 @@ function heldWords(parts: Parts): string {
   return amendment ? `${amendment}${onSlo(parts)}` : outageWords(parts)
 }
 
+/** Such as "count Mon-Fri 08:00-18:00 (Berlin time)". It has the holidays and dated changes from its window's start on. */
+function scheduleWords({ schedule, window, zone = 'UTC' }: SloFigures, at: Ms): string {
+  const parsed = parseSchedule(schedule)
+  const { from } = periodAt({ window, zone }, Temporal.Instant.fromEpochMilliseconds(at))
+  return `count ${parsed ? scheduleText(parsed, from, Infinity) : 'all hours'}`
+}
+
 function sloWords(parts: Parts): string {
-  const { name, clock } = parts
   const { before, after }: { before?: SloFigures; after: SloFigures } = detailsIn(parts)
+  if (before?.schedule === after.schedule) return objectiveWords(parts, before, after)
+  const counts = scheduleWords(after, parts.entry.at)
+  const isAlone = isDeepStrictEqual({ ...before, schedule: '', zone: '' }, { ...after, schedule: '', zone: '' })
+  return isAlone ? `had ${parts.name} ${counts}` : `${objectiveWords(parts, before, after)}, and had it ${counts}`
+}
+
+function objectiveWords({ name, clock }: Parts, before: SloFigures | undefined, after: SloFigures): string {
   if (!before) return `saved ${name} at ${promiseText(after)}`
   if (promiseText(before) !== promiseText(after))
     return `changed ${name} from ${promiseText(before)} to ${promiseText(after)}`
   if (before.measuredBy !== after.measuredBy)
     return after.measuredBy ? `connected ${name} to Prometheus` : `disconnected ${name} from Prometheus`
   if (before.traffic !== after.traffic) return `changed the usual traffic of ${name} to ${after.traffic ?? 'none'}`
+  if (after.zone && before.zone !== after.zone) return `had ${name} go by ${zoneLabel(after.zone)}`
   if (before.scheduled === after.scheduled) return `changed which channels can use ${name}`
   if (!after.scheduled) return `cancelled the later target of ${name}`
   const { target, since } = JSON.parse(after.scheduled)

@@ -108,15 +108,15 @@ export function countedPartText(incident: Incident, schedule: Schedule | undefin
   return `${amount} ${where}${soFar}`
 }
 
-/** Such as " That's for 75 minutes, 15 of them in service hours." Empty if all of these outages' time counts, or is only a guess. */
-export function countedPartsText({ incidents, period, clock }: SloPeriod): string {
+/** Such as " It lasted 75 minutes, 15 of them in service hours." Empty if all of these outages' time counts, or is only a guess. */
+export function countedPartsText({ incidents, period, clock }: SloPeriod, lead = 'It lasted'): string {
   const now = clock.now.epochMilliseconds
   const parts = (period.schedule ? incidents : []).flatMap((incident) => {
     const length = lengthWords(incidentLength(incident, now))
     const part = !restsOnChat(incident) && countedPartText(incident, period.schedule, now, length)
     return part ? `${length}, ${part}` : []
   })
-  if (parts.length > 0) return ` That's for ${parts.join('; ')}.`
+  if (parts.length > 0) return ` ${lead} ${parts.join('; ')}.`
   const limits = incidents.some(restsOnChat) ? limitsIn(period) : []
   return limits.length > 0 ? ` That only counts time ${listText(limits)}.` : ''
 }

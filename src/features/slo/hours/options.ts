@@ -1,0 +1,38 @@
+// The options that set an SLO's service hours, maintenance windows and holidays.
+
+import type { Context } from '../../../declarations/context.ts'
+import { optional, type ValueKind } from '../../../declarations/option.ts'
+import { bareAnswer } from '../../../values/answer.ts'
+import { clockOf, zoneBeside } from '../../../values/asker-zone.ts'
+import { todayOf } from '../../../values/day.ts'
+import { HOLIDAYS_EXAMPLE, readHolidays } from '../../../values/hours/holidays.ts'
+import { HOURS_EXAMPLE, readSpans, spansText } from '../../../values/hours/spans.ts'
+
+export const NONE = 'none'
+const isNone = (text: string): boolean => text.toLowerCase() === NONE
+
+/** Its value is the list as it's stored, or empty for "none". */
+const weeklySpans: ValueKind<string> = {
+  name: 'times',
+  expects: 'days and times such as Mon-Fri 08:00-18:00, or none',
+  example: HOURS_EXAMPLE,
+  answer: bareAnswer,
+  read: (text) => (isNone(text) ? '' : spansText(readSpans(text))),
+}
+
+const holidayList: ValueKind<readonly string[]> = {
+  name: 'dates',
+  expects: 'dates such as 2027-05-06, 2027-05-17, or none',
+  example: HOLIDAYS_EXAMPLE,
+  answer: bareAnswer,
+  // Pinning has put the dates into figures, so the zone no longer matters.
+  read: (text, { asker }: Context) => (isNone(text) ? [] : readHolidays(text, todayOf({ ...asker, zone: 'UTC' }))),
+  pin: async (text, context) => (isNone(text) ? text : readHolidays(text, todayOf(await clockOf(context))).join(', ')),
+}
+
+export const SCHEDULE_OPTIONS = {
+  hours: optional(weeklySpans, 'The hours that count: Mon-Fri 08:00-18:00'),
+  maintenance: optional(weeklySpans, "Weekly windows that don't: Sun 02:00-04:00"),
+  holidays: optional(holidayList, "Dates that don't, or none"),
+  zone: optional({ ...zoneBeside, example: HOURS_EXAMPLE }, 'Their time zone'),
+}

@@ -1,0 +1,303 @@
+// An SLO with service hours, maintenance and holidays: setting them, and every figure that goes by them. All times are in UTC.
+
+import { describe, expect, test } from 'vitest'
+import type { Reply } from '../../../src/declarations/reply.ts'
+import { plainReply } from '../../../src/replies/plain-text.ts'
+import { GUEST, labelsOf, openTeam, textOf } from '../../review/watch/team.ts'
+import { openChat } from '../../support/chat.ts'
+import { calls } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
+
+const OFFICE = 'hours="Mon-Fri 08:00-18:00"'
+const SUNDAY = 'maintenance="Sun 02:00-04:00"'
+
+/** checkout was saved on Saturday 1 May, and it's now noon on Thursday 20 May. May has 21 weekdays. */
+async function open(options = OFFICE, slo = '99.5 calendar month') {
+  const team = await openTeam({ orders: [`/slo set checkout ${slo} shared=open ${options}`, '/slo watch'] })
+  team.setClock('05-20 12:00')
+  const json = async (line: string, place = 'team') =>
+    (await team.send(line, { place })).answer as unknown as Record<string, number>
+  /** The budget and what's spent, in minutes. */
+  async function minutes(period = '') {
+    const { budgetSeconds = Number.NaN, spentSeconds = Number.NaN } = await json(`/slo checkout ${period}`)
+    return [Number((budgetSeconds / 60).toFixed(3)), spentSeconds / 60]
+  }
+  /** Has the watch find an outage, and resolves to its cards. */
+  async function watchFinds(day: string, phases: string, talk = 'checkout had errors') {
+    await team.say(`${day} 20:00`, talk, { thread: day })
+    team.model.reads(finds({ outages: [phases] }), '{}')
+    return (await team.tickAt(`${day} 20:16`, `${day} 20:31`)).filter(
+      ({ reply }) => reply.answer.type !== 'watch-notice',
+    )
+  }
+  return { ...team, json, minutes, watchFinds }
+}
+
+const firstLine = (reply: Reply): string => plainReply(reply).split('\n')[0] ?? ''
+
+describe('setting a schedule', () => {
+  test('names the zone, the budget and the costs that change, and From today spares those', async () => {
+    const team = await open('')
+    await team.send('/slo log checkout 2027-05-04 17:45-19:00')
+    const receipt = await team.send(`/slo set checkout ${OFFICE}`)
+
+    expect(plainReply(receipt)).toMatch(/Mon-Fri 08:00-18:00 \(UTC\).*63 minutes.*#1 \(75 minutes → 15 minutes\)/s)
+    expect(await team.minutes()).toEqual([63, 15])
+    const dated = await team.press(receipt, 'From today')
+    // 19 whole days, and 8 weekdays of 10 hours.
+    expect(await team.minutes()).toEqual([160.8, 75])
+    expect((await team.press(receipt, 'From today')).answer.type).toBe('refusal')
+    await team.press(dated, 'Undo')
+    expect(await team.minutes()).toEqual([63, 15])
+    expect(await team.ask('/slo audit')).toContain('had checkout count all hours, and from 20 May Mon-Fri 08:00-18:00')
+  })
+
+  test('a later target and later hours each keep their own day', async () => {
+    const team = await open()
+    await team.send('/slo set checkout 99 from=2027-06-01')
+    await team.send('/slo set checkout hours="Mon-Sat 08:00-18:00" from=2027-06-14')
+    await team.send('/slo set checkout maintenance="Wed 08:00-09:00"')
+    expect(await team.minutes()).toEqual([0.005 * 60 * (210 - 4), 0].map((each) => Number(each.toFixed(3))))
+
+    team.setClock('07-05 12:00')
+    // June has 22 weekdays and 5 Wednesdays, and two Saturdays from the 14th.
+    expect(await team.minutes('last month')).toEqual([141, 0])
+    expect(await team.minutes('May')).toEqual([61.8, 0])
+  })
+
+  test("a rolling window's change covers the outages that still count, and no month that is over", async () => {
+    const team = await open('', '99.5 28d')
+    await team.send('/slo log checkout 2027-05-18 17:45-19:00')
+    team.setClock('06-03 12:00')
+    await team.send(`/slo set checkout ${OFFICE}`)
+
+    expect(await team.minutes()).toEqual([60, 15])
+    expect(await team.json('/slo incidents May')).toMatchObject({ incidents: [{ spentRatio: 0.25 }] })
+    expect(await team.minutes('May')).toEqual([223.2, 75])
+  })
+
+  test('a new list of holidays keeps the past ones', async () => {
+    const team = await open(`${OFFICE} holidays="2027-05-06, 2027-05-27"`)
+    expect((await team.send('/slo set checkout holidays="24 May"')).answer).toMatchObject({
+      holidays: ['2027-05-06', '2027-05-24'],
+    })
+  })
+
+  test('the zone stays whoever edits it, and is asked for if nobody has one', async () => {
+    const chat = openChat()
+    const unknown = { zone: async () => undefined }
+    expect((await chat.say(`/slo set api 99.9 ${OFFICE}`, unknown)).text).toContain('Which time zone')
+    await chat.say(`/slo set api 99.9 ${OFFICE}`)
+    const inTokyo = { zone: async () => 'Asia/Tokyo', person: 'U2' }
+    expect((await chat.say(`/slo set api 99.5 ${SUNDAY}`, inTokyo)).answer.zone).toBe('Europe/Berlin')
+    expect((await chat.say('/slo set api zone=Asia/Tokyo')).text).toContain('(Tokyo time)')
+  })
+
+  test.each([
+    ['maintenance="first Sunday 02:00-04:00"', 'first Sunday'],
+    ['maintenance="Mon-Fri 07:00-19:00"', 'leave no budget'],
+    ['traffic="2M a day"', "can't have both"],
+    ['hours="Mon-Fri 9-17" from=2027-05-01', 'today or on a later day'],
+    [`hours="${'Mon 1-2, '.repeat(21)}"`, 'up to 20'],
+  ])('refuses %.50s, and changes nothing', async (options, words) => {
+    const team = await open()
+    expect(await team.ask(`/slo set checkout ${options}`)).toContain(words)
+    expect(await team.minutes()).toEqual([63, 0])
+  })
+
+  test("a guest's change doesn't open the gate", async () => {
+    const team = await open('')
+    await team.send('/slo log checkout 2027-05-08 10:00-15:00')
+    await team.send(`/slo set checkout ${OFFICE}`, { by: GUEST })
+    expect((await team.gate()).allowed).toBe(false)
+  })
+
+  test('the form changes only what was edited, and an emptied field removes its list', async () => {
+    const team = await open(`${OFFICE} ${SUNDAY} holidays="2027-05-06, 2027-05-27"`)
+    const form = await team.send('/slo hours')
+    const { answer } = await team.fill(form, { maintenance: '', holidays: '' })
+
+    expect(answer).toMatchObject({ hours: 'Mon-Fri 08:00-18:00', holidays: ['2027-05-06'] })
+    expect(answer).not.toHaveProperty('maintenance')
+    expect(plainReply(await team.fill(form, { hours: 'Mon 9-10' }))).toContain('has changed since')
+  })
+
+  test.each([
+    ['api has a maintenance window every Sunday 02:00-04:00', { maintenance: 'Sun 02:00-04:00' }],
+    ['api is down for maintenance on Sundays from 2am to 4am', { maintenance: 'Sun 02:00-04:00' }],
+    ['our service hours are Mon-Fri 8-18', { hours: 'Mon-Fri 08:00-18:00' }],
+    ['our maintenance window is Sunday 02:00-04:00', { maintenance: 'Sun 02:00-04:00' }],
+    ['api has maintenance every first Sunday 02:00-04:00', {}],
+    ['we do maintenance every night 23:30-00:30', {}],
+    ['set api hours to 9-5 weekdays', { hours: 'Mon-Fri 09:00-17:00' }],
+    ["exclude Sundays 2-4am from api's SLO", { maintenance: 'Sun 02:00-04:00' }],
+    ["what are api's service hours?", {}],
+    ['api only counts business hours', {}],
+    ['25 Dec is a holiday for api', {}],
+  ])('without a model, “%s” gets the form and tells of no outage', async (sentence, filled) => {
+    const chat = openChat()
+    const { form } = await chat.say(`/slo set api 99.9 || ^${sentence}`)
+    const values = Object.fromEntries(form?.fields.flatMap(({ name, value }) => (value ? [[name, value]] : [])) ?? [])
+
+    expect(values).toEqual({ ...filled, zone: 'Europe/Berlin' })
+    expect((await chat.say('^/slo deploy')).text).toMatch(/^Yes/)
+  })
+
+  test.each(['api is down daily from 14:00 to 15:00', 'api was down for maintenance on Sunday 02:00-04:00'])(
+    'but “%s” gets none',
+    async (sentence) => expect((await openChat().say(`/slo set api 99.9 || ^${sentence}`)).form).toBeUndefined(),
+  )
+
+  test("a model's call sets them, and it's told what they are", async () => {
+    const team = await open()
+    team.model.says(calls('slo set name=checkout maintenance="Wed 12:00-13:00"<Wednesday from noon to 1pm>'))
+    const asked = await team.send('we patch checkout each Wednesday from noon to 1pm, leave that out', { thread: 't' })
+    if (labelsOf(asked).includes('Yes')) await team.press(asked, 'Yes', { thread: 't' })
+
+    expect(await team.minutes()).toEqual([61.8, 0])
+    expect(team.sent()).toContain('hours="Mon-Fri 08:00-18:00"')
+  })
+})
+
+describe('an outage', () => {
+  test('has its whole length and its counted part in every reply', async () => {
+    const team = await open()
+    const receipt = await team.ask('/slo log checkout 2027-05-04 17:45-19:00')
+    for (const text of [receipt, await team.ask('/slo review 1'), await team.ask('/slo incidents')])
+      expect(text).toContain('75 minutes, 15 of them in service hours')
+    expect(await team.json('/slo incidents')).toMatchObject({
+      totalSeconds: 4500,
+      meanSeconds: 4500,
+      incidents: [{ seconds: 4500, spentSeconds: 900, spentRatio: 15 / 63 }],
+    })
+  })
+
+  test('counts in full without a time of day, and says so', async () => {
+    const team = await open()
+    expect(await team.ask('/slo log checkout 2027-05-08 20m')).toContain('counted in full')
+    expect(await team.minutes()).toEqual([63, 20])
+  })
+
+  test.each([
+    ['17:00..17:50-18:10..19:00 100%', 53, 3],
+    ['18:30..19:00-19:10..19:30 100%', 63, 63],
+    // 40 minutes at some time of that range, or of that day.
+    ['06:00..09:00-40m 100%', 63, 23],
+    ['-40m 100%', 63, 23],
+  ])('that is vague (%s) leaves between its least and its most in the hours', async (phases, best, worst) => {
+    const team = await open()
+    await team.watchFinds('05-20', phases)
+    expect((await team.gate()).unconfirmed).toMatchObject({
+      bestRemainingSeconds: 60 * best,
+      worstRemainingSeconds: 60 * worst,
+    })
+  })
+
+  test('that may or may not have been in the hours gets a question, and no yes or no', async () => {
+    const team = await open()
+    await team.watchFinds('05-20', '04:00..09:00-90m 100%')
+    expect(await team.ask('/slo deploy')).toMatch(/^That depends.*From when to when/s)
+  })
+
+  test('that is still in its window holds nothing and has no card, until it overruns', async () => {
+    const team = await open('maintenance="Thu 19:00-21:00"')
+    expect(await team.watchFinds('05-20', '19:30-running 100%', 'checkout is down since 19:30')).toEqual([])
+    expect((await team.gate()).allowed).toBe(true)
+    expect(textOf((await team.tickAt('05-20 20:50', '05-20 21:05', '05-20 21:06'))[0])).toContain('checkout')
+    expect((await team.gate()).allowed).toBe(false)
+  })
+
+  test('that is excluded gives back only its counted part, and planned work stays in the total', async () => {
+    const team = await open()
+    await team.send('/slo log checkout 2027-05-04 17:00-21:00')
+    await team.send('/slo log checkout 2027-05-05 10:00-12:00 planned')
+    await team.send("/slo exclude 1 the vendor's fault")
+    expect(await team.minutes()).toEqual([63, 0])
+    // Its 60 minutes in the hours would have fitted, though its four hours wouldn't.
+    expect(firstLine(await team.send('/slo report'))).not.toContain('But')
+    await team.send('/slo log checkout 2027-05-06 10:00-10:05')
+    expect(firstLine(await team.send('/slo report'))).toContain('only made it without #1')
+  })
+})
+
+describe('other figures go by counted time', () => {
+  test('the uptime and the pace', async () => {
+    const team = await open()
+    await team.send('/slo log checkout 2027-05-04 10:00-10:30')
+    // 13 weekdays and 4 hours have passed.
+    expect((await team.json('/slo checkout')).uptime).toBeCloseTo(1 - 0.5 / 134, 9)
+    expect(await team.ask('/slo forecast checkout')).toContain('at this pace it uses 47 minutes')
+  })
+
+  test('when a running outage uses up the budget', async () => {
+    const team = await open()
+    team.setClock('05-21 17:40')
+    await team.send('/slo log checkout since 17:30')
+    expect(await team.ask('/slo checkout')).toMatch(/runs out at about 24 May 08:33/)
+  })
+
+  test('when a rolling budget is met again, which can be because it grows', async () => {
+    const team = await open(`${OFFICE} holidays="2027-05-04 to 2027-05-07"`, '99.5 28d')
+    await team.send('/slo log checkout 2027-05-19 10:00-10:50')
+    expect(await team.minutes()).toEqual([48, 50])
+    // The first holiday leaves the window on 1 June, long before the outage does.
+    expect(plainReply(await team.read({ command: 'slo', form: 'would', raw: { recovery: 'yes' } }))).toMatch(
+      /back within the SLO on 1 Jun/,
+    )
+  })
+
+  test('a what-if that lies ahead', async () => {
+    const team = await open()
+    const call = { command: 'slo', form: 'would', raw: { outages: '2027-05-21 17:40-19:00', imagined: 'yes' } } as const
+    expect((await team.read(call)).answer).toMatchObject({ spentSeconds: 1200 })
+  })
+
+  test('a credit and a burn rate', async () => {
+    const team = await open()
+    await team.send('/slo log checkout 2027-05-04 10:00-13:00')
+    expect(await team.json('/calc sla-credit checkout')).toMatchObject({ windowSeconds: 210 * 3600, creditRatio: 0.25 })
+    expect(await team.ask('/budget burn checkout 2%')).toContain('210 hours')
+  })
+
+  test.each(['/slo export openslo', '/slo export prometheus checkout sum(rate(e[5m])) / sum(rate(t[5m]))'])(
+    "and %s says that it doesn't",
+    async (line) => expect(await (await open()).ask(line)).toContain('every hour, without the service hours'),
+  )
+})
+
+describe('a report', () => {
+  test('only states the hours if they came before the outage, also for another team', async () => {
+    const team = await open('')
+    await team.send(`/slo set checkout ${OFFICE} from=today`)
+    await team.send('/slo log checkout 2027-05-20 01:00-07:00')
+    await team.send('/slo log checkout 2027-05-20 07:45-08:15')
+    for (const place of ['team', 'random']) {
+      const reply = await team.send('/slo report checkout', { place })
+      expect(plainReply(reply)).toMatch(/^So far in May 2027, checkout is within budget\.\n.*service hours/s)
+      expect(reply.answer).toMatchObject({
+        slos: [{ spentSeconds: 900 }],
+        markdown: expect.stringContaining('from 20 May Mon-Fri 08:00-18:00 (UTC)'),
+      })
+    }
+  })
+
+  test('says first if a change after the outage made the result, and tells another team no name', async () => {
+    const team = await open('')
+    await team.send('/slo log checkout 2027-05-08 10:00-15:00')
+    team.setClock('05-21 12:00')
+    await team.send(`/slo set checkout ${OFFICE}`)
+    team.setClock('06-02 12:00')
+
+    expect(firstLine(await team.send('/slo report May'))).toMatch(
+      /only made it because @\S+ changed its hours on 21 May/,
+    )
+    expect(firstLine(await team.send('/slo report checkout May', { place: 'random' }))).toContain('because somebody')
+  })
+
+  test('blames nobody if the old hours would have given the same result', async () => {
+    const team = await open('')
+    await team.send('/slo log checkout 2027-05-08 10:00-13:30')
+    await team.send(`/slo set checkout ${OFFICE}`)
+    expect(firstLine(await team.send('/slo report'))).not.toContain('But')
+  })
+})
