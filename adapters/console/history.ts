@@ -41,7 +41,7 @@ export interface Overheard {
   announce(asker: Asker): FoundChannel | undefined
   readonly channels: ChannelSource
   /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
-  readers(asker: Asker, readsChannels?: boolean): Partial<Asker>
+  readers(asker: Asker, readsChannels?: boolean, isPress?: boolean): Partial<Asker>
 }
 
 interface Channel {
@@ -211,7 +211,7 @@ export function createOverheard(): Overheard {
       channels.memo(keyOf(asker)).name = name
     },
 
-    readers(asker, readsChannels = false) {
+    readers(asker, readsChannels = false, isPress = false) {
       if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
       const key = keyOf(asker, asker.thread)
       const isMention = readsChannels && !asker.direct && !threads.has(key)
@@ -227,7 +227,11 @@ export function createOverheard(): Overheard {
         recentInThread: async () => thread,
         ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
         // As in a chat, a thread's first question stands at the top level, and may be for the review that is going on there.
-        conversation: { id, ...(isMention && { inChannel: { join } }) },
+        // A press may then say which review that is.
+        conversation: {
+          id,
+          ...(isMention ? { inChannel: { join } } : isPress && { inChannel: { join, isInThread: true } }),
+        },
       }
       if (!thread.messages[0]) return readers
       return {

@@ -56,7 +56,7 @@ async function answerLine(
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
   const { reply, to, updateCards } = await bot.answer(line.input, {
     ...asker,
-    ...overheard.readers(asker, bot.readsChannels),
+    ...overheard.readers(asker, bot.readsChannels, 'press' in line.input),
     names,
   })
   const took = ms()

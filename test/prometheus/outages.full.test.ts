@@ -34,6 +34,23 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     },
   )
 
+  test.each([
+    ['one', /09:00 started.*09:30 ended.*20%.*Took 14%.*6,000 of 30,000/s, { peakRatio: 0.2, badEvents: 6000 }],
+    ['good', /09:00 started.*09:30 ended.*20%.*Took 14%.*6,000 of 30,000/s, { peakRatio: 0.2, badEvents: 6000 }],
+    ['probe', /09:0[12] started.*09:(09|10) ended.*Took 1[56]%/s, { badEvents: expect.closeTo(7 * 60, -2) }],
+  ])('each kind of indicator has a match, a graph and a log: %s', async (job, figures, graphed) => {
+    const team = await open(job)
+    const card = await team.tell('08:00..09:05-09:06..09:50 1%..5%')
+    const graph = await team.send('/slo graph U1')
+
+    expect(textOf(card)).toMatch(figures)
+    expect(textOf(card)).toContain('going by Prometheus')
+    expect(graph.answer).toMatchObject({ type: 'outage-graph', ...graphed })
+    expect(graph.blocks).toContainEqual(expect.objectContaining({ kind: 'picture' }))
+    await team.press(card?.reply, /^Log/, HOME)
+    expect(await team.ledger()).toHaveLength(1)
+  })
+
   test('logging the burn logs the story too, and it has one cost in every reply', async () => {
     const team = await open('one', '99.9 30d')
     await team.tell()
@@ -211,13 +228,17 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     },
   )
 
-  test('a list comes while Prometheus is silent', { timeout: 120_000 }, async () => {
+  test('a list and a card come while Prometheus is silent', { timeout: 120_000 }, async () => {
     const team = await open()
     await team.tell()
     team.front.fault = 'slow'
     team.setClock('05-03 20:00')
 
+    const [row] = await direct(team.config, 'select review from outages')
+    const card = team.read(sloCall('card', { review: `${row?.review}` }))
+
     expect(await team.ask('/slo incidents')).toMatch(/U1.*going by Prometheus.*taking a while/s)
+    expect(plainReply(await card)).toMatch(/09:00 started.*going by Prometheus.*6,000 of 30,000/s)
   })
 
   test('a list of 50 outages makes no more requests than one of five', { timeout: 240_000 }, async () => {

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { createServer, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { onTestFinished } from 'vitest'
+import type { Call } from '../../src/declarations/call.ts'
 import { at, openTeam } from '../review/watch/team.ts'
 import type { PrometheusServer } from '../support/prometheus.ts'
 import { finds } from '../support/readings.ts'
@@ -22,14 +23,19 @@ const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
     ['09:06', '09:55'],
   ],
   quieter: [['09:00', '09:30', 20]],
+  noisy: [['09:00', '09:30', 80]],
   lasting: [['09:40', '12:00', 20]],
 }
 /** The minutes of 3 May in which a probe fails. They fill no step. */
 const PROBE_FAILS = ['09:02', '09:09'] as const
+const SELECTORS: Record<string, string> = {
+  probe: 'up:probe_success',
+  good: 'good:good_total{job="one"} total:requests_total{job="one"}',
+}
 export const HOME = { thread: 't1' }
 export const VAGUE = '08:00..09:10-09:15..09:50 1%..5%'
 
-/** One job had three times its traffic in April. */
+/** One job had three times its traffic in April, and the noisy one always has 0.5% errors. */
 const trafficOf = (job: string, time: number): number => (job === 'quieter' && time <= at('05-01 00:00') ? 3000 : 1000)
 
 export function samples(): string {
@@ -46,7 +52,10 @@ export function samples(): string {
   const [fails, recovers] = PROBE_FAILS.map((time) => at(`05-03 ${time}`)) as [number, number]
   return [
     ...minutes.map((time) => `probe_success ${fails < time && time <= recovers ? 0 : 1} ${time / 1000}`),
-    ...Object.keys(JOBS).flatMap((job) => series('errors_total', job, (percent) => 10 * percent)),
+    ...Object.keys(JOBS).flatMap((job) =>
+      series('errors_total', job, (percent) => 10 * percent || (job === 'noisy' ? 5 : 0)),
+    ),
+    ...series('good_total', 'one', (percent) => 1000 - 10 * percent),
     ...Object.keys(JOBS).flatMap((job) => series('requests_total', job, (_, time) => trafficOf(job, time))),
   ].join('\n')
 }
@@ -74,9 +83,7 @@ export async function openMeasuredTeam(server: PrometheusServer, job = 'one', sl
     prometheus,
     orders: [
       `/slo set checkout ${slo}`,
-      job === 'probe'
-        ? '/slo connect name:checkout up:probe_success'
-        : `/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`,
+      `/slo connect name:checkout ${SELECTORS[job] ?? `errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`}`,
       '/slo watch',
     ],
   })
@@ -96,5 +103,11 @@ export async function openMeasuredTeam(server: PrometheusServer, job = 'one', sl
     onTestFinished(parts.close)
     return openBot({ ...parts, readsThreads: true, overhears: true })
   }
-  return { ...team, front: state, openWithoutModel, tell, ledger, page }
+  /** A call that only a sentence or a button makes. */
+  async function run(call: Call) {
+    const { reply, updateCards } = await team.main.bot.answer({ call }, team.askerIn(HOME))
+    await updateCards?.()
+    return reply
+  }
+  return { ...team, run, front: state, openWithoutModel, tell, ledger, page }
 }

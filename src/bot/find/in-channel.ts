@@ -149,8 +149,10 @@ async function chooseAmong(
   if (relation !== 'foreign' && !reviews[1] && isInCardThread(card, asker))
     return { asker: await join(card, asker, core) }
   const isStillAtIt = isLastChangeBy(card.lastChange, asker) && card.at > asker.now.epochMilliseconds - STILL_AT_IT_MS
-  const isClear = relation === 'part' && !asker.conversation?.inChannel?.isInThread && (!reviews[1] || isStillAtIt)
+  const isPart = relation === 'part' || relation === 'question'
+  const isClear = isPart && !asker.conversation?.inChannel?.isInThread && (!reviews[1] || isStillAtIt)
   if (isClear) return { asker: await join(card, asker, core), title }
+  if (relation === 'question') return undefined
   const choice = (label: string, id: string) => ({
     label,
     call: homeCall('in-review', { card: id, text: say, forwarded: asker.forwarded }),

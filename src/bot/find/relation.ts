@@ -4,10 +4,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Call, isDeclined } from '../../declarations/call.ts'
 import { type Commands, findSubcommand, hasTrait } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import type { Core } from '../open/core.ts'
 import { createTurn } from '../open/turns.ts'
@@ -22,9 +24,10 @@ export function unlessRefusal(error: unknown): undefined {
 
 /**
  * `part` means that a message only makes sense in a review, and `foreign` that it does but names another service. `outage` means that
- * it tells of an outage, which may be the review's or a new one.
+ * it tells of an outage, which may be the review's or a new one. A language model can answer a `question` from the review or from the
+ * channel's whole record.
  */
-type Relation = 'part' | 'foreign' | 'outage' | 'none'
+type Relation = 'part' | 'question' | 'foreign' | 'outage' | 'none'
 
 /** Reads a message as it would be read in this thread, without a language model. */
 export async function readIn(thread: Thread, say: string, asker: Asker, core: Core): Promise<CallRequest | undefined> {
@@ -65,8 +68,21 @@ export async function relationTo(
   const isPart =
     (isDeclined(alone.call) && core.withModel && !isInThread) || needsReview(alone, inReview.call, commands)
   if (!isPart) return 'none'
-  return namesOtherService(alone.message?.names ?? [], review) ? 'foreign' : 'part'
+  const isForeign = namesOtherService(alone.message?.names ?? [], review)
+  const question = core.withModel && !isInThread && alone.message?.asks ? alone.message : undefined
+  return relationOfPart(question, isForeign, findSubcommand(commands, inReview.call)?.changes === true)
 }
+
+/** @param question the message, if it's a question that a language model will answer */
+function relationOfPart(question: Message | undefined, isForeign: boolean, isChange: boolean): Relation {
+  if (question && (isForeign || namesTime(question))) return 'none'
+  if (question && !isChange) return 'question'
+  return isForeign ? 'foreign' : 'part'
+}
+
+/** A question that names a day or a period says by itself what it's about. */
+const namesTime = ({ period, unquotedText }: Message): boolean =>
+  period !== undefined || chatValuesIn(unquotedText).some(({ kind }) => kind === 'day')
 
 /** The channel's answers count its unlogged reviews anyway. */
 const isOfChannel = (alone: Call, inReview: Call, commands: Commands): boolean =>

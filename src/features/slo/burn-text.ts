@@ -2,8 +2,9 @@
 
 import { type Choice, sloCall } from '../../declarations/call.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { countText, plural } from '../../format/numbers.ts'
+import { aboutShare, countText, plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
+import { fromNumber } from '../../math/rational.ts'
 import { isBucket } from '../../prometheus/indicator.ts'
 import { sumOf } from '../../prometheus/steps.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -18,6 +19,15 @@ export const OWN_MATCH = 'auto'
 /** Such as "the burn of yesterday 13:04". */
 export const burnsText = (burns: BurnMatch['burns'], clock: Clock): string =>
   `the burn${burns[1] ? 's' : ''} of ${listText(burns.map(({ from }) => timeText(from, clock)))}`
+
+/** Such as "24% failing from yesterday 14:54 UTC to 15:21". */
+export const burnFiguresText = (burns: BurnMatch['burns'], clock: Clock): string =>
+  listText(
+    burns.map(
+      ({ from, to, bad, total }) =>
+        `${aboutShare(fromNumber(bad / total))} failing from ${timeText(from, clock)} to ${clockText(to, clock.zone)}`,
+    ),
+  )
 
 /** Says in a list's row whose figures an outage on a measured SLO has. */
 export function burnMatchMark(match: BurnMatch | undefined): string {

@@ -23,7 +23,7 @@ import { dateText, readDay } from '../../values/day.ts'
 import { type Period, readPeriod } from '../../values/period.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
-import { loadStatus } from './budget-status.ts'
+import { loadStatus, withWindowsTraffic } from './budget-status.ts'
 import { buttonsOrMenu, correctedNameText, slosMeant } from './command-context.ts'
 import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
 import { isoText, readIncidentTime, timeText } from './incident-time.ts'
@@ -117,6 +117,8 @@ async function readTimes(given: string, context: Context, clock: Clock): Promise
 interface Found extends Burn {
   /** The SLO over its window, whose budget the burn is measured against. */
   readonly status: MeasuredStatus
+  /** Of the budget of the SLO's window when it ended. */
+  readonly cost: number
   readonly logged: Incident | undefined
   readonly unconfirmed: UnloggedOutage | undefined
 }
@@ -147,7 +149,9 @@ async function loadBurns(slo: SloRow, period: Period | undefined, context: Conte
   // Read two more days on each side, so that a burn which only partly lies in the period is shown whole.
   const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : currentWindow
   const read = (each: Period) => loadStatus(slo, context, clock, each) as Promise<MeasuredStatus>
-  const [status, during, around] = await Promise.all([read(window), read(asked), read(wider)])
+  const [inWindow, during, around] = await Promise.all([read(window), read(asked), read(wider)])
+  const { ofWindows = [] } = ((await withWindowsTraffic(during, context)) as MeasuredStatus).measured
+  const status = { ...inWindow, measured: { ...inWindow.measured, ofWindows } }
   const unlogged = await loadUnloggedOutages(context, true)
   const found = notableBurns(status, around.measured.counted)
     .filter((burn) => overlapOf(burn, asked) > 0)
@@ -155,6 +159,7 @@ async function loadBurns(slo: SloRow, period: Period | undefined, context: Conte
       (burn): Found => ({
         ...burn,
         status,
+        cost: budgetShareSpent(status, burn.bad, burn.to),
         logged: around.incidents.find((each) => !each.planned && accountsForBurn(each, burn, clock)),
         unconfirmed: outageOfBurn(burn, status, unlogged),
       }),
@@ -187,7 +192,7 @@ function burnLine(burn: Found, isOneSlo: boolean): string {
     : `${tookText(bad * 1000)} of downtime`
   const known = logged ? `#${logged.number}${logged.note && `: ${cut(logged.note, 100)}`}` : unconfirmed?.label
   const note = known ? ` It's ${known}.` : ''
-  return `${isOneSlo ? capitalized(when) : `${status.slo.name}, ${when}`}: ${what}, ${percentText(budgetShareSpent(status, bad))} of the budget.${note}`
+  return `${isOneSlo ? capitalized(when) : `${status.slo.name}, ${when}`}: ${what}, ${percentText(burn.cost)} of the budget.${note}`
 }
 
 function totalsText(status: MeasuredStatus): string {
@@ -275,9 +280,7 @@ export const burns = subcommand({
     const unknown = meant.filter((slo) => !periods.some((each) => each.slo === slo)).map((slo) => slo.name)
     const sparsest = periods.reduce((a, b) => (b.measured.coveredRatio < a.measured.coveredRatio ? b : a))
     const found = all.flatMap((each) => each.found).sort((a, b) => a.from - b.from)
-    const largest = found
-      .toSorted((a, b) => budgetShareSpent(b.status, b.bad) - budgetShareSpent(a.status, a.bad))
-      .slice(0, MOST_SHOWN)
+    const largest = found.toSorted((a, b) => b.cost - a.cost).slice(0, MOST_SHOWN)
     const shown = found.filter((burn) => largest.includes(burn))
     const lines = [
       ...shown.map((burn) => burnLine(burn, all.length === 1)),
@@ -305,13 +308,13 @@ export const burns = subcommand({
         type: 'burns',
         source: 'prometheus',
         coveredRatio: sparsest.measured.coveredRatio,
-        burns: found.map(({ status, from, to, bad, total, isInGap, logged }) => ({
+        burns: found.map(({ status, from, to, bad, total, cost, isInGap, logged }) => ({
           name: status.slo.name,
           from: isoText(from),
           to: isoText(to),
           badEvents: Math.round(bad),
           totalEvents: Math.round(total),
-          spentRatio: budgetShareSpent(status, bad),
+          spentRatio: cost,
           ...(isInGap && { timeUnknown: true }),
           ...(logged && { incident: logged.number }),
         })),

@@ -6,6 +6,7 @@
 import type { Context } from '../../declarations/context.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { fromNumber, type Ratio, sub } from '../../math/rational.ts'
+import type { Burn } from '../../prometheus/burns.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
@@ -22,8 +23,9 @@ import {
   type UnmeasuredStatus,
   withSchedule,
 } from './ledger.ts'
-import { isMeasured, measuredAt, secondsSpentBy, withIncidents } from './measured.ts'
+import { isMeasured, type MeasuredStatus, measuredAt, notableBurns, secondsSpentBy, withIncidents } from './measured.ts'
 import { sortedPhases } from './phases.ts'
+import { RELAPSE_MS } from './same-outage.ts'
 import { vagueSizeOf, withSize } from './size.ts'
 import { hasVagueTimes } from './size-text.ts'
 
@@ -41,6 +43,8 @@ export interface Cost extends SloPeriod {
   readonly window: SloStatus
   /** That window as it's stored, without any incident that isn't logged. A what-if starts from it. */
   readonly stored: SloStatus
+  /** The whole burns around incidents whose times members have set. A rolling window ends with those times, and would cut them off. */
+  readonly burns?: readonly Burn[]
 }
 
 /**
@@ -126,6 +130,19 @@ export function statusWithIncidents(
   return withIncidents(status, inOrder([...others, ...incidents]), target)
 }
 
+async function loadBurnsAround(
+  { slo, incidents, clock }: SloPeriod,
+  window: MeasuredStatus,
+  sources: Sources,
+): Promise<readonly Burn[]> {
+  const set = incidents.filter(({ read, planned, clocked, endsAt }) => !read && !planned && clocked && endsAt)
+  if (!set[0]) return []
+  const now = clock.now.epochMilliseconds
+  const span = { from: set[0].startsAt - RELAPSE_MS, to: Math.min(now, overAt(set, now) + RELAPSE_MS) }
+  const around = await loadBudgetStatusForPeriod(slo, sources, clock, { ...window.period, ...span })
+  return isMeasured(around) ? notableBurns(window, around.measured.counted) : []
+}
+
 async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | UnmeasuredStatus> {
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
@@ -142,7 +159,8 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
 
   if (isMeasured(window)) {
     const [start, end] = [measuredAt(window, startsAt, 'start'), measuredAt(window, endsAt, 'end')]
-    return { ...of, spent: fromNumber(secondsSpentBy(window, ...incidents)), start, end, window, stored }
+    const burns = await loadBurnsAround(of, window, sources)
+    return { ...of, spent: fromNumber(secondsSpentBy(window, ...incidents)), start, end, window, stored, burns }
   }
 
   const balance = (counted: readonly Incident[], until: Ms, over = period): SloStatus => ({

@@ -308,7 +308,7 @@ export function measuredImpact(status: SloPeriod, incident: Incident): Impact | 
     badEvents,
     totalEvents,
     share: badEvents / totalEvents,
-    spentRatio: incident.planned ? 0 : budgetShareSpent(status, inHours),
+    spentRatio: incident.planned ? 0 : budgetShareSpent(status, inHours, status.measured.ofWindows && spans.at(-1)?.to),
   }
 }
 

@@ -1,11 +1,12 @@
 // When a saved SLO is met again and when its whole budget is back, if nothing else happens.
 
-import { add, compare, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
+import { add, compare, fromNumber, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../math/rational.ts'
+import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import type { Ms } from '../../store/schema.ts'
 import { amountText } from './amounts.ts'
 import { onDayText } from './incident-time.ts'
 import { isLogged, leavesAt, type SloStatus, spendsAny } from './ledger.ts'
-import { isMeasured } from './measured.ts'
+import { isMeasured, type MeasuredStatus, notableBurns } from './measured.ts'
 import { troubleText } from './measured-text.ts'
 import { aboveMinimum, hasEnough } from './pending/verdict.ts'
 import { backBy, budgetGainBy } from './status.ts'
@@ -26,6 +27,20 @@ function whenBack(status: SloStatus, seconds: Ratio, usable = ZERO): Ms {
   return late
 }
 
+/** Everyday errors are replaced by new ones as they leave the window, so only burns and outages in gaps give budget back. */
+function measuredRecoveryText(status: MeasuredStatus, lead: string, lacking: Ratio, usable: Ratio): string {
+  const { measured, period, clock } = status
+  const burns = notableBurns(status)
+  const counted = measured.counted.filter((step) => burns.some((burn) => overlapOf(step, burn) > 0))
+  const spent = add(mul(fromNumber(Math.round(sumOf(counted).bad)), measured.secondsEach), measured.estimated)
+  const earliest = onDayText(whenBack(status, lacking, usable), clock)
+  if (period.kind === 'rolling' && compare(spent, lacking) < 0)
+    return `${lead} ${earliest} at the earliest, and only if everyday errors drop, since they spend too much by themselves.`
+  const likely = onDayText(whenBack({ ...status, spent, measured: { ...measured, counted } }, lacking, usable), clock)
+  const sooner = likely === earliest ? '' : ` If nothing at all failed, it would be ${earliest}.`
+  return `${lead} ${likely}, if there's no new burn, and traffic and everyday errors stay the same.${sooner}`
+}
+
 export function recoveryText(status: SloStatus, isForDeploy: boolean): string {
   const { incidents, period, spent, budget, met, clock } = status
   // A review's outages are in the status even if they've already left the window.
@@ -37,15 +52,17 @@ export function recoveryText(status: SloStatus, isForDeploy: boolean): string {
   const on = (at: Ms): string => onDayText(at, clock)
   const { minimum } = status
   if (isForDeploy && minimum !== undefined && !hasEnough(status)) {
-    const at = whenBack(status, sub(ZERO, aboveMinimum(status, minimum)), ratio(100 - minimum, 100))
-    return `You have the policy's ${minimum}% of the budget again ${on(at)}, if nothing else happens.`
+    const lead = `You have the policy's ${minimum}% of the budget again`
+    const lacking = sub(ZERO, aboveMinimum(status, minimum))
+    const usable = ratio(100 - minimum, 100)
+    if (isMeasured(status)) return measuredRecoveryText(status, lead, lacking, usable)
+    return `${lead} ${on(whenBack(status, lacking, usable))}, if nothing else happens.`
   }
   if (isForDeploy && hasEnough(status)) return "Now. There's budget for it."
   if (sign(spent) === 0) return 'You already have the whole budget.'
-  if (status.measured) {
-    const lead = met ? "You're within the SLO now, and have the whole budget back" : "You're back within the SLO"
-    return `${lead} ${on(met ? whenBack(status, spent) : whenBack(status, sub(spent, budget), ONE))}, if nothing more fails and traffic stays the same.`
-  }
+  if (isMeasured(status) && met)
+    return `You're within the SLO now, and have the whole budget back ${on(whenBack(status, spent))}, if nothing more fails and traffic stays the same.`
+  if (isMeasured(status)) return measuredRecoveryText(status, "You're back within the SLO", sub(spent, budget), ONE)
   const first = met
     ? counted
         .filter((each) => spendsAny(each, period, clock.now.epochMilliseconds))

@@ -260,6 +260,17 @@ async function filteredReply(
   ])
 }
 
+/** The question may have been about the whole channel, so its open actions are counted too. */
+async function noneInReview(hasDone: boolean, context: Context): Promise<Block[]> {
+  const { length } = await openHere(undefined, context)
+  if (length === 0) return [text(hasDone ? 'All actions are done.' : 'There are no actions yet.')]
+  const own = hasDone ? "This review's actions are all done" : 'This review has no actions yet'
+  return [
+    text(`${own}, but ${plural(length, 'action is', 'actions are')} open in this channel.`),
+    ...buttons([context.button('All open actions', sloCall('actions', { incident: 'all' }))]),
+  ]
+}
+
 /** Lists or exports the actions of the review that is meant, or else the channel's open ones. */
 async function wholeReply(
   { as, page, incident, name }: Args<typeof OPTIONS>,
@@ -281,9 +292,7 @@ async function wholeReply(
       await exportActions(all, as, context),
     )
   if (open.length === 0)
-    return reply(
-      text(all.length > 0 ? 'All actions are done.' : review ? 'There are no actions yet.' : 'No actions are open.'),
-    )
+    return reply(...(review ? await noneInReview(all.length > 0, context) : [text('No actions are open.')]))
   const scope = review ? optionsToFindReview(review) : { incident: 'all', name }
   const listed = await listReply(ownersText(open), open, review, defined({ ...scope, page }), context, [
     context.button('My actions', sloCall('my-actions')),

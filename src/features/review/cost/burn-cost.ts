@@ -2,13 +2,22 @@
 
 import { compact } from '../../../declarations/reply.ts'
 import { complement, mul, type Ratio, toNumber } from '../../../math/rational.ts'
-import { overlapOf } from '../../../prometheus/steps.ts'
+import { STEP_MS } from '../../../prometheus/indicator.ts'
+import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import type { BurnMatch, Incident } from '../../../store/slos.ts'
-import { matchText } from '../../slo/burn-text.ts'
+import { burnFiguresText, matchText } from '../../slo/burn-text.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { countedSeconds, isLogged, meanShare, targetAsRatio } from '../../slo/ledger.ts'
-import { incidentSpan, isMeasured, isUnmatched, measuredImpact } from '../../slo/measured.ts'
-import { countedImpactText } from '../../slo/measured-text.ts'
+import {
+  allowedErrorRate,
+  budgetShareSpent,
+  incidentSpan,
+  isMeasured,
+  isUnmatched,
+  measuredImpact,
+} from '../../slo/measured.ts'
+import { countedImpactText, impactText, percentText } from '../../slo/measured-text.ts'
+import { accountsForBurn, overlap, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { affectedService, type Review } from '../record/review.ts'
 
 /** A gauge's balance only covers the time with data, but a cost is always a share of a whole window's budget. */
@@ -17,16 +26,28 @@ export function wholeBudget({ end, target, period }: Cost): Ratio {
 }
 
 /** Whether Prometheus has data for its outages, but no burn that is theirs. That says nothing of what they cost. */
-export function lacksBurn({ incidents, end, clock }: Cost): boolean {
+export function lacksBurn({ incidents, end, window, clock }: Cost): boolean {
   if (!isMeasured(end)) return false
   const isInGap = (incident: Incident): boolean =>
     end.measured.blind.some((gap) => overlapOf(gap, incidentSpan(incident, clock.now.epochMilliseconds)) > 0)
-  // Until it's matched, an outage without a time of day has nothing that Prometheus could count.
-  return incidents.every((each) => (isUnmatched(each) || (each.read && !each.clocked)) && !isInGap(each))
+  const isCalm = (incident: Incident): boolean =>
+    (measuredImpact(window, incident)?.share ?? 1) <= allowedErrorRate(end)
+  const hasNoCount = (each: Incident): boolean => !each.clocked || (!each.read && !isLogged(each) && isCalm(each))
+  return incidents.every((each) => (isUnmatched(each) || (!each.planned && hasNoCount(each))) && !isInGap(each))
 }
 
-export const lackingBurnText = ({ incidents, slo, clock }: Cost): string =>
-  incidents.map((each) => matchText(each.read?.match, each, slo, clock)).join(' ')
+/** Whether Prometheus has data for all of the outage, and so gives its size. */
+export const isSizeMeasured = ({ window: { measured }, incidents }: Cost): boolean =>
+  measured?.blind.every(({ from, to }) => incidents.every((each) => !overlap(each, { startsAt: from, endsAt: to }))) ===
+  true
+
+export function lackingBurnText({ incidents, slo, window, clock }: Cost): string {
+  const reasons = incidents.map((each) => {
+    if (each.read) return matchText(each.read.match, each, slo, clock)
+    return each.clocked ? impactText(window, each) : 'Without a time of day, I have no cost for it from Prometheus.'
+  })
+  return [...new Set(reasons)].join(' ')
+}
 
 export interface ReviewMatch {
   readonly name: string
@@ -45,11 +66,27 @@ export function matchesOf(review: Review): ReviewMatch[] {
   })
 }
 
-/** What Prometheus counted during logged incidents whose share differs from that by over a tenth. */
+export const sharesDiffer = (told: number, measured: number): boolean => Math.abs(measured - told) > told / 10
+
+/** Names the burns of which the times that members have set leave much out. */
+export function longerBurnsText({ incidents, window, clock, burns = [] }: Cost): string {
+  const spans = incidents.map((each) => incidentSpan(each, clock.now.epochMilliseconds))
+  const longer = burns.filter((burn) => {
+    const length = burn.to - burn.from
+    const leftOut = spans.reduce((rest, span) => rest - overlapOf(burn, span), length)
+    const isTheirs = !burn.isInGap && incidents.some((each) => accountsForBurn(each, burn, clock))
+    return isTheirs && leftOut > Math.max(STEP_MS, (1 - SAME_OUTAGE) * length)
+  })
+  if (!isMeasured(window) || longer.length === 0) return ''
+  const cost = percentText(budgetShareSpent(window, sumOf(longer).bad))
+  return `Prometheus measured ${burnFiguresText(longer, clock)}, which took ${cost} of the budget.`
+}
+
+/** What Prometheus counted during incidents whose share members have set, if it differs from that by over a tenth. */
 export function differingCountsText({ incidents, window, clock }: Cost): string {
   function differs(incident: Incident): boolean {
-    const logged = toNumber(meanShare(incident, clock.now.epochMilliseconds))
-    return logged < 1 && Math.abs((measuredImpact(window, incident)?.share ?? logged) - logged) > logged / 10
+    const told = toNumber(meanShare(incident, clock.now.epochMilliseconds))
+    return told < 1 && sharesDiffer(told, measuredImpact(window, incident)?.share ?? told)
   }
-  return compact(incidents.map((each) => isLogged(each) && differs(each) && countedImpactText(window, each))).join(' ')
+  return compact(incidents.map((each) => !each.read && differs(each) && countedImpactText(window, each))).join(' ')
 }

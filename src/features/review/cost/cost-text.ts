@@ -30,7 +30,7 @@ import { countedImpactText } from '../../slo/measured-text.ts'
 import { isShareOpen, sortedPhases } from '../../slo/phases.ts'
 import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
-import { differingCountsText, lacksBurn, wholeBudget } from './burn-cost.ts'
+import { differingCountsText, lacksBurn, longerBurnsText, wholeBudget } from './burn-cost.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
 import { settlingText, unknownCostText } from './unknown-cost.ts'
 
@@ -151,7 +151,7 @@ export function cardCostText(cost: Cost, all: Costs, precision: Precision = 'cha
   const figures = isCostUnknown(cost)
     ? all.length > 1 && `I don't know what it took of ${name}.`
     : `Took ${part}. ${leftAfterText(cost, precision)} after it.${openShareText(cost.end)}`
-  const known = compact([figures, unknownCostText(cost), differingCountsText(cost)]).join(' ')
+  const known = compact([figures, unknownCostText(cost), longerBurnsText(cost) || differingCountsText(cost)]).join(' ')
   return `${known}${countedPartsText(cost)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 }
 
@@ -208,7 +208,7 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
     const name = budgetName(cost, costs, 'error budget', 'Error budget')
     const isKnown = !isCostUnknown(cost)
     const took = isKnown && `This took ${costText(cost, [cost], 'document')}${methodText(cost)}.`
-    const sentences = compact([took, unknownCostText(cost), settlingText(cost)]).join(' ')
+    const sentences = compact([took, longerBurnsText(cost), unknownCostText(cost), settlingText(cost)]).join(' ')
     const after = isKnown ? `, ${leftAfterText(cost, 'document').toLowerCase()} after.${meanwhileText(cost)}` : '.'
     return [
       ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),

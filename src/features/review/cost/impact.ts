@@ -5,7 +5,7 @@ import { ratio, toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
-import { incidentLength, isLogged, periodDowntime, type SloPeriod, targetAsRatio } from '../../slo/ledger.ts'
+import { incidentLength, periodDowntime, type SloPeriod, targetAsRatio } from '../../slo/ledger.ts'
 import { allowedErrorRate, countsRequests, isMeasured, measuredImpact } from '../../slo/measured.ts'
 import { failedText } from '../../slo/measured-text.ts'
 import { shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
@@ -43,7 +43,7 @@ const ofRequests = <T extends Incident>(phase: T): T => ({ ...phase, shareOf: 'r
 
 /**
  * Puts the shares of failed requests that Prometheus counted into the review, for use in replies. An incident that
- * Prometheus didn't see keeps the share that people gave, and so does one that a member has logged with a share.
+ * Prometheus didn't see keeps the share that people gave, and so does one whose share a member has set.
  */
 export function asMeasured(review: Review, costs: Costs): Review {
   const windows = knownCosts(costs).flatMap(({ window }) =>
@@ -53,7 +53,7 @@ export function asMeasured(review: Review, costs: Costs): Review {
   const measured = <T extends Incident>(phase: T, incident: Incident): T => {
     const { match } = incident.read ?? {}
     if (match) return match.burns.some(({ from }) => match.told && from === phase.startsAt) ? ofRequests(phase) : phase
-    if (isLogged(incident) && phase.share !== '1/1') return phase
+    if (!incident.read && phase.share !== '1/1') return phase
     const window = windows.findLast(
       ({ incidents, period }) => incidents.includes(incident) && period.from <= phase.startsAt,
     )

@@ -75,6 +75,8 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
     return { status, answer: reply.answer, objective: unsavedObjectiveText(status, subject.window !== undefined) }
   }
   const status = (await budgetToday(review, context)) as BudgetStatus
+  // The change is saved by now, so it gets its receipt even if Prometheus doesn't answer.
+  if ('problem' in status) return { status, answer: buildTimesAnswer(review), objective: objectiveText(status) }
   const reply = await delegateTo(call, context)
   const { answer } = review.facts ? withLedgerFigures(reply) : reply
   return { status, answer, objective: objectiveText(status) }

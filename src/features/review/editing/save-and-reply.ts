@@ -35,6 +35,7 @@ import {
 import type { SavedReview } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo-call.ts'
+import { disputesBurn, weighAgainstBurn } from './against-burn.ts'
 import { balancesAndButtons, type ReplyWithBalances } from './balances.ts'
 import { linesLeftBehind } from './left-behind.ts'
 import { isLessThanShown, weighToldLength } from './told-length.ts'
@@ -72,11 +73,12 @@ export async function editReply(
   context: Context,
   { call, ...extras }: Extras = {},
 ): Promise<Reply> {
+  const measured = call && (await weighAgainstBurn(review, given, call, context))
   const { edits = given, remark: dispute } = call ? await weighToldLength(review, given, call, context) : {}
   const saved = await saveEdits(review, edits, context, { check: extras.check })
   const figures = await replyToSavedEdits(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldObjective }
-  const remark = compact([extras.remark, dispute, saved.hasGains && GAINED]).join(' ')
+  const remark = compact([extras.remark, measured, dispute, saved.hasGains && GAINED]).join(' ')
   const receipt = { ...extras, remark, before, after: saved.review }
   const reply = withChanged(withReceipt(figures, receipt, context), saved, context)
   const next = extras.instead ?? moveLinesChoice(saved)
@@ -306,7 +308,7 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   const losesPhase = old.phases && splitIntoPhases(next).length < old.phases.length && splitIntoPhases(old).some(isGone)
   if (losesPhase) return { question, call, removes: true }
   // That gets a question of its own, and one is enough.
-  if (isLessThanShown(before, edits)) return { question, call }
+  if (isLessThanShown(before, edits) || disputesBurn(before, edits)) return { question, call }
   // The length of a running incident isn't final, so it can't show how drastic the change is.
   const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
   const extent = (each: Incident) => ({

@@ -29,6 +29,7 @@ import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSamePhases, isShareOpen } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { hasVagueStart } from '../../slo/size.ts'
+import { isSizeMeasured } from '../cost/burn-cost.ts'
 import { costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
 import { sharesText, uncountedText, windowText } from '../cost/cost-text.ts'
 import { checkCount, eventsOfSum, saveTrafficChoice, untimedCostText } from '../cost/event-budget.ts'
@@ -163,14 +164,15 @@ async function costClause(outage: ToldOutage, after: Review, values: Values, con
   const hadTarget =
     context.thread.subject?.target === after.subject.target && context.thread.subject?.slo === after.subject.slo
   if (!incident.endsAt || (isSame && hadTarget && !hasTarget)) return ''
-  if (isShareOpen(incident) || (uncounted && incident.openShare)) return ''
   const costs = await costsOfReview(after, context)
+  const isCounted = knownCosts(costs).some(isSizeMeasured)
+  if (!isCounted && (isShareOpen(incident) || (uncounted && incident.openShare))) return ''
   const [cost, other] = knownCosts(costs)
   const isOld = cost && !other && after.clock.now.epochMilliseconds - cost.period.to > cost.period.to - cost.period.from
   const shares = `${sharesText(costs)}${isOld ? ` ${windowText(cost)}` : ''}`
   const isWhole =
     toldOutageOf(after, outage.service).facts.origins?.share === 'derived' && !incident.phases && !incident.failed
-  return shares && `${isWhole ? "As a full outage, that's" : "That's"} ${shares}.${uncounted}`
+  return shares && `${isWhole && !isCounted ? "As a full outage, that's" : "That's"} ${shares}.${uncounted}`
 }
 
 function receiptText(
@@ -240,7 +242,9 @@ type AskedSlot = Parameters<typeof slotQuestion>[0]
 function slotToAsk(outage: ToldOutage, told: Facts, values: Values, hasSeveralSlos: boolean): AskedSlot | undefined {
   const { review, incident } = outage
   const lacksName = hasSeveralSlos && affectedService(review, outage).name === '' && !review.target
-  const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
+  const isCounted = Boolean(affectedService(review, outage).slo?.indicator)
+  const slots = missingSlots(told).filter((slot) => slot !== 'share' || !isCounted)
+  const [missing] = [...slots, ...(lacksName ? (['name'] as const) : [])]
   if (!missing || values.ask === 'no' || incident?.number || told.asked?.includes(missing)) return undefined
   const hasDoubt = listIn(values.doubts).some((each) => !each.service)
   return hasDoubt || (told.failed && missing === 'start') ? undefined : missing

@@ -32,6 +32,7 @@ import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
 import { isAlike, isLoggedAs } from '../../slo/same-outage.ts'
+import { rangesOf } from '../../slo/size.ts'
 import {
   distanceTo,
   incidentDetectedAt,
@@ -211,8 +212,9 @@ export function readableRecord(rows: Rows, { slo: first, subject, clock }: Omit<
     const slo = findName(row.service ?? '', rows.slos)
     const service = { name: slo?.name ?? row.service ?? '', slo, target: slo ? undefined : (row.target ?? undefined) }
     const [incident] = row.removed ? [] : incidentsOfOutages(row.outages, clock)
-    // Prometheus has counted how many were hit.
-    const measured = (isOfSubject(row, subject) ? first : slo)?.indicator && { openShare: undefined }
+    // Prometheus has counted how many were hit, but only if it's known when that was.
+    const hasTimes = incident?.clocked && !rangesOf(incident)
+    const measured = hasTimes && (isOfSubject(row, subject) ? first : slo)?.indicator ? { openShare: undefined } : {}
     return incident ? { ...incident, ...measured, id: row.number, ...(!isOfSubject(row, subject) && { service }) } : []
   })
   // Sort by name, so that services that start together keep their order whichever of them opened the review.
@@ -309,8 +311,8 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
 export const threadReview = (context: Context): Promise<Review> =>
   loadReview(context.thread.subject ?? NO_SUBJECT, context)
 
-/** Loads the unplanned incidents of these SLOs that overlap the time from `from` to `to`, earliest first. */
-export async function loadUnplannedIncidents(
+/** Loads the incidents of these SLOs that overlap the time from `from` to `to`, earliest first. */
+export async function loadIncidentsBetween(
   slos: readonly SloRow[],
   from: Ms,
   to: Ms,
@@ -326,11 +328,11 @@ export async function loadUnplannedIncidents(
       ),
     ),
   )
-  return found
-    .flat()
-    .filter(({ incident }) => !incident.planned)
-    .sort((a, b) => a.incident.startsAt - b.incident.startsAt)
+  return found.flat().sort((a, b) => a.incident.startsAt - b.incident.startsAt)
 }
+
+export const loadUnplannedIncidents: typeof loadIncidentsBetween = async (...given) =>
+  (await loadIncidentsBetween(...given)).filter(({ incident }) => !incident.planned)
 
 /** The starts of the incidents within a day of a time, which a later report of that time is none of. */
 export async function loggedAround(at: Ms, context: Context): Promise<Ms[]> {

@@ -17,7 +17,7 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { isAlike } from '../../slo/same-outage.ts'
 import { findWaitingReport } from './channel.ts'
-import { loadReview, loadUnplannedIncidents, readRows, readUnlogged } from './load.ts'
+import { loadIncidentsBetween, loadReview, readRows, readUnlogged } from './load.ts'
 import { affectedService, hasSeveralServices, incidentKeys, loggedIncidents, type Review } from './review.ts'
 import { asShared, isShareable } from './sharing.ts'
 
@@ -169,7 +169,7 @@ export async function withMovedIncidents(review: Review, context: Context): Prom
   const slos = review.slo ? [review.slo] : await loadSlos(context)
   let whole = subject
   for (const gone of rows.flatMap(({ removed, outages }) => (removed ? incidentsOfOutages(outages, clock) : []))) {
-    const near = await loadUnplannedIncidents(slos, gone.startsAt - DAY_MS, gone.startsAt + DAY_MS, context)
+    const near = await loadIncidentsBetween(slos, gone.startsAt - DAY_MS, gone.startsAt + DAY_MS, context)
     const { slo, incident } = near.find((each) => isAlike(each.incident, gone, clock.zone)) ?? {}
     if (slo && incident && slo.name === (whole.slo ?? slo.name))
       whole = { ...whole, slo: slo.name, incidents: [...new Set([...whole.incidents, incident.number])] }

@@ -49,7 +49,7 @@ const FINAL_AFTER_MS = 2 * HOUR_MS
 const AROUND_MS = DAY_MS / 2
 
 /** One of a review's outages that a reading has written on a measured SLO. */
-interface ReadOutage {
+export interface ReadOutage {
   readonly told: ToldOutage
   readonly slo: SloRow
   readonly mark: ReadMark
@@ -57,7 +57,7 @@ interface ReadOutage {
   readonly figures: Figures
 }
 
-function measuredOutagesOf(review: Review): ReadOutage[] {
+export function measuredOutagesOf(review: Review): ReadOutage[] {
   return (review.incidents[0] ? review.incidents : [undefined]).flatMap((incident) => {
     const told = toldOutageOf(review, incident?.service, incident)
     const { slo } = affectedService(review, incident)
@@ -147,6 +147,16 @@ async function planMatch(outage: ReadOutage, context: Context, waitMs?: number):
     unlessRefused(() => matchEdits(outage, matched, isFinal)) ??
     matchEdits(outage, { found: 'no-data', burns: [] }, isFinal)
   )
+}
+
+/** The edits that give an outage new figures from chat, and match it afresh as far as Prometheus answers. */
+export async function planNewMatch(outage: ReadOutage, context: Context): Promise<Edit[]> {
+  const { match, picked, ...rest } = outage.mark
+  const mark = { ...rest, ranges: undefined, rough: match?.told?.rough ?? rest.rough }
+  return planMatch({ ...outage, mark }, context, WAIT_MS).catch((error: unknown) => {
+    if (!(error instanceof NoData)) throw error
+    return figureEdits(outage.told, outage.figures, mark)
+  })
 }
 
 /** The edits that match a review's outages, as far as Prometheus answers. `silent` gathers the SLOs for which it doesn't. */

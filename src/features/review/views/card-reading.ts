@@ -10,11 +10,10 @@ import { burnChoices } from '../../slo/burn-text.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { costRange, isNarrow } from '../../slo/range.ts'
-import { overlap } from '../../slo/same-outage.ts'
 import { sizeOutage, withSize } from '../../slo/size.ts'
 import { hasVagueShare, hasVagueTimes, sizeQuestion } from '../../slo/size-text.ts'
 import { hearsReplies, howToAnswer } from '../../slo/verdict-text.ts'
-import { lacksBurn, matchesOf, type ReviewMatch } from '../cost/burn-cost.ts'
+import { isSizeMeasured, lacksBurn, matchesOf, type ReviewMatch } from '../cost/burn-cost.ts'
 import { type Costs, knownCosts } from '../cost/cost.ts'
 import { toldOutageOf } from '../facts/told-outage.ts'
 import { missingSlots } from '../record/facts.ts'
@@ -34,11 +33,6 @@ export function sizesOf({ incidents, facts, clock }: Review): Size[] {
   const ranges = incidents.length === 0 && facts?.[0]?.read?.ranges
   return ranges ? [sizeOutage(ranges, undefined, now).size] : compact(incidents.map((each) => withSize(each, now).size))
 }
-
-/** Whether Prometheus has data for all of the outage, and so gives its size. */
-export const isSizeMeasured = ({ window: { measured }, incidents }: Cost): boolean =>
-  measured?.blind.every(({ from, to }) => incidents.every((each) => !overlap(each, { startsAt: from, endsAt: to }))) ===
-  true
 
 /** Empty while the outage runs, or if an answer would hardly change a budget. */
 function openQuestion(review: Review, costs: Costs): string {
