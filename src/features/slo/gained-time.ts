@@ -6,7 +6,7 @@ import { EXCLUDED, type Incident } from '../../store/slos.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { incidentLength } from './ledger.ts'
 import { sortedPhases } from './phases.ts'
-import { FULLY_COVERED, overlap, uncoveredPart } from './same-outage.ts'
+import { FULLY_COVERED, sharesTimeWith, uncoveredPart } from './same-outage.ts'
 
 /** After this long, Nines asks whether a running incident is over. */
 export const LONG_RUNNING_MS = 4 * HOUR_MS
@@ -26,7 +26,7 @@ export function isLeftRunning(
 /** The phases of an exclusion as incidents. One that was still running is excluded up to its end. */
 export function excludedTimes(phases: readonly Phase[], incidents: readonly Incident[]): Incident[] {
   const endOf = (phase: Phase) =>
-    phase.endsAt ?? sortedPhases(incidents).find((each) => overlap(each, phase))?.endsAt ?? null
+    phase.endsAt ?? sortedPhases(incidents).find((each) => sharesTimeWith(each, phase))?.endsAt ?? null
   return phases.map((phase) => ({ ...(incidents[0] as Incident), ...phase, endsAt: endOf(phase), phases: null }))
 }
 
@@ -42,7 +42,7 @@ export interface Split {
 /** An incident that was moved, or that has no time of day, keeps as much time as it had. */
 function coveredTimes(old: readonly Incident[], next: Incident, { now }: Clock): Incident[] {
   const timed = sortedPhases(old).filter(({ clocked }) => clocked && next.clocked)
-  if (timed.some((each) => sortedPhases([next]).some((phase) => overlap(each, phase))))
+  if (timed.some((each) => sortedPhases([next]).some((phase) => sharesTimeWith(each, phase))))
     return excludedTimes(timed, [next])
   const length = old.reduce((sum, each) => sum + incidentLength(each, now.epochMilliseconds), 0)
   return [{ ...next, endsAt: next.startsAt + length, clocked: 1, phases: null, failed: null }]

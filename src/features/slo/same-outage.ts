@@ -25,55 +25,66 @@ type Zoned = Pick<Clock, 'zone'>
 /** Whether an incident has a larger share than another at some time. */
 export const isWorseThan = (a: Incident, b: Incident): boolean =>
   splitIntoPhases(a).some((one) =>
-    splitIntoPhases(b).some((other) => overlap(one, other) && compare(shareAsRatio(one), shareAsRatio(other)) > 0),
+    splitIntoPhases(b).some(
+      (other) => sharesTimeWith(one, other) && compare(shareAsRatio(one), shareAsRatio(other)) > 0,
+    ),
   )
 
 export const isSameDay = (a: number, b: number, { zone }: Zoned): boolean =>
   localOf(a, zone).toPlainDate().equals(localOf(b, zone).toPlainDate())
 
-type Stretch = Pick<Phase, 'startsAt' | 'endsAt'>
-
-/** The time between two stretches. It's negative if each began before the other had ended. */
-const gapOf = (a: Stretch, b: Stretch): Ms =>
-  Math.max(a.startsAt - (b.endsAt ?? Infinity), b.startsAt - (a.endsAt ?? Infinity))
-
-export const overlap = (a: Stretch, b: Stretch, margin = 0): boolean => gapOf(a, b) < margin
-
 /** The time between two spans. It's 0 if they touch or overlap. */
 export const gapBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
 
-/** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
-export function isAlike(a: Incident, b: Incident, zone: string): boolean {
-  if (a.endsAt === null || b.endsAt === null) return a.endsAt === b.endsAt
-  if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= LENGTH_TOLERANCE_MS) return false
-  return a.clocked && b.clocked ? a.startsAt === b.startsAt : isSameDay(a.startsAt, b.startsAt, { zone })
+/** An outage, or one of its phases. It's running without an end, and has a time of day unless `clocked` is 0. */
+export type Account = Pick<Phase, 'startsAt' | 'endsAt'> & Partial<Pick<Phase, 'clocked'>>
+
+export interface Relation {
+  /** Both have a time of day. Otherwise one only stands somewhere on its day, so `later` and `gap` say little. */
+  readonly isTimed: boolean
+  /** How much later the first began. It's negative if that was earlier. */
+  readonly later: Ms
+  /** The time between them. It's negative if each began before the other had ended. */
+  readonly gap: Ms
+  /** Finding a local day is slow, and most rules never ask. */
+  isSameDay(clock: Zoned): boolean
+  /** They're equally long, and start together or, if one has no time of day, on the same day. */
+  isAlike(clock: Zoned): boolean
 }
 
-/** How one outage relates to another. Without a time of day on both, only their days and lengths can be compared. */
-export type Relation = { readonly isAlike: boolean } & (
-  | { readonly isTimed: false; readonly isSameDay: boolean }
-  | {
-      readonly isTimed: true
-      /** How much later the first began. It's negative if that was earlier. */
-      readonly later: Ms
-      /** The time between them. It's negative if one began before the other had ended. */
-      readonly gap: Ms
-    }
-)
-
-export function relate(one: Incident, other: Incident, clock: Zoned): Relation {
-  const common = { isAlike: isAlike(one, other, clock.zone) }
-  if (one.clocked && other.clocked)
-    return { ...common, isTimed: true, later: one.startsAt - other.startsAt, gap: gapOf(one, other) }
+/** How one outage relates to another. Every rule for taking two as one goes by this. */
+export function relate(one: Account, other: Account): Relation {
+  const isTimed = one.clocked !== 0 && other.clocked !== 0
+  const later = one.startsAt - other.startsAt
   return {
-    ...common,
-    isTimed: false,
-    // Finding a local day is slow, and most rules never ask.
-    get isSameDay() {
-      return isSameDay(one.startsAt, other.startsAt, clock)
+    isTimed,
+    later,
+    gap: Math.max(one.startsAt - (other.endsAt ?? Infinity), other.startsAt - (one.endsAt ?? Infinity)),
+    isSameDay: (clock) => isSameDay(one.startsAt, other.startsAt, clock),
+    isAlike(clock) {
+      if (one.endsAt === null || other.endsAt === null) return one.endsAt === other.endsAt
+      if (Math.abs(one.endsAt - other.endsAt - later) >= LENGTH_TOLERANCE_MS) return false
+      return isTimed ? later === 0 : isSameDay(one.startsAt, other.startsAt, clock)
     },
   }
 }
+
+/** For finding the same figures again after they were logged, moved, offered or supposed. */
+export const isCopyOf = (one: Account, other: Account, clock: Zoned): boolean => relate(one, other).isAlike(clock)
+
+/** For what one account passes on to another, such as a share, an exclusion or a review's lines: any time in common is enough. */
+export const sharesTimeWith = (one: Account, other: Account): boolean => relate(one, other).gap < 0
+
+/** For a span that is no outage itself, such as a gap in the data or the time that a correction names. */
+export function isDuring(outage: Account, { from, to }: { readonly from: Ms; readonly to: Ms | null }): boolean {
+  return relate(outage, { startsAt: from, endsAt: to }).gap < 0
+}
+
+/** For the audit log: an edit has put an outage at another time, and hasn't only corrected its edges. */
+export const isMovedFrom = (after: Account, before: Account): boolean => relate(after, before).gap >= HOUR_MS
+
+/** For a guest's log: it's close enough to a vague outage that it could come to stand for it. */
+export const mayStandFor = (logged: Account, vague: Account): boolean => relate(logged, vague).gap < DAY_MS
 
 /** How long both were down, without their recoveries. */
 const sharedTime = (one: Incident, other: Incident, now: Ms): Ms =>
@@ -83,39 +94,35 @@ const sharedTime = (one: Incident, other: Incident, now: Ms): Ms =>
 
 /** For saving an outage twice, or logging one that is known: they overlap at all, or have the same day and length. */
 export function isRepeatOf(one: Incident, other: Incident, clock: Zoned): boolean {
-  const relation = relate(one, other, clock)
-  return relation.isTimed ? relation.gap < 0 : relation.isAlike
+  const relation = relate(one, other)
+  return relation.isTimed ? relation.gap < 0 : relation.isAlike(clock)
 }
 
 /** For telling a logged incident again: it's alike, or starts with one of that one's phases. */
 export function isRetellingOf(told: Incident, known: Incident, clock: Zoned): boolean {
-  const relation = relate(told, known, clock)
+  const relation = relate(told, known)
   const startsWithPhase = relation.isTimed && splitIntoPhases(known).some(({ startsAt }) => startsAt === told.startsAt)
-  return known.clocked === 1 && (relation.isAlike || startsWithPhase)
+  return known.clocked === 1 && (relation.isAlike(clock) || startsWithPhase)
 }
 
 /** For the figures in a form: they may mean any outage that they touch or resemble, even one without a time of day. */
 export const mayMean = (given: Incident, known: Incident, clock: Zoned): boolean =>
-  overlap(given, known) || relate(given, known, clock).isAlike
+  sharesTimeWith(given, known) || isCopyOf(given, known, clock)
 
 /** For two people who add an outage at once: it has the other's start, or else its day and length. */
 export const isAddedTwice = (added: Incident, fresh: Incident, clock: Zoned): boolean =>
-  added.clocked ? added.startsAt === fresh.startsAt : relate(added, fresh, clock).isAlike
-
-/** For two accounts from chat without times of day: one is clearly shorter. An unknown length, NaN, differs from none. */
-export const differInLength = (one: number, other: number): boolean =>
-  Math.min(one, other) < SAME_OUTAGE * Math.max(one, other)
+  added.clocked ? added.startsAt === fresh.startsAt : isCopyOf(added, fresh, clock)
 
 /** For a recount or a relapse: they're within `margin` of each other, or else on one day. */
 export function isNear(one: Incident, other: Incident, clock: Zoned, margin = 0): boolean {
-  const relation = relate(one, other, clock)
-  return relation.isTimed ? relation.gap < margin : relation.isSameDay
+  const relation = relate(one, other)
+  return relation.isTimed ? relation.gap < margin : relation.isSameDay(clock)
 }
 
 /** For taking a logged incident in place of an unconfirmed outage: it has most of that one's time, or its day and length. */
 export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock): boolean {
-  const relation = relate(unconfirmed, logged, clock)
-  if (!relation.isTimed) return relation.isAlike
+  const relation = relate(unconfirmed, logged)
+  if (!relation.isTimed) return relation.isAlike(clock)
   const now = clock.now.epochMilliseconds
   return relation.gap <= 0 && sharedTime(unconfirmed, logged, now) >= SAME_OUTAGE * incidentLength(unconfirmed, now)
 }
@@ -123,9 +130,9 @@ export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock
 /** For a report from another thread. Undefined if they're apart. Both are on one SLO. */
 export function sameness(report: Incident, known: Incident, clock: Clock): Sameness | undefined {
   if (report.planned !== known.planned) return undefined
-  const relation = relate(report, known, clock)
-  if (!relation.isTimed && !relation.isSameDay) return undefined
-  if (!relation.isTimed) return relation.isAlike ? 'same' : 'assumed'
+  const relation = relate(report, known)
+  if (!relation.isTimed && !relation.isSameDay(clock)) return undefined
+  if (!relation.isTimed) return relation.isAlike(clock) ? 'same' : 'assumed'
   const { later, gap } = relation
   const startsTogether = Math.abs(later) <= LEEWAY_MS
   if (known.endsAt === null) {
@@ -144,7 +151,7 @@ export function sameness(report: Incident, known: Incident, clock: Clock): Samen
 
 /** For a burn: the outage overlaps it. A short outage during a slow burn doesn't account for that. */
 export function accountsForBurn(outage: Incident, { from, to }: TimeSpan, clock: Clock): boolean {
-  const relation = relate(outage, { ...outage, startsAt: from, endsAt: to, clocked: 1, phases: null }, clock)
+  const relation = relate(outage, { startsAt: from, endsAt: to })
   const longest = Math.max(RELAPSE_MS, 2 * incidentLength(outage, clock.now.epochMilliseconds))
   return relation.isTimed && relation.gap < 0 && to - from <= longest
 }
@@ -171,7 +178,7 @@ export function uncoveredPart(
 ): Incident | undefined {
   const overlapping = others.filter((other) => isRepeatOf(incident, other, clock))
   // Without times of day, a repeat covers all of it.
-  if (overlapping.some((other) => !relate(incident, other, clock).isTimed)) return undefined
+  if (overlapping.some((other) => !relate(incident, other).isTimed)) return undefined
   if (overlapping.length === 0) return incident
   let rest: readonly Phase[] = splitIntoPhases(incident)
   for (const taken of overlapping.flatMap(splitIntoPhases))

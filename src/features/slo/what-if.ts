@@ -36,7 +36,7 @@ import { haveSamePhases, withPhases } from './phases.ts'
 import { loadPolicy, ownPolicyText } from './policy.ts'
 import { recoveryText } from './recovery.ts'
 import { loadStatusOver } from './remaining.ts'
-import { isAlike } from './same-outage.ts'
+import { isCopyOf } from './same-outage.ts'
 import { targetToPercent } from './set.ts'
 import { figureLine } from './standing.ts'
 import { statusLine, statusReply } from './status.ts'
@@ -104,7 +104,7 @@ interface WhatIf {
 }
 
 const findLoggedTwin = (outage: Incident, { real, clock }: Pick<WhatIf, 'real' | 'clock'>): Incident | undefined =>
-  real.incidents.find((each) => isAlike(each, outage, clock.zone))
+  real.incidents.find((each) => isCopyOf(each, outage, clock))
 
 /**
  * Reads a what-if's options. If one of the outages may be a logged incident, throws a Refusal that asks whether it is.

@@ -17,7 +17,7 @@ import {
   measuredImpact,
 } from '../../slo/measured.ts'
 import { countedImpactText, impactText, percentText } from '../../slo/measured-text.ts'
-import { accountsForBurn, overlap, SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { accountsForBurn, isDuring, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { affectedService, type Review } from '../record/review.ts'
 
 /** A gauge's balance only covers the time with data, but a cost is always a share of a whole window's budget. */
@@ -38,8 +38,7 @@ export function lacksBurn({ incidents, end, window, clock }: Cost): boolean {
 
 /** Whether Prometheus has data for all of the outage, and so gives its size. */
 export const isSizeMeasured = ({ window: { measured }, incidents }: Cost): boolean =>
-  measured?.blind.every(({ from, to }) => incidents.every((each) => !overlap(each, { startsAt: from, endsAt: to }))) ===
-  true
+  measured?.blind.every((gap) => incidents.every((each) => !isDuring(each, gap))) === true
 
 export function lackingBurnText({ incidents, slo, window, clock }: Cost): string {
   const reasons = incidents.map((each) => {

@@ -20,7 +20,7 @@ import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { isExcluded, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { readIncidents } from '../../slo/read-incidents.ts'
-import { isAlike, sameness } from '../../slo/same-outage.ts'
+import { isCopyOf, sameness } from '../../slo/same-outage.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { loadReview } from '../record/load.ts'
 import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
@@ -68,7 +68,7 @@ async function timesToLog(
 
 /** Whether an incident that is being logged is this one of the review. If nobody gave its day, the same length is enough. */
 const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
-  isAlike(logged, unlogged, zone) ||
+  isCopyOf(logged, unlogged, { zone }) ||
   (!unlogged.reported?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
 
 /**

@@ -25,7 +25,7 @@ import { loadSlos, sloMeant } from '../../slo/command-context.ts'
 import { incidentToOutage, withReportedValues } from '../../slo/incident-time.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
 import { outagesText, readIncidents } from '../../slo/read-incidents.ts'
-import { isRetellingOf, overlap } from '../../slo/same-outage.ts'
+import { isRetellingOf, sharesTimeWith } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { vagueSizeOf, withSize } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
@@ -64,7 +64,7 @@ type Plan =
 /** Times that fall into a vague outage are the answer to its question. */
 function narrows(told: Incident, known: Incident, { now }: Clock): boolean {
   const size = vagueSizeOf(known, now.epochMilliseconds)
-  return size !== undefined && told.clocked === 1 && overlap(told, withSize(known, now.epochMilliseconds))
+  return size !== undefined && told.clocked === 1 && sharesTimeWith(told, withSize(known, now.epochMilliseconds))
 }
 
 /**

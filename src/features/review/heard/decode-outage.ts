@@ -20,7 +20,7 @@ import { incidentsOfOutages, withReportedValues } from '../../slo/incident-time.
 import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSameTimesAndShares, splitIntoPhases } from '../../slo/phases.ts'
 import { readIncidents } from '../../slo/read-incidents.ts'
-import { isNear, isRepeatOf, overlap, RELAPSE_MS } from '../../slo/same-outage.ts'
+import { isNear, isRepeatOf, RELAPSE_MS, sharesTimeWith } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { UNKNOWN_TIME, withSlots } from '../facts/slots.ts'
 import { editsForFacts, toldOutageOf } from '../facts/told-outage.ts'
@@ -111,14 +111,16 @@ function mergedOutage(given: ReportedIncident, same: readonly ReviewedIncident[]
   // New times for the same outage keep its share, but a relapse has its own.
   const lastReplaced = !hasShare(given) && (replacesAll || !kept.clocked) ? old.at(-1) : undefined
   const phases = splitIntoPhases(given).map((phase, at) => {
-    const overlapped = old.find((each) => overlap(each, phase))
+    const overlapped = old.find((each) => sharesTimeWith(each, phase))
     const isShareGiven = given.reported[at]?.percent !== undefined
     const previous = overlapped ?? lastReplaced ?? phase
     const { share, shareOf } = isShareGiven && previous.share !== phase.share ? phase : previous
     const isShareUnknown = !isShareGiven && share === FULL && (kept.openShare || (!overlapped && kept.clocked))
     return { ...phase, share, shareOf, isShareUnknown }
   })
-  const others = replacesAll ? [] : old.filter((each) => each.clocked && !phases.some((one) => overlap(each, one)))
+  const others = replacesAll
+    ? []
+    : old.filter((each) => each.clocked && !phases.some((one) => sharesTimeWith(each, one)))
   const all = [...others, ...phases].sort((a, b) => a.startsAt - b.startsAt)
   const lacksShare =
     phases.some((each) => each.isShareUnknown) || (kept.openShare && others.some(({ share }) => share === FULL))

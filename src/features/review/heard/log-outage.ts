@@ -20,7 +20,7 @@ import { WHOLE_LEDGER, yesOrNo } from '../../slo/options.ts'
 import { loadChannelList, loadUnloggedOutages } from '../../slo/pending/channel-list.ts'
 import { hasReview } from '../../slo/pending/impact.ts'
 import { sortedPhases } from '../../slo/phases.ts'
-import { mayMean, overlap } from '../../slo/same-outage.ts'
+import { mayMean, sharesTimeWith } from '../../slo/same-outage.ts'
 import { confirmLogged, logIncidents } from '../editing/log-incidents.ts'
 import { describeOverwrite, editReply } from '../editing/save-and-reply.ts'
 import { reviewHere } from '../imports/preview.ts'
@@ -145,7 +145,9 @@ interface Logging {
 /** Whether the end was left as "?", and the review has neither ended nor logged that phase since. */
 function isEndMissing({ incidents, isEndUnknown }: Given, review: Review): boolean {
   const last = isEndUnknown && sortedPhases(incidents).at(-1)
-  return !!last && !review.incidents.some((each) => overlap(each, last) && (each.endsAt !== null || isLogged(each)))
+  return (
+    !!last && !review.incidents.some((each) => sharesTimeWith(each, last) && (each.endsAt !== null || isLogged(each)))
+  )
 }
 
 const NO_END = "I can't log it without an end, so it stays unconfirmed. When did it end?"
@@ -194,7 +196,7 @@ export async function logSaved(saved: Reply, logging: Logging, asked: Context): 
     : alreadyLogged(saved, await confirmLogged(meant, review, context, sharesWith))
   // Loading another thread's review of the same outage gives its lines to the logged incident.
   for (const { kind, incident, subject, isPartial, review: key } of await loadUnloggedOutages(context))
-    if (kind === 'review' && !isPartial && incident && meant.some((each) => overlap(each, incident)))
+    if (kind === 'review' && !isPartial && incident && meant.some((each) => sharesTimeWith(each, incident)))
       await loadReview({ ...subject, review: key }, { ...context, thread: {} })
   const notice = sharedWith && `Everybody in ${sharedWith} can read this review's lines and actions, later ones too.`
   const receipt = {

@@ -12,7 +12,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { burnsText } from '../../slo/burn-text.ts'
 import { loadSlos, usualSlos } from '../../slo/command-context.ts'
 import { periodAt } from '../../slo/ledger.ts'
-import { LEEWAY_MS, overlap } from '../../slo/same-outage.ts'
+import { isNear, LEEWAY_MS } from '../../slo/same-outage.ts'
 import { logButton } from '../../slo/status.ts'
 import { isUnderReview, toldOutageOf } from '../facts/told-outage.ts'
 import { applyEdits } from '../record/edits.ts'
@@ -49,7 +49,8 @@ async function findThreadBurn(record: Review, heard: Review, context: Context): 
   const [only, other] = compact(await Promise.all(measured.map((slo) => withBurnAt(first.at, slo, heard, context))))
   const [burn] = only?.incidents ?? []
   // People may be talking about yesterday's outage during today's burn.
-  const isOfOtherTime = burn && heard.incidents.some((each) => each.clocked && !overlap(each, burn, LEEWAY_MS))
+  const isOfOtherTime =
+    burn && heard.incidents.some((each) => each.clocked && !isNear(each, burn, heard.clock, LEEWAY_MS))
   return other || isOfOtherTime ? undefined : only
 }
 

@@ -12,7 +12,7 @@ import { measuredStatus } from '../../slo/measured.ts'
 import { isHeldCost, isListed, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { likelyStatus } from '../../slo/pending/load.ts'
 import { assessmentOf } from '../../slo/pending/verdict.ts'
-import { isAlike } from '../../slo/same-outage.ts'
+import { isCopyOf } from '../../slo/same-outage.ts'
 import { touches } from './load-period.ts'
 
 /** An outage as it would count without a decision. */
@@ -93,7 +93,7 @@ export function findGivenBack(
         !each.planned &&
         `#${each.number}` !== number &&
         each.share === outage.share &&
-        isAlike(each, outage, clock.zone),
+        isCopyOf(each, outage, clock),
     )
   const { spent } = statusWith(status, pending, excluded)
   return [...costliest.values()]

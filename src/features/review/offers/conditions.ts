@@ -32,7 +32,7 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { hasGuessHere } from '../../slo/pending/channel-list.ts'
 import { isShareOpen } from '../../slo/phases.ts'
-import { isAlike } from '../../slo/same-outage.ts'
+import { isCopyOf } from '../../slo/same-outage.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { withLedgerFigures } from '../cost/ledger-figures.ts'
 import { withBasis } from '../facts/doubts.ts'
@@ -183,7 +183,7 @@ function proposalDoubt(
 
 /** The thread without the offer that this call takes up, which only leaves its list after the reply. */
 function stillWaiting(thread: Thread, call: Call, { incidents }: Basis, clock: Clock): Thread {
-  const isCounted = (offered: Incident): boolean => incidents.some((each) => isAlike(each, offered, clock.zone))
+  const isCounted = (offered: Incident): boolean => incidents.some((each) => isCopyOf(each, offered, clock))
   const isTakenUp = ({ question, proposal }: WaitingEntry): boolean | undefined =>
     (question && answersTo(question).some((answer) => isDeepStrictEqual(answer, call))) ||
     (call.raw.count !== undefined && proposal?.outages && incidentsOfOutages(proposal.outages, clock).every(isCounted))

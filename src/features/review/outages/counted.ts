@@ -17,7 +17,7 @@ import { incidentToOutages } from '../../slo/incident-time.ts'
 import { findRow, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { remainderOf } from '../../slo/pending/groups.ts'
 import { isAccountedFor, isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { FULLY_COVERED, overlap, uncoveredPart } from '../../slo/same-outage.ts'
+import { FULLY_COVERED, sharesTimeWith, uncoveredPart } from '../../slo/same-outage.ts'
 import { byService, type Snapshot } from '../record/review.ts'
 import { buildRow, joinWrites, nextWeekdayMorning, type OutageWrites, originOf } from './rows.ts'
 
@@ -111,7 +111,7 @@ export async function planGainedTime(
       const isOutdated = ({ key, isDismissed, incident, gainedBy }: UnloggedOutage) =>
         !isDismissed &&
         listed.every((row) => row.review !== key) &&
-        (gainedBy === review.key.review || (incident && incidents.some((each) => overlap(each, incident))))
+        (gainedBy === review.key.review || (incident && incidents.some((each) => sharesTimeWith(each, incident))))
       return { listed, unlisted: rows.filter(isOutdated).map(({ key }) => ({ ...placeKey(asker), review: key })) }
     },
   )

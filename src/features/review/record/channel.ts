@@ -43,7 +43,7 @@ import {
   type UnloggedOutage,
 } from '../../slo/pending/impact.ts'
 import { costRange, roughAmountText } from '../../slo/range.ts'
-import { isAlike, SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { isCopyOf, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { hasOwnReview } from './find.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import type { Review } from './review.ts'
@@ -279,7 +279,6 @@ export async function findWaitingReport(
     ({ key }) => key,
   )
   const fits = (row: UnloggedOutage): boolean =>
-    (!row.slo || (slo !== undefined && isOnSlo(row, slo))) &&
-    (!row.incident || isAlike(row.incident, incident, clock.zone))
+    (!row.slo || (slo !== undefined && isOnSlo(row, slo))) && (!row.incident || isCopyOf(row.incident, incident, clock))
   return [...reports.values()].find((outages) => outages.length === 1 && outages.every(fits))?.[0]?.key
 }

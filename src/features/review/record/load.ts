@@ -31,7 +31,7 @@ import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
-import { isAlike, isLoggedAs } from '../../slo/same-outage.ts'
+import { isCopyOf, isLoggedAs } from '../../slo/same-outage.ts'
 import { rangesOf } from '../../slo/size.ts'
 import {
   distanceTo,
@@ -194,7 +194,7 @@ function withToldTimes(logged: IncidentRow, { unlogged }: Rows, clock: Clock): I
   if (logged.clocked) return logged
   const told = unlogged
     .flatMap(({ removed, outages }) => (removed ? incidentsOfOutages(outages, clock) : []))
-    .find((each) => each.clocked && isAlike(each, logged, clock.zone))
+    .find((each) => each.clocked && isCopyOf(each, logged, clock))
   return told ? { ...logged, clocked: 1, startsAt: told.startsAt, endsAt: told.endsAt } : logged
 }
 

@@ -15,7 +15,7 @@ import type { LoggedIncident } from '../../slo/edit.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { isLogged } from '../../slo/ledger.ts'
-import { isAlike } from '../../slo/same-outage.ts'
+import { isCopyOf } from '../../slo/same-outage.ts'
 import { findWaitingReport } from './channel.ts'
 import { loadIncidentsBetween, loadReview, readRows, readUnlogged } from './load.ts'
 import { affectedService, hasSeveralServices, incidentKeys, loggedIncidents, type Review } from './review.ts'
@@ -68,7 +68,7 @@ async function findLoggedDuplicate(
       !taken.some((each) => each.slo === slo && each.incident.number === other.number) &&
       other.share === incident.share &&
       other.planned === incident.planned &&
-      isAlike(other, incident, zone),
+      isCopyOf(other, incident, { zone }),
   )
 }
 
@@ -170,7 +170,7 @@ export async function withMovedIncidents(review: Review, context: Context): Prom
   let whole = subject
   for (const gone of rows.flatMap(({ removed, outages }) => (removed ? incidentsOfOutages(outages, clock) : []))) {
     const near = await loadIncidentsBetween(slos, gone.startsAt - DAY_MS, gone.startsAt + DAY_MS, context)
-    const { slo, incident } = near.find((each) => isAlike(each.incident, gone, clock.zone)) ?? {}
+    const { slo, incident } = near.find((each) => isCopyOf(each.incident, gone, clock)) ?? {}
     if (slo && incident && slo.name === (whole.slo ?? slo.name))
       whole = { ...whole, slo: slo.name, incidents: [...new Set([...whole.incidents, incident.number])] }
   }

@@ -13,10 +13,11 @@ import { sharesIn } from '../../../values/scan/shares.ts'
 import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
 import { percentText } from '../../slo/assumptions.ts'
 import { clockText } from '../../slo/incident-time.ts'
+import { isSamePhase, lengthOf, sharePhase } from '../../slo/same-in-chat.ts'
 import { seenPhase } from '../../slo/seen.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { dateOf } from '../record/facts.ts'
-import { areAtOnce, type Figures, lengthOf, type Said, type TalkOutage, type TalkPhase } from './findings.ts'
+import type { Figures, Said, TalkOutage, TalkPhase } from './findings.ts'
 
 const MINUTE_MS = 60_000
 const HALF_DAY = 720
@@ -252,7 +253,7 @@ export function areTypedByMembers(next: Figures, old: Figures, said: readonly Sa
   const isTime = (at: Ms): boolean => sources.some((source) => isTyped(at, source, [zone, 'UTC']))
   const hasLength = (phase: TalkPhase): boolean => lengths.includes(lengthOf(phase))
   const isOld = (phase: TalkPhase): boolean =>
-    old.phases.some((each) => each.percent === phase.percent && areAtOnce([each], [phase]))
+    old.phases.some((each) => each.percent === phase.percent && isSamePhase(each, phase))
   const values = next.phases.flatMap((phase) => [
     ...compact([phase.from, phase.to]).flatMap((at) =>
       edgesOf(old).includes(at) ? [] : isTime(at) || hasLength(phase),
@@ -262,7 +263,7 @@ export function areTypedByMembers(next: Figures, old: Figures, said: readonly Sa
   ])
   if (next.failed !== old.failed) values.push(hasCount(next.failed ?? '', talk))
   // Leaving out a phase changes no value, and nothing shows that a member meant it.
-  const dropsPhase = old.phases[1] && old.phases.some((each) => !areAtOnce([each], next.phases))
+  const dropsPhase = old.phases[1] && old.phases.some((each) => !sharePhase([each], next.phases))
   return values.length > 0 && values.every(Boolean) && !dropsPhase && next.isPlanned === old.isPlanned
 }
 

@@ -8,7 +8,6 @@ import type { Ms } from '../../../store/schema.ts'
 import type { Incident, ReadMark, ToldPhase } from '../../../store/slos.ts'
 import { checkTime, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { isShareOpen, withPhases } from '../../slo/phases.ts'
-import { differInLength, overlap } from '../../slo/same-outage.ts'
 import { rangesOf, withRanges } from '../../slo/size.ts'
 import type { SuggestedLine } from '../imports/message-quotes.ts'
 import { dateOf, type Facts, factsOfIncident, placeFacts, placeSpells } from '../record/facts.ts'
@@ -210,48 +209,3 @@ export function haveSameFigures(a: Figures, b: Figures): boolean {
     ])
   return print(a) === print(b)
 }
-
-/** What begins after an outage's last sign of trouble is another one, even before the sign that it's over. */
-function endOf({ from = 0, to, lastSign }: TalkPhase): Ms {
-  return Math.min(to ?? Infinity, Math.max(lastSign ?? to ?? 0, from + WITHOUT_END_MS))
-}
-
-/** From the earliest that a phase may have begun to the latest that anything shows of it. Undefined if it's only a length on a day. */
-export function reachOf({
-  began,
-  earliest,
-  from,
-  lastSign,
-  to,
-  seconds = 0,
-}: TalkPhase): readonly [Ms, Ms] | undefined {
-  if (began) return [began[0], began[1] + (to ? to - began[0] : 1000 * seconds)]
-  const start = earliest ?? from
-  return start === undefined ? undefined : [start, to ?? (lastSign ?? start) + WITHOUT_END_MS]
-}
-
-/** Whether two phases meet anywhere in their ranges. */
-export function mayTouch(one: TalkPhase, other: TalkPhase): boolean {
-  const first = reachOf(one)
-  const second = reachOf(other)
-  return first && second ? first[0] <= second[1] && second[0] <= first[1] : one.day === other.day
-}
-
-/** Whether two accounts have any time in common. Without a time of day, that's the same day and much the same length. */
-export const areAtOnce = (a: readonly TalkPhase[], b: readonly TalkPhase[]): boolean =>
-  a.some((one) =>
-    b.some((other) => {
-      if (one.from === undefined || other.from === undefined) {
-        const isOutOfRange = (one.began ?? other.began) !== undefined && !mayTouch(one, other)
-        return one.day === other.day && !differInLength(lengthOf(one), lengthOf(other)) && !isOutOfRange
-      }
-      return overlap({ startsAt: one.from, endsAt: endOf(one) }, { startsAt: other.from, endsAt: endOf(other) })
-    }),
-  )
-
-/** In seconds. NaN if it's unknown. */
-export const lengthOf = ({ from, to, seconds }: TalkPhase): number =>
-  seconds ?? (from && to ? (to - from) / 1000 : Number.NaN)
-
-/** An outage whose end nobody has told mustn't swallow the next one, so it only covers this long. */
-export const WITHOUT_END_MS = 30 * 60_000

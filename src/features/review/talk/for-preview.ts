@@ -6,12 +6,13 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { forAllReaders } from '../../../declarations/team-thread.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
+import { sharePhase } from '../../slo/same-in-chat.ts'
 import type { SuggestedLine } from '../imports/message-quotes.ts'
 import { instantText } from '../imports/picked.ts'
 import type { ImportPreview } from '../imports/preview.ts'
 import type { IncidentFact } from '../imports/stated-facts.ts'
 import type { Review } from '../record/review.ts'
-import { areAtOnce, placeFigures, type Said, type TalkLine, type TalkOutage } from './findings.ts'
+import { placeFigures, type Said, type TalkLine, type TalkOutage } from './findings.ts'
 import { loadRecord } from './load-record.ts'
 import { readTalk } from './read.ts'
 
@@ -63,7 +64,7 @@ export async function readForPreview(
   const real = found.outages.filter(({ isWithdrawn }) => !isWithdrawn)
   const outage = real.find(({ id }) => id === found.about) ?? real[0]
   const { slo, target, window } = outage ?? {}
-  const logged = record.outages.filter((each) => each.slo === slo && areAtOnce(each.phases, outage?.phases ?? []))
+  const logged = record.outages.filter((each) => each.slo === slo && sharePhase(each.phases, outage?.phases ?? []))
   const incidents = compact(logged.map(({ incident }) => incident?.number))
   return {
     facts: outage ? factsOf(outage, review) : [],

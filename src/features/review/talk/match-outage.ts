@@ -4,17 +4,8 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import {
-  areAtOnce,
-  type Figures,
-  lastSourceAt,
-  lengthOf,
-  mayTouch,
-  placeFigures,
-  reachOf,
-  type TalkOutage,
-  type TalkPhase,
-} from './findings.ts'
+import { isSamePhase, lengthOf, mayTouch, reachOf, sharePhase } from '../../slo/same-in-chat.ts'
+import { type Figures, lastSourceAt, placeFigures, type TalkOutage, type TalkPhase } from './findings.ts'
 import type { RecordOutage, TalkRecord } from './record.ts'
 
 export interface Match {
@@ -55,7 +46,7 @@ export const areSameOutage = (one: TalkOutage, other: TalkOutage): boolean =>
   mayShareSlo(one, other) &&
   one.isPlanned === other.isPlanned &&
   areComparable(one, other) &&
-  areAtOnce(one.phases, other.phases)
+  sharePhase(one.phases, other.phases)
 
 /** Whether a finding is near enough to an outage to correct it: in the range of its start, within half a day, or at its time of day on another. */
 function mayCorrect({ phases }: Figures, known: Figures): boolean {
@@ -103,12 +94,12 @@ function dismissedOutages(finding: TalkOutage, { named, known }: Match, record: 
   const isNewer = (gone: RecordOutage): boolean => !areComparable(gone, finding) && lastSourceAt(finding) > gone.since
   return [...record.outages, ...record.gone]
     .filter((each) => each.holder === 'gone' && mayShareSlo(each, finding) && (each === named || !isNewer(each)))
-    .filter(({ phases }) => !known || !areAtOnce(phases, known.phases))
+    .filter(({ phases }) => !known || !sharePhase(phases, known.phases))
 }
 
 /** The parts of a phase before and after another. */
 function partsOutside(phase: TalkPhase, covered: TalkPhase, finding: TalkOutage): TalkPhase[] {
-  if (!areAtOnce([covered], [phase])) return [phase]
+  if (!isSamePhase(covered, phase)) return [phase]
   const { from, to, lastSign } = phase
   const start = covered.earliest ?? covered.from
   if (from === undefined || start === undefined) return []
@@ -144,7 +135,7 @@ export function withoutDismissed(finding: TalkOutage, match: Match, record: Talk
   const dismissed = others.flatMap(({ phases }) => phases)
   const gained = excluded.reduce((phases, each) => gainedPhases({ ...finding, phases }, each), finding.phases)
   const phases = gained.flatMap((phase) => {
-    const ends = dismissed.flatMap((each) => (areAtOnce([each], [phase]) ? (each.to ?? Infinity) : []))
+    const ends = dismissed.flatMap((each) => (isSamePhase(each, phase) ? (each.to ?? Infinity) : []))
     if (ends.length === 0) return phase
     const from: Ms = Math.max(...ends)
     const to = phase.to === null ? lastSourceAt(finding) : phase.to

@@ -3,9 +3,10 @@
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { figuresKey } from '../../slo/phases.ts'
+import { isSamePhase, sharePhase } from '../../slo/same-in-chat.ts'
 import { hasRange } from '../../slo/size.ts'
 import { areTypedByMembers } from './backing.ts'
-import { areAtOnce, lastSourceAt, placeFigures, type TalkOutage, type TalkPhase } from './findings.ts'
+import { lastSourceAt, placeFigures, type TalkOutage, type TalkPhase } from './findings.ts'
 import { isLower } from './held-cost.ts'
 import { markOf, type Plan, shortDigest } from './plan.ts'
 import type { RecordOutage } from './record.ts'
@@ -14,7 +15,7 @@ import type { RecordOutage } from './record.ts'
 function holdLargerShare({ phases: told }: TalkOutage, known: RecordOutage, plan: Plan): void {
   const { clock, list, sloRows } = plan.record
   const phases = known.phases.map((phase) => {
-    const { percent = 0 } = told.find((each) => areAtOnce([each], [phase])) ?? {}
+    const { percent = 0 } = told.find((each) => isSamePhase(each, phase)) ?? {}
     return percent > (phase.percent ?? 100) ? { ...phase, percent } : phase
   })
   const isLarger = phases.some((each, at) => each !== known.phases[at])
@@ -33,7 +34,7 @@ function holdLargerShare({ phases: told }: TalkOutage, known: RecordOutage, plan
 
 /** What the talk lacks, or only has as a range, takes nothing away from the values that people gave. */
 function withSetValues(phase: TalkPhase, set: readonly TalkPhase[]): TalkPhase {
-  const old = set.find((each) => areAtOnce([each], [phase]))
+  const old = set.find((each) => isSamePhase(each, phase))
   if (!old) return phase
   const { earliest, from } = phase.earliest && old.from ? old : phase
   const { lastSign, to } = phase.to && phase.lastSign && old.to && phase.lastSign <= old.to ? old : phase
@@ -44,7 +45,7 @@ function withSetValues(phase: TalkPhase, set: readonly TalkPhase[]): TalkPhase {
 /** The phases that an update would have. Talk that people could know of only adds a phase that they may have forgotten. */
 function updatedPhases(finding: TalkOutage, known: RecordOutage): TalkPhase[] {
   if (lastSourceAt(finding) > known.since) return finding.phases.map((phase) => withSetValues(phase, known.phases))
-  const forgotten = known.mayLackPhase ? finding.phases.filter((phase) => !areAtOnce([phase], known.phases)) : []
+  const forgotten = known.mayLackPhase ? finding.phases.filter((phase) => !sharePhase([phase], known.phases)) : []
   if (forgotten.length === 0) return []
   return [...known.phases, ...forgotten]
     .sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
@@ -83,7 +84,7 @@ function listOffer(finding: TalkOutage, known: RecordOutage, plan: Plan): void {
 export function offerUpdate(finding: TalkOutage, known: RecordOutage, plan: Plan): TalkPhase | undefined {
   if (finding.isWithdrawn) return undefined
   if (known.mayLackPhase && lastSourceAt(finding) <= known.since) holdLargerShare(finding, known, plan)
-  const isNew = (phase: TalkPhase): boolean => !areAtOnce([phase], known.phases)
+  const isNew = (phase: TalkPhase): boolean => !sharePhase([phase], known.phases)
   const hasUnknownEnd = ({ to, seconds }: TalkPhase): boolean => to === undefined && !seconds
   const isVagueRelapse = (phase: TalkPhase): boolean => isNew(phase) && phase.to !== null && hasRange(phase)
 

@@ -7,13 +7,14 @@ import type { Ms, ReviewLine, UnloggedRow } from '../../../store/schema.ts'
 import type { ReadMark } from '../../../store/slos.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
+import { sharePhase } from '../../slo/same-in-chat.ts'
 import { hasUncountedPart } from '../facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../facts/told-outage.ts'
 import { detectedAt, detectedWithoutIncident } from '../record/detection.ts'
 import { dateOf, type Facts } from '../record/facts.ts'
 import { incidentId, type Rows } from '../record/load.ts'
 import { affectedService, type Review } from '../record/review.ts'
-import { areAtOnce, type Figures, figuresOfFacts, figuresOfIncident, withDays } from './findings.ts'
+import { type Figures, figuresOfFacts, figuresOfIncident, withDays } from './findings.ts'
 import { minuteText } from './phases.ts'
 import { type Entry, isAbout, type RecordOutage } from './record.ts'
 
@@ -142,7 +143,9 @@ export function outagesOf(
     if (mark) return { ...base, ...heldByReading(mark, clock, context) }
     const settledAt = (review === own && context.thread.settledAt) || undefined
     // Log stores what a reading had found by then, and people may have gone on writing before they pressed it.
-    const loggedAs = incident?.number ? former.find((each) => areAtOnce(each.phases, figures.phases))?.since : undefined
+    const loggedAs = incident?.number
+      ? former.find((each) => sharePhase(each.phases, figures.phases))?.since
+      : undefined
     return { ...base, ...heldByPeople(lastSet(told, rows), settledAt, loggedAs, clock) }
   })
 }

@@ -17,11 +17,12 @@ import {
   parseReviewListing,
   type ReviewListing,
 } from '../../slo/pending/listing.ts'
+import { WITHOUT_END_MS } from '../../slo/same-in-chat.ts'
 import { tellOtherThreads } from '../channel/other-threads.ts'
 import { listingOf } from '../outages/review-rows.ts'
 import { findOwner, findOwnersOfReview, nextWeekdayMorning, originOf } from '../outages/rows.ts'
 import { inTurn, planSave, type SavePlan, sharesLinesWith } from '../record/save.ts'
-import { type Findings, lastSourceAt, WITHOUT_END_MS } from './findings.ts'
+import { type Findings, lastSourceAt } from './findings.ts'
 import { loadRecord } from './load-record.ts'
 import { matchBurns } from './match-burns.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'

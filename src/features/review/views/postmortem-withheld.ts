@@ -10,7 +10,7 @@ import { withStore } from '../../slo/command-context.ts'
 import { isLogged } from '../../slo/ledger.ts'
 import { readChannelList } from '../../slo/pending/channel-list.ts'
 import { isOnSlo, sizedIncident, type UnloggedOutage } from '../../slo/pending/impact.ts'
-import { overlap } from '../../slo/same-outage.ts'
+import { sharesTimeWith } from '../../slo/same-outage.ts'
 import { isShown } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
 
@@ -19,7 +19,7 @@ async function readTeamLines({ incidents }: Review, slo: SloRow, store: Store, n
   const team = { workspace: slo.workspace, place: slo.place }
   function isSameOutage(outage: UnloggedOutage): boolean {
     const theirs = isOnSlo(outage, slo) && sizedIncident(outage, now)
-    return theirs ? incidents.some((each) => overlap(each, theirs)) : false
+    return theirs ? incidents.some((each) => sharesTimeWith(each, theirs)) : false
   }
   const unconfirmed = (await readChannelList(store, team, now)).find(isSameOutage)
   const logged = incidents

@@ -6,16 +6,10 @@ import { personOf } from '../../../format/mentions.ts'
 import type { Actor } from '../../../store/decisions.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { markGivenBack } from '../../slo/decisions/given-back.ts'
+import { lengthOf } from '../../slo/same-in-chat.ts'
 import { hasRange, rangesOf } from '../../slo/size.ts'
 import { weightedMs } from '../facts/doubts.ts'
-import {
-  type Findings,
-  lengthOf,
-  type ReadReply,
-  type Said,
-  type TalkOutage,
-  type TalkPhase,
-} from '../talk/findings.ts'
+import type { Findings, ReadReply, Said, TalkOutage, TalkPhase } from '../talk/findings.ts'
 import type { Draft, Plan } from '../talk/plan.ts'
 import type { RecordOutage } from '../talk/record.ts'
 import type { Team } from './channels.ts'

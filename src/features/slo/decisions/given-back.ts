@@ -9,7 +9,7 @@ import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { incidentLength, spentAlone } from '../ledger.ts'
 import { hasReview, isHeldCost, sizedIncident, type UnloggedOutage } from '../pending/impact.ts'
 import { barePhase } from '../phases.ts'
-import { isAlike, isRepeatOf, overlap } from '../same-outage.ts'
+import { isCopyOf, isMovedFrom, isRepeatOf } from '../same-outage.ts'
 import { lacksEnd, type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
 import { figuresIn } from './entry-text.ts'
 
@@ -81,7 +81,7 @@ export function isLowered(entry: Written, bound: 'least' | 'most'): boolean {
   if (!after || after.planned || changeIn(entry).movedFrom) return true
   const old = before.size[bound]
   const isShorter = incidentLength(after, 0) < incidentLength(old, 0)
-  const isMoved = !overlap(before, after, HOUR_MS)
+  const isMoved = isMovedFrom(after, before)
   return isShorter || isMoved || compare(costOf(after), costOf(old)) < 0 || mayCountLess(before, after)
 }
 
@@ -121,7 +121,7 @@ function forerunnerOf(entry: Draft, around: Surroundings): object {
   // Any other goes on counting beside it.
   const replaced =
     same.find(({ outage }) => isHeldCost(outage)) ??
-    same.find(({ outage, sized }) => logged.planned || isAlike(sized, logged, outage.zone))
+    same.find(({ outage, sized }) => logged.planned || isCopyOf(sized, logged, outage))
   const knownAt = Math.min(...same.map(({ outage }) => outage.listedAt))
   return { ...(replaced && asDetails(replaced.sized)), knownAt }
 }

@@ -6,10 +6,9 @@ import type { Draft } from '../../../store/decisions.ts'
 import type { Act } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { findName } from '../../../values/slo-names.ts'
-import { DAY_MS } from '../../../values/time.ts'
 import { isHeldCost, sizedIncident, type UnloggedOutage } from '../pending/impact.ts'
 import { haveSameCost, isShareOpen } from '../phases.ts'
-import { isRepeatOf, overlap } from '../same-outage.ts'
+import { isRepeatOf, mayStandFor } from '../same-outage.ts'
 import { figuresIn } from './entry-text.ts'
 import { changeIn, isEndlessIn, isLowered, isOnSloOf, type Surroundings, versionIn } from './given-back.ts'
 
@@ -31,7 +30,7 @@ function maySettle(logged: Incident, outage: UnloggedOutage, entry: Draft): bool
   const isExact = incident?.endsAt && !size?.isVague && !isShareOpen(incident) && !outage.isPartial && !outage.open
   return isExact
     ? isRepeatOf(incident, logged, { zone })
-    : overlap(logged, size?.most ?? { startsAt, endsAt: startsAt }, DAY_MS)
+    : mayStandFor(logged, size?.most ?? { startsAt, endsAt: startsAt })
 }
 
 /** Planned work hides whatever else is told or measured of its time. */

@@ -16,7 +16,7 @@ import { formerKeysOf, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, withStore } from '../command-context.ts'
 import { isLogged, isSavedSlo, type SloStatus } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
-import { isAlike, overlap } from '../same-outage.ts'
+import { isCopyOf, sharesTimeWith } from '../same-outage.ts'
 import { withGoAhead } from './go-ahead.ts'
 import { hasReview, isAccountedFor, isHeldCost, isOnSlo, type UnloggedOutage } from './impact.ts'
 import { parseListing } from './listing.ts'
@@ -86,7 +86,7 @@ function withoutSuperseded(all: readonly UnloggedOutage[], now: Ms): UnloggedOut
     if (kind === 'doubt' && isOfDismissed(review)) return true
     const isOfSame = (each: UnloggedOutage): boolean => each.name === name || (!name && each.thread === outage.thread)
     const known = compact(all.map((each) => hasReview(each) && isOfSame(each) && each.incident))
-    if (incident) return known.some((each) => isAlike(each, incident, zone))
+    if (incident) return known.some((each) => isCopyOf(each, incident, { zone }))
     return isAccountedFor(outage, known, { now: Temporal.Instant.fromEpochMilliseconds(now), zone })
   }
   const isOfDismissed = (review: string): boolean => {
@@ -273,7 +273,7 @@ export async function withExclusions<T extends Incident>(
   )
   return incidents.map((each) => {
     if (!isLeftOut(each)) return each
-    const phases = sortedPhases(gained).filter((phase) => overlap(phase, each))
+    const phases = sortedPhases(gained).filter((phase) => sharesTimeWith(phase, each))
     return phases.length > 0 ? { ...each, ...withPhases(each, phases) } : { ...each, planned: EXCLUDED }
   })
 }

@@ -4,14 +4,14 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { isLogged } from '../ledger.ts'
 import { figuresKey } from '../phases.ts'
-import { overlap } from '../same-outage.ts'
+import { isDuring, sharesTimeWith } from '../same-outage.ts'
 import { hasReview, isHeldCost, isListed, isUpdate, type PendingImpact } from './impact.ts'
 
 /** Whether it only corrects an outage that has been removed or dismissed since. */
 function hasLostOutage({ kind, corrects, replaces, incident }: PendingImpact, outages: readonly Incident[]): boolean {
-  if (corrects) return !outages.some((each) => overlap(each, { startsAt: corrects.from, endsAt: corrects.to }))
+  if (corrects) return !outages.some((each) => isDuring(each, corrects))
   if (!replaces?.[0] || !incident || (kind !== 'correction' && kind !== 'doubt')) return false
-  return !outages.some((each) => replaces.includes(each.startsAt) || overlap(each, incident))
+  return !outages.some((each) => replaces.includes(each.startsAt) || sharesTimeWith(each, incident))
 }
 
 /** Whether a waiting correction has the figures that its outage has by now. */

@@ -11,7 +11,15 @@ import { isLeftRunning } from '../gained-time.ts'
 import { staysInMaintenance } from '../hours/placing.ts'
 import { isLogged, isSavedSlo, isUnlogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
-import { FULLY_COVERED, isWorseThan, LEEWAY_MS, overlap, sameness, uncoveredPart } from '../same-outage.ts'
+import {
+  FULLY_COVERED,
+  isDuring,
+  isWorseThan,
+  LEEWAY_MS,
+  sameness,
+  sharesTimeWith,
+  uncoveredPart,
+} from '../same-outage.ts'
 import { asNothing, isEndless, joinPhases, type SizedIncident, sizeOutage } from '../size.ts'
 import { hasVagueShare } from '../size-text.ts'
 import { withCorrectionsPlaced, withoutUpdated } from './corrections.ts'
@@ -54,7 +62,7 @@ export function isMeasuredInstead(impact: PendingImpact, { measured, clock }: Sl
   const { kind, startsAt, during } = impact
   const roughly = { startsAt, endsAt: kind === 'review' ? null : (during?.to ?? null) }
   const time = sizedIncident(impact, clock.now.epochMilliseconds)?.size.most ?? roughly
-  return measured.blind.every(({ from, to }) => !overlap(time, { startsAt: from, endsAt: to }))
+  return measured.blind.every((gap) => !isDuring(time, gap))
 }
 
 /** An impact's outage with its size. If it has no end, and an overlapping known incident has ended since its last sign, it gets that end. */
@@ -68,7 +76,7 @@ function withKnownEnd(impact: PendingImpact, known: readonly Incident[], now: Ms
     // A vague one may have been over before this one began.
     const sure = other.size?.least ?? other
     const lastedAsLong = (sure.endsAt ?? 0) + LEEWAY_MS >= lastSign
-    return other.clocked === 1 && !isEndless(other) && overlap(sure, time) && lastedAsLong
+    return other.clocked === 1 && !isEndless(other) && sharesTimeWith(sure, time) && lastedAsLong
   }
   const to = known.find(hasEndedIt)?.endsAt
   if (!to) return told

@@ -11,7 +11,7 @@ import { incidentText } from '../incident.ts'
 import { dayText } from '../incident-time.ts'
 import { exclusiveEnd, isLogged } from '../ledger.ts'
 import { splitIntoPhases } from '../phases.ts'
-import { isSameDay, overlap } from '../same-outage.ts'
+import { isDuring, isSameDay } from '../same-outage.ts'
 import { rangesOf, type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
 import type { Listing, ReviewListing } from './listing.ts'
 
@@ -108,8 +108,7 @@ export function isAccountedFor(impact: PendingImpact, others: readonly Incident[
     if (each.planned && kind === 'doubt') return false
     if (kind === 'unread' || (kind === 'report' && impact.besides))
       return isLoggedSince && Math.abs(each.startsAt - startsAt) < DAY_MS
-    if (during && each.clocked)
-      return splitIntoPhases(each).some((phase) => overlap(phase, { startsAt: during.from, endsAt: during.to }))
+    if (during && each.clocked) return splitIntoPhases(each).some((phase) => isDuring(phase, during))
     // Only the day is left to go by.
     const mayBeIt = hasReview(impact) ? impact.slo && !impact.isApart : (during || kind === 'guess') && isLoggedSince
     return mayBeIt && isSameDay(each.startsAt, startsAt, clock)

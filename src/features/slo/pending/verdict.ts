@@ -11,7 +11,7 @@ import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
 import { haveSamePhases } from '../phases.ts'
 import { atBound, costRange, rangeOf } from '../range.ts'
-import { overlap } from '../same-outage.ts'
+import { isDuring } from '../same-outage.ts'
 import { isEndless, isUncertain } from '../size.ts'
 import type { Assessment, Reason } from './assessment.ts'
 import { withoutUpdated } from './corrections.ts'
@@ -55,7 +55,7 @@ const isUnbounded = ({ incident, isPartial }: PendingImpact): boolean =>
 function isFirm({ kind, incident }: PendingImpact, doubts: readonly PendingImpact[]): boolean {
   if (kind === 'sum' || !incident || incident.read?.mayRepeat) return false
   const mayLower = ({ kind: itsKind, replaces, corrects }: PendingImpact): boolean => {
-    if (corrects) return overlap(incident, { startsAt: corrects.from, endsAt: corrects.to })
+    if (corrects) return isDuring(incident, corrects)
     return itsKind === 'correction' && replaces?.includes(incident.startsAt) === true
   }
   return !doubts.some(mayLower)

@@ -5,7 +5,8 @@ import type { PastStep } from '../../../../store/past-readings.ts'
 import type { Writes } from '../../../../store/reviews.ts'
 import type { Ms, OutageRow, ReviewLine } from '../../../../store/schema.ts'
 import { listingColumns, parseListing } from '../../../slo/pending/listing.ts'
-import { areAtOnce, type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../talk/findings.ts'
+import { sharePhase } from '../../../slo/same-in-chat.ts'
+import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../talk/findings.ts'
 import { planLines } from '../../talk/plan-lines.ts'
 import { planOutages } from '../../talk/plan-outages.ts'
 import { type RecordOutage, readingOf, type TalkRecord } from '../../talk/record.ts'
@@ -28,7 +29,7 @@ function protect(outage: RecordOutage, { list }: TalkRecord): RecordOutage {
 
 function withoutStaleTitle(found: TalkOutage, { outages }: TalkRecord): TalkOutage {
   const isSame = ({ id, slo, phases }: RecordOutage): boolean =>
-    id === found.id || (slo === found.slo && areAtOnce(phases, found.phases))
+    id === found.id || (slo === found.slo && sharePhase(phases, found.phases))
   const isStale = outages.some((known) => isSame(known) && known.title && known.since >= lastSourceAt(found))
   return isStale ? { ...found, title: undefined } : found
 }
@@ -36,7 +37,7 @@ function withoutStaleTitle(found: TalkOutage, { outages }: TalkRecord): TalkOuta
 /** Whoever has dismissed or removed an outage could know all its past talk, even if that makes it longer. */
 function isDismissed({ slo, phases }: TalkOutage, { outages, gone }: TalkRecord): boolean {
   const same = [...outages, ...gone].filter(
-    (each) => (each.slo === slo || !each.slo || !slo) && areAtOnce(each.phases, phases),
+    (each) => (each.slo === slo || !each.slo || !slo) && sharePhase(each.phases, phases),
   )
   return same.length > 0 && same.every(({ holder }) => holder === 'gone')
 }
