@@ -23,8 +23,6 @@ function isMonthly(text: string): boolean {
   )
 }
 
-const turnFor = (state: string | false): string | undefined => (state === 'off' ? state : state ? undefined : 'on')
-
 /** The schedule or the state that a sentence gives the weekly post. Without either, the call only shows it. */
 export function weeklyCall({ text }: Message): Call {
   const state =
@@ -33,7 +31,8 @@ export function weeklyCall({ text }: Message): Call {
   if (isMonthly(text) && !words(raw.days ?? '').some((word) => readDays(word))) {
     // The monthly report has no choice of day or time, and no pause. Its status says what can be done.
     const isPlain = !/\d/.test(text) && !limitIn(left) && !raw.time && !raw.zone
-    return sloCall('monthly', { turn: isPlain ? turnFor(state) : undefined })
+    const turn = state || 'on'
+    return sloCall('monthly', { turn: isPlain && ['on', 'off'].includes(turn) ? turn : undefined })
   }
   // What limits the schedule goes along, so that the option refuses it by name.
   const parts = state
