@@ -59,7 +59,7 @@ test('a yes after the button does nothing more', async () => {
   const { who, say } = await thread()
   const { reply } = await say('make the quiz weekdays only')
   expect((await world.press(reply, 'Yes', who)).text).toContain('weekdays')
-  expect((await say('yes')).reply.answer.type).toBe('quiet')
+  expect((await say('yes')).text).toContain("I've changed nothing")
 })
 
 test.each([
