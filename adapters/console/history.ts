@@ -81,6 +81,12 @@ function recentOf(talk: Talk | undefined): Recent {
 
 const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
 
+/** As in a chat, a thread's first question stands at the top level, and may be for a review that is going on there. A press may say which. */
+function conversationOf(id: string, join: (review: string) => Promise<void>, isMention: boolean, isPress: boolean) {
+  if (isMention) return { id, inChannel: { join } }
+  return isPress ? { id, inChannel: { join, isInThread: true } } : { id }
+}
+
 export function createOverheard(): Overheard {
   const threads = new LRUCache<string, Talk>({
     maxSize: LIMITS.all,
@@ -226,12 +232,7 @@ export function createOverheard(): Overheard {
         // A first question reads the channel in place of its thread, even below a post.
         recentInThread: async () => thread,
         ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
-        // As in a chat, a thread's first question stands at the top level, and may be for the review that is going on there.
-        // A press may then say which review that is.
-        conversation: {
-          id,
-          ...(isMention ? { inChannel: { join } } : isPress && { inChannel: { join, isInThread: true } }),
-        },
+        conversation: conversationOf(id, join, isMention, isPress),
       }
       if (!thread.messages[0]) return readers
       return {

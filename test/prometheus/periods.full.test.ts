@@ -1,6 +1,8 @@
 // What reports and lists say of a period that a real Prometheus measures.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { sloCall } from '../../src/declarations/call.ts'
+import { plainReply } from '../../src/replies/plain-text.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
 import { openMeasuredTeam, samples } from './team.ts'
 
@@ -37,6 +39,29 @@ describe.skipIf(!hasPrometheus)('a measured period', () => {
     expect(report).toContain('within budget. Prometheus measured checkout.')
     expect(report).not.toMatch(/estimated|from chat/)
     expect(await team.ask('/slo incidents')).toContain('The budget counts all that Prometheus measured')
+  })
+
+  test('is back within its budget when the burn leaves, since everyday errors go on', async () => {
+    const team = await openMeasuredTeam(server, 'noisy')
+    team.setClock('05-03 12:00')
+
+    expect(plainReply(await team.run(sloCall('would', { recovery: 'yes' })))).toMatch(
+      /back within the SLO on (\w+ )?6 May.*If nothing at all failed, it would be (later )?today/,
+    )
+    await team.send('/slo set checkout 99.6 3d')
+    expect(plainReply(await team.run(sloCall('would', { recovery: 'yes' })))).toContain('only if everyday errors drop')
+  })
+
+  test("prices a burn by its own window, in /slo burns and in Log's receipt too", async () => {
+    const team = await openMeasuredTeam(server, 'quieter', '99 3d')
+    team.setClock('05-03 23:00')
+    // The three days before it ended had a mean of 1,400 requests a minute, and the last three days have 1,030.
+    const cost = '9.9% of the budget'
+    const burns = await team.send('/slo burns')
+
+    expect(await team.ask('/slo incidents')).toContain(cost)
+    expect(plainReply(burns)).toContain(cost)
+    expect(plainReply(await team.press(burns, 'Log it'))).toContain(cost)
   })
 
   test('names an outage from chat that counts in a gap', async () => {

@@ -99,6 +99,7 @@ import { reviewRunbook } from './search/review-runbook.ts'
 import { searchAnswer, searchSubcommand } from './search/search.ts'
 import { isBack } from './talk/is-back.ts'
 import { withMatchedBurns } from './talk/match-burns.ts'
+import { withMovedDays } from './talk/move-day.ts'
 import { notPlanned } from './talk/not-planned.ts'
 import { pickBurn } from './talk/pick-burn.ts'
 import { sameOutage } from './talk/same-outage.ts'
@@ -120,7 +121,8 @@ import { watchAnswer } from './watch/status.ts'
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
 const FOR_OLD_BUTTONS = { settle, 'keep-outage': keepOutage }
 
-const inChannel: typeof withChannelReviews = (subcommands) => withMatchedBurns(withChannelReviews(subcommands))
+const inChannel: typeof withChannelReviews = (subcommands) =>
+  withMatchedBurns(withChannelReviews(withMovedDays(subcommands)))
 
 export const sloWithReviews = command({
   ...slo,

@@ -17,7 +17,7 @@ import { outageNumberIn } from '../../values/pointer.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
 import { openShareText, precisionFor } from './amounts.ts'
-import { loadBudgetStatusForPeriod } from './budget-status.ts'
+import { loadBudgetStatusForPeriod, withWindowsTraffic } from './budget-status.ts'
 import { correctedNameText, loadSlos, slosMeant, withStore } from './command-context.ts'
 import { limitText } from './hours/text.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
@@ -146,7 +146,8 @@ export async function ledgerChange(
     ({ kind, startsAt }) => kind !== 'counted' || revision === 1 || !isSameDay(startsAt, incident.startsAt, clock),
   )
   const likely = likelyStatus(status, others)
-  const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
+  const impact = removed ? '' : impactText(await withWindowsTraffic(status, context), incident)
+  const measured = 'problem' in status ? status.problem : impact
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.
   const ofLedger = undoable[0] && undoCallFor(undoable, slo.place === placeOf(context.asker) ? undefined : slo.name)
