@@ -18,7 +18,7 @@ import {
   type TextChannel,
 } from 'discord.js'
 import { lookUpChannel } from '../../src/bot/platform/channel-source.ts'
-import type { ChannelSource, FoundChannel } from '../../src/declarations/watching.ts'
+import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/declarations/watching.ts'
 import { isRefused } from './errors.ts'
 import { waitingAtMost } from './gateway.ts'
 import { readSince } from './watched-talk.ts'
@@ -77,6 +77,11 @@ async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
     .map((channel) => asFound(channel, me))
 }
 
+async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>> {
+  const readable = (await findIn(guild, '')).filter(({ isIn }) => isIn)
+  return new Map(readable.map(({ place, name }) => [place, { name, isPrivate: false }]))
+}
+
 /** The public threads that may have talk since then, however old they are. Discord lists the last to be archived first. */
 async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
   const all = [...(await threads.fetchActive()).threads.values()]
@@ -124,6 +129,8 @@ export function createChannelSource(
       }
       return inGuild(workspace, describe, () => undefined)
     },
+
+    describeAll: (workspace) => inGuild(workspace, describePublic, () => new Map()),
 
     lookUp(workspace, given) {
       function lookUp(guild: Guild) {

@@ -104,7 +104,7 @@ const subcommandEntries = (command: Command): Entry[] => shownSubcommands(comman
 const nestedCommandEntry = (command: Command): Entry =>
   hasSubcommands(command)
     ? { type: GROUP, name: command.name, description: command.about, options: subcommandEntries(command).map(terse) }
-    : { type: SUBCOMMAND, name: command.name, description: command.about, options: optionsOf(command) }
+    : terse({ type: SUBCOMMAND, name: command.name, description: command.about, options: optionsOf(command) })
 
 /** The home command repeats all others within one limit of characters, so there the options of a subcommand go by their names alone. */
 const terse = (entry: Entry): Entry => ({

@@ -155,8 +155,8 @@ export function createChannelSource(
       return withGuests && !facts.isArchived ? { ...facts, hasGuests: await hasGuests(workspace, place) } : facts
     },
 
-    async describeAll(workspace) {
-      const request = { types: 'public_channel', exclude_archived: true, limit: 999, ...teamOf(workspace) }
+    async describeAll(workspace, withArchived = false) {
+      const request = { types: 'public_channel', exclude_archived: !withArchived, limit: 999, ...teamOf(workspace) }
       const all = new Map<string, WatchedChannel>()
       for await (const page of (await clientOf(workspace)).paginate('users.conversations', request))
         for (const channel of (page as webApi.UsersConversationsResponse).channels ?? [])

@@ -130,6 +130,23 @@ requests:
   asked: [do you support latency slos, add a latency slo for requests under a threshold, can you count requests instead of minutes,
     can I set a request based slo, can you track an error rate slo, do you only do uptime, can you track p99 response time]
 
+move-slo:
+  title: Move an SLO to another channel
+  answer: >-
+    I can't move an SLO, because its incidents and old buttons belong to its channel.
+    Type `/slo set checkout 99.9 open` there so that any channel can log on it, or save it anew in the other channel and import what `/slo export` gives you.
+  asked: [can I move an slo to another channel, how do I transfer a service to another team, move checkout to the payments channel,
+    another team is taking over this service, we have a new team channel and want our slos there, hand an slo over to another team]
+
+share-reviews:
+  title: Share reviews with other teams
+  answer: >-
+    `/slo share reviews` lets the whole workspace read the causes, timelines and actions of this channel's shared SLOs, and `/slo share off` ends that.
+    A channel without SLOs then lists them all, and any other can add `teams=all`.
+  asked: [how do we see the actions of all teams, how do I share all our reviews, can leads see overdue actions across teams,
+    how do we set you up for several teams, why can't I see the other team's actions, how do I get a report for the whole company,
+    how do I stop sharing our reviews]
+
 share-slo:
   title: SLOs and channels
   answer: >-

@@ -1,9 +1,10 @@
 // Decides what a viewer may see of a thing, and whether they may change it. docs/privacy.md has the same as a table.
 //
 // A line stays where it was written: in its channel, direct message or private thread. Sharing an SLO or logging on one shares
-// incidents, never lines. An unsorted note is private to its thread, even if that is public.
+// incidents, never lines, unless its channel shares its reviews too. An unsorted note is private to its thread, even if that is public.
 
 import type { Audience } from '../store/audience.ts'
+import { sourcesOf } from '../store/line-sources.ts'
 import type { DocumentRow, ReviewLine, SloRow } from '../store/schema.ts'
 import type { Viewer } from './viewer.ts'
 
@@ -14,7 +15,9 @@ export type Sight = 'nothing' | 'figures' | 'review'
 export const OPEN = 2
 
 type Slo = Pick<SloRow, 'place' | 'shared'>
-type Line = Pick<ReviewLine, 'place' | 'privateTo' | 'sharedWith'>
+/** A card and a document have the same readers as a line, but they're never shared with a review. */
+type Line = Pick<ReviewLine, 'place' | 'privateTo' | 'sharedWith'> &
+  Partial<Pick<ReviewLine, 'kind' | 'incidentPlace' | 'reading'>> & { readonly review?: string | null }
 
 /** An unconfirmed outage that its whole channel may see. */
 interface Outage {
@@ -41,8 +44,18 @@ export type Thing =
   /** What was given to the workspace's members, such as the operator's documents. */
   | 'published'
 
+/** A logged incident's lines are only loaded for those who can see its SLO, so that one is shared. */
+function isSharedLine({ sharing }: Audience, line: Line): boolean {
+  const shared = sharing?.get(line.place)
+  if (!shared || line.privateTo || !line.kind || line.kind === 'unsorted') return false
+  const isOnOwnSlo = line.incidentPlace ? line.incidentPlace === line.place : shared.unconfirmed.has(line.review ?? '')
+  return isOnOwnSlo && !sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))
+}
+
 /** `readableIn` of store/audience.ts is the same in SQL. */
-export function mayRead({ place, thread, isPrivate }: Audience, line: Line): boolean {
+export function mayRead(audience: Audience, line: Line): boolean {
+  const { place, thread, isPrivate } = audience
+  if (isSharedLine(audience, line)) return true
   if (line.sharedWith === place && !isPrivate) return true
   return line.place === place && (line.privateTo ? line.privateTo === thread : !isPrivate)
 }
@@ -55,12 +68,13 @@ const isAtHome = (viewer: Audience, place: string): boolean => viewer.place === 
 const allIf = (isSeen: boolean): Sight => (isSeen ? 'review' : 'nothing')
 
 function sightOfSlo(viewer: Viewer, { place, shared }: Slo): Sight {
-  if (isAtHome(viewer, place)) return 'review'
+  if (isAtHome(viewer, place) || (shared > 0 && viewer.sharing?.has(place))) return 'review'
   return viewer.place === place || (shared > 0 && viewer.role !== 'outsider') ? 'figures' : 'nothing'
 }
 
 /** Another company gets no outage on another channel's SLO, since it couldn't see that logged. */
 function sightOfOutage(viewer: Viewer, { listedIn, slo, isKnownOutside }: Outage): Sight {
+  if (slo?.place === listedIn && slo.shared > 0 && viewer.sharing?.has(listedIn)) return 'review'
   if (viewer.isPrivate) return 'nothing'
   const isOutsider = viewer.role === 'outsider'
   if (listedIn === viewer.place) return allIf(!isOutsider || slo === undefined || slo?.place === listedIn)

@@ -2,7 +2,7 @@
 //
 // Some of it takes a request to the platform, so a viewer starts with those parts unknown. The rules take an unknown for a stranger.
 
-import type { Audience } from '../store/audience.ts'
+import type { Audience, Sharing } from '../store/audience.ts'
 
 /** What an adapter says of an asker and their place. */
 export interface Standing {
@@ -21,6 +21,8 @@ export interface Standing {
   readonly hasOutsiders: (otherChannel?: string) => Promise<boolean>
   /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
   readonly isRestricted: (person?: string) => Promise<boolean>
+  /** No adapter sets this. See `readingShared`. */
+  readonly sharing?: Sharing | undefined
 }
 
 export interface Viewer extends Audience {
@@ -39,6 +41,7 @@ export function viewerOf(asker: Standing): Viewer {
     place: channel,
     thread: isPrivateThread ? place : conversation?.id,
     isPrivate: isPrivateThread,
+    sharing: asker.sharing,
     role: isOutsider ? 'outsider' : 'unknown',
     readers: isOutsider ? 'other-companies' : 'unknown',
     mayWrite: !readOnly,
@@ -70,6 +73,10 @@ export async function loadViewer(asker: Standing, ...parts: readonly ('role' | '
 export async function asAnyReader<A extends Standing>(asker: A): Promise<A> {
   return asker.isOutsider || !(await hasOtherCompany(asker)) ? asker : { ...asker, isOutsider: true }
 }
+
+/** The asker with these channels' shared reviews, or without any. Only an answer that changes nothing may have them. */
+export const readingShared = <A extends Standing>(asker: A, sharing: Sharing | undefined): A =>
+  sharing === asker.sharing ? asker : { ...asker, sharing }
 
 /** The asker as one of their own company in the channel itself, for work whose result they aren't shown. */
 export const asInsider = <A extends Standing>(asker: A): A => ({ ...asker, isPrivateThread: false, isOutsider: false })

@@ -24,6 +24,7 @@ import type { Subject, Thread } from './thread.ts'
 import type { ExportReader } from './transcript.ts'
 import type { Clock } from './values.ts'
 import type { Watcher } from './watcher.ts'
+import type { ChannelSource } from './watching.ts'
 
 export type { Asker, Notation } from './asker.ts'
 
@@ -77,6 +78,8 @@ export interface Context extends Services {
 
   /** Who asks, where and when. */
   readonly asker: Asker
+  /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
+  readonly channels?: ChannelSource | undefined
   /** Gets and sets the asker's time zone. */
   readonly zones: Zones
   /** The files that came with the input, for a subcommand that has `readsFiles`. */
@@ -106,6 +109,8 @@ export interface Context extends Services {
   readonly heardReview?: Review
   /** The doubt that the thread's later messages cast on a verdict, such as a relapse. False if they've just been read and cast none. */
   readonly talkDoubt?: PendingImpact | false
+  /** A call without a name means the SLOs of all teams, and not just the channel's own. */
+  readonly meansAllTeams?: boolean | undefined
   /** Leaves out the channel's other reviews, because a draft for outsiders may only use the one that it's about. */
   readonly hidesOtherReviews?: boolean | undefined
 

@@ -40,7 +40,7 @@ export interface KnownCalls {
     runway: Words<'left losing per'>
   }
   slo: {
-    actions: Words<'as incident name overdue owner due page about'>
+    actions: Words<'as incident name overdue owner due page about teams'>
     add: Words<'text sent author link review told incident name'>
     added: Words<'text kind time owner due author link review told incident name'>
     ask: Words<'question lines term incident name search'>
@@ -99,7 +99,7 @@ export interface KnownCalls {
       | 'degraded probes'
       | 'columns'
     >
-    incidents: Words<'name period severity about missing lead running length compare figure'>
+    incidents: Words<'name period severity about missing lead running length compare figure teams'>
     join: Words<'incident name'>
     'keep-heard': Words<'offer logs sharing start end share other name target'>
     'keep-outage': Words<'phases failed name target window another sharing until review lacks lines'>
@@ -160,7 +160,7 @@ export interface KnownCalls {
     reminders: 'turn'
     remove: Words<'incident name nth phase'>
     'replace-outages': Words<'name outages before'>
-    report: Words<'name period'>
+    report: Words<'name period teams'>
     restore: Words<'text since min since-min'>
     review: Words<'part incident name'>
     'same-incident': Words<'review subject'>
@@ -182,6 +182,8 @@ export interface KnownCalls {
     'undo-lines': Words<'review lines unlogged incident name revision names held at told before after target sure'>
     unimport: Words<'incidents slos sure'>
     'update-listed': 'review'
+    share: 'what'
+    'share-reviews': 'slos'
     watch: Words<'turn channel since'>
     'watch-delete': Words<'sources count'>
     weekly: 'when'
@@ -297,5 +299,5 @@ type OtherAnswerType = Words<
   | 'since-last-incident slo slo-discovered slo-export slo-import slo-monthly slo-policy slo-report slo-review'
   | 'slo-weekly slos still-down stored-documents success targets team-term team-terms terms timeline topic topic-entries'
   | 'topics unknown zone'
-  | 'audit decision gate tokens tracker watch watch-notice'
+  | 'audit decision gate sharing tokens tracker watch watch-notice'
 >

@@ -48,6 +48,8 @@ export interface Subject {
   readonly firstZone?: string | undefined
   /** When the thread was started over, so that its next review gets another key. */
   readonly round?: number | undefined
+  /** The other channel whose shared review it is. Only the copy that an answer reads has this. */
+  readonly sharedBy?: string | undefined
   /** The key of its review's lines. */
   readonly review?: string | undefined
 }

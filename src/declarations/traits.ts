@@ -29,6 +29,8 @@ type ReviewTrait =
   | 'matchesIncident'
   // It returns to one of the thread's earlier reviews.
   | 'returnsToReview'
+  // It only reads, and may show what other teams share of the SLOs that it's about.
+  | 'readsShared'
 
 /** What it does with outages. */
 type OutageTrait =

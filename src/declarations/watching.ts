@@ -1,5 +1,6 @@
 // What adapters and `/slo watch` need from each other: events that say where people have talked, and a way to read it later.
 
+import { ifAnswered } from '../runtime/timeout.ts'
 import type { ChannelFacts, History } from './history.ts'
 
 export interface FoundChannel {
@@ -42,7 +43,7 @@ export interface ChannelSource {
    */
   describe(workspace: string, place: string, withGuests?: boolean): Promise<WatchedChannel | undefined>
   /** Describes the public channels that the bot is in, by their ids. It takes fewer requests than asking about each. */
-  describeAll?(workspace: string): Promise<ReadonlyMap<string, WatchedChannel>>
+  describeAll?(workspace: string, withArchived?: boolean): Promise<ReadonlyMap<string, WatchedChannel>>
   /** How many channels may be checked and given a notice in a minute, if the platform limits that. */
   readonly noticesAMinute?: number
   /** Whether the platform has turned out to allow just one read a minute, of about 15 messages. */
@@ -64,13 +65,36 @@ export interface ChannelSource {
    * threads that also began since then.
    */
   activity(workspace: string, place: string, from: number): Promise<readonly ThreadActivity[]>
-  /** Like `Asker.isRestricted`. True if the platform doesn't know the person. */
+  /** Whether somebody is only a guest of the workspace. True if the platform doesn't know the person. */
   isGuest(workspace: string, person: string): Promise<boolean>
   /** The `conversation.id` of an asker in this thread, so that a card posted there belongs to it. */
   conversationOf(place: string, thread: string): string
   /** The thread below a message that the bot has posted. It's missing if a message only has one once somebody opens it. */
   threadBelow?(reference: string): string
 }
+
+const MOST_ASKED_ALONE = 3
+
+/**
+ * What these channels are like now. One is left out if the platform doesn't say. A request for each of many would overrun a rate limit,
+ * so those come from its list of public channels.
+ */
+export async function describeChannels(
+  channels: ChannelSource | undefined,
+  workspace: string,
+  places: readonly string[],
+): Promise<ReadonlyMap<string, WatchedChannel | undefined>> {
+  if (places.length > MOST_ASKED_ALONE && channels?.describeAll)
+    return (await ifAnswered(channels.describeAll(workspace, true))) ?? new Map()
+  const described = places.map(
+    async (place) => [place, await ifAnswered(channels?.describe(workspace, place))] as const,
+  )
+  return new Map(await Promise.all(described))
+}
+
+/** Whether all members of the workspace can read a channel, and nobody of another company can. */
+export const isInternalAndPublic = (channel: ChannelFacts | undefined): boolean =>
+  channel?.isPrivate === false && !channel.isShared
 
 /** Says where somebody has talked, but not what they said. */
 export interface TalkEvent {

@@ -1,6 +1,7 @@
 // The actions of reviews across reviews: whose they are, which are due, and keeping a review for as long as one is open.
 
 import { sql } from 'kysely'
+import { findCopies } from './action-copies.ts'
 import { type Audience, readableIn } from './audience.ts'
 import { DAY_MS } from './expiring.ts'
 import { isChecked, storedReviewExpiry } from './review-expiry.ts'
@@ -55,7 +56,10 @@ export function storedActions(db: Db) {
         .where(isConfirmed)
         .where(isChecked)
         .where(HAS_THE_APP)
+        .orderBy('id')
         .execute(),
+    /** The same action in other teams' reviews. */
+    copiesOf: (action: ReviewLine): Promise<ReviewLine[]> => findCopies(db, action),
     /** True for whoever asks first for this due day. */
     async claim({ workspace, id, revision, due }: ReviewLine): Promise<boolean> {
       const claimed = lines.updating({ workspace, id, revision }).where(isUnreminded).set({ remindedOf: due })

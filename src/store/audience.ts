@@ -10,17 +10,54 @@ export interface Audience {
   /** The id of the conversation, if there is one. */
   readonly thread?: string | undefined
   readonly isPrivate?: boolean | undefined
+  /** Only an answer that just reads has this. */
+  readonly sharing?: Sharing | undefined
+}
+
+/** The other channels whose reviews may be read, each with what it shares. */
+export type Sharing = ReadonlyMap<string, SharedReviews>
+
+export interface SharedReviews {
+  /** The keys of its unconfirmed reviews on shared SLOs. */
+  readonly unconfirmed: ReadonlySet<string>
+  /** The channels that it has watched whose lines it can't pass on. */
+  readonly withheld: readonly string[]
 }
 
 /** The `privateTo` of whatever is written there. */
 export const privateTo = ({ thread, isPrivate }: Audience): string | null => (isPrivate && thread) || null
 
+function isSharedBy(
+  team: string,
+  { unconfirmed, withheld }: SharedReviews,
+  line: RawBuilder<unknown>,
+): RawBuilder<boolean> {
+  const isUnconfirmed = unconfirmed.size > 0 ? sql`${line}.review in (${sql.join([...unconfirmed])})` : sql`false`
+  const isNotWithheld = withheld.map(
+    (source) => sql`and coalesce(${line}.reading, '') not like ${`%"place":${JSON.stringify(source)}%`}`,
+  )
+  return sql`(${line}.place = ${team} and (${line}.incident is not null or ${isUnconfirmed}) ${sql.join(isNotWithheld, sql` `)})`
+}
+
+function isShared(sharing: Sharing, line: RawBuilder<unknown>): RawBuilder<boolean> {
+  const byTeam = [...sharing].map(([team, shared]) => isSharedBy(team, shared, line))
+  return sql`(${line}.private_to is null and ${line}.kind <> 'unsorted' and (${sql.join(byTeam, sql` or `)})
+    and (${line}.incident is null or exists (select 1 from incidents si join slos ss on ss.workspace = si.workspace and ss.id = si.slo
+      where si.workspace = ${line}.workspace and si.place = ${line}.incident_place and si.number = ${line}.incident
+        and si.place = ${line}.place and si.removed = 0 and ss.removed = 0 and ss.shared > 0)))`
+}
+
 /** `mayRead` for the lines of a query. */
-export function readableIn({ place, thread = '', isPrivate }: Audience, lines = 'review_lines'): RawBuilder<boolean> {
+export function readableIn(
+  { place, thread = '', isPrivate, sharing }: Audience,
+  lines = 'review_lines',
+): RawBuilder<boolean> {
   const line = sql.raw(lines)
   const isOfThread = sql`${line}.private_to = ${thread}`
-  if (isPrivate) return sql`(${line}.place = ${place} and ${isOfThread})`
-  return sql`(${line}.shared_with = ${place} or (${line}.place = ${place} and (${line}.private_to is null or ${isOfThread})))`
+  const isFromHere = isPrivate
+    ? sql<boolean>`(${line}.place = ${place} and ${isOfThread})`
+    : sql<boolean>`(${line}.shared_with = ${place} or (${line}.place = ${place} and (${line}.private_to is null or ${isOfThread})))`
+  return sharing?.size ? sql`(${isFromHere} or ${isShared(sharing, line)})` : isFromHere
 }
 
 export interface DocumentAudience extends Audience {

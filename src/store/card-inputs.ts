@@ -109,6 +109,10 @@ export function withTraces({ slos, reviews, outages }: Tables): Tables {
         running.getStore()?.read.push({ place, slo, from, to })
         return slos.incidents(workspace, place, slo, from, to)
       },
+      incidentsOn(on, from, to) {
+        running.getStore()?.read.push(...on.map(({ place, id }) => ({ place, slo: id, from, to })))
+        return slos.incidentsOn(on, from, to)
+      },
       put: noting(slos.put, async (trace, row) => {
         const before = await slos.list(row.workspace, row.place)
         trace.places.add(row.place)

@@ -110,11 +110,13 @@ function isOfOutage({ workspace, place }: InPlace, { outage = 0, incident = 0 }:
 
 export function storedDecisions(db: Db) {
   const of = ({ workspace, place }: InPlace) => table(db, 'decisions').select({ workspace, place })
-  const inForce = readOnce(db, ['decisions'], (workspace: string, place: string) =>
-    of({ workspace, place }).where('governs', 'is not', null),
+  const inForce = readOnce(db, ['decisions'], (workspace: string, ...places: string[]) =>
+    table(db, 'decisions').select({ workspace }).where('place', 'in', places).where('governs', 'is not', null),
   )
   return {
     inForce: ({ workspace, place }: InPlace): Promise<DecisionRow[]> => inForce(workspace, place),
+    /** The same in several channels (at least one). */
+    inForceIn: (workspace: string, places: readonly string[]): Promise<DecisionRow[]> => inForce(workspace, ...places),
 
     /** Resolves to the entry's id. Undefined, and nothing is written, if somebody else has decided first. */
     decide: (entry: Entry, ruling: Ruling): Promise<number | undefined> =>

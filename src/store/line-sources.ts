@@ -1,6 +1,7 @@
 // Which messages a reading took a line from, and what becomes of the line once they're edited or deleted.
 
 import { hash } from 'node:crypto'
+import { sql } from 'kysely'
 import type { Ms, ReviewLine } from './schema.ts'
 import { erased } from './watches.ts'
 
@@ -19,7 +20,15 @@ export interface LineSource {
 /** A person may reword the line, and its sources mustn't keep the old words readable. */
 export const wordKey = (word: string): string => hash('sha256', word, 'base64url').slice(0, 4)
 
-export const sourcesOf = ({ reading }: ReviewLine): readonly LineSource[] => JSON.parse(reading ?? '{}').from ?? []
+export const sourcesOf = ({ reading }: Pick<ReviewLine, 'reading'>): readonly LineSource[] =>
+  JSON.parse(reading ?? '{}').from ?? []
+
+/** Whether a line has sources that say where they were written. */
+export const isFromWatch = sql<boolean>`reading like '%"place":%'`
+
+/** The messages that a watch took a line from. Each team's watch has the same key for a message. */
+export const messagesOf = (line: ReviewLine): string[] =>
+  sourcesOf(line).flatMap(({ place, at }) => (place ? `${place} ${at}` : []))
 
 export const withSources = (line: ReviewLine, from: readonly LineSource[]): ReviewLine => ({
   ...line,

@@ -34,6 +34,7 @@ export const STEPS: readonly Step[] = [
   oneRowForEachOutage,
   sloSchedule,
   sloIds,
+  sharing,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -669,6 +670,18 @@ async function readings(db: Db, { ms, end }: Types): Promise<void> {
   await db.schema.createIndex('watchCursorsByUnread').on('watchCursors').column('unreadSince').execute()
   const forgotten = required('forgottenPeople', ['workspace', 'hash'], ['at'])
   await end(forgotten.addPrimaryKeyConstraint('forgottenPeopleKey', ['workspace', 'hash']))
+}
+
+async function sharing(db: Db, { end }: Types): Promise<void> {
+  await end(
+    db.schema
+      .createTable('sharing')
+      .addColumn('workspace', 'text', (column) => column.notNull())
+      .addColumn('place', 'text', (column) => column.notNull())
+      .addColumn('source', 'text', (column) => column.notNull())
+      .addColumn('isTold', 'integer', (column) => column.notNull())
+      .addPrimaryKeyConstraint('sharingKey', ['workspace', 'place', 'source']),
+  )
 }
 
 async function policyMinimum(db: Db): Promise<void> {

@@ -1,7 +1,7 @@
 // The unconfirmed outages of channels, one row for each, and the one query that loads them for a verdict.
 
-import { sql } from 'kysely'
-import { readableIn } from './audience.ts'
+import { type RawBuilder, sql } from 'kysely'
+import { type Audience, readableIn } from './audience.ts'
 import { auditingOutages } from './audit-outages.ts'
 import { isLasting } from './expiring.ts'
 import {
@@ -50,12 +50,10 @@ const runsUncounted = sql`outages.kind in ('review', 'sum') and exists (select 1
   where u.workspace = outages.workspace and u.place = outages.place and u.review = outages.review and u.number = outages.part
     and u.removed = 0 and u.outages like '%"running":true%' and (outages.is_counted = 0 or u.outages like '%"planned":true%'))`
 
-export function storedOutages(db: Db) {
-  const reviews = table(db, 'outages', 'place', 'review')
-  const listed = readOnce(
-    db.withoutPlugins(),
-    ['outages', 'unlogged_incidents', 'review_lines'],
-    (workspace: string, place: string, oldest: Ms) => sql<ListedOutage>`
+/** The open rows of these channels, and those that count in one of them. */
+function listedIn(workspace: string, oldest: Ms, places: readonly string[]): RawBuilder<ListedOutage> {
+  const here = sql`(${sql.join(places)})`
+  return sql<ListedOutage>`
       select r.place, r.review, r.kind, r.of_review as "ofReview", r.counts_in as "countsIn", r.thread, r.subject,
         r.audience, r.part, r.number, r.numbered_in as "numberedIn",
       r.told_by as "toldBy", r.is_counted as "isCounted", r.is_lasting as "isLasting",
@@ -65,10 +63,18 @@ export function storedOutages(db: Db) {
         and (r.is_lasting = 1 or at >= ${oldest})) as integer) as "hasLines"
       from outages r left join unlogged_incidents u on ${isReviewRow} and u.workspace = r.workspace
         and u.place = r.place and u.review = r.review and u.number = r.part and u.removed = 0 and (r.is_lasting = 1 or u.at >= ${oldest})
-      where r.workspace = ${workspace} and (r.place = ${place} or r.counts_in = ${place} or (r.counts_in = ${SEVERAL}
-          and (u.slo_id is null or u.slo_id in (select id from slos where workspace = ${workspace} and place = ${place}))))
+      where r.workspace = ${workspace} and (r.place in ${here} or r.counts_in in ${here} or (r.counts_in = ${SEVERAL}
+          and (u.slo_id is null or u.slo_id in (select id from slos where workspace = ${workspace} and place in ${here}))))
         and r.state = 'open' and (${isReviewRow} or r.is_lasting = 1 or r.listed_at >= ${oldest})
-    order by r.changed_at desc, r.review, r.part desc`,
+    order by r.changed_at desc, r.review, r.part desc`
+}
+
+export function storedOutages(db: Db) {
+  const reviews = table(db, 'outages', 'place', 'review')
+  const listed = readOnce(
+    db.withoutPlugins(),
+    ['outages', 'unlogged_incidents', 'review_lines'],
+    (workspace: string, oldest: Ms, ...places: string[]) => listedIn(workspace, oldest, places),
   )
   const byKey = readOnce(db, ['outages'], (workspace: string, place: string, review: string) =>
     reviews.select({ workspace, place, review }).orderBy(sql`state = 'open'`, 'desc').orderBy('isCounted', 'desc'),
@@ -122,16 +128,24 @@ export function storedOutages(db: Db) {
      * @param own gives the rows that only this thread may see instead
      */
     async open({ workspace, place }: InPlace, now: Ms, own?: OwnThread): Promise<ListedOutage[]> {
-      const rows = await listed(workspace, place, now - THREAD_RETENTION_MS)
+      const rows = await listed(workspace, now - THREAD_RETENTION_MS, place)
       if (!own) return rows.filter(({ audience }) => audience !== 'thread')
       const isOwn = ({ thread, review }: ListedOutage): boolean => thread === own.id || own.keys.includes(review)
       return rows.filter((row) => row.audience === 'thread' && row.place === place && isOwn(row))
     },
-    /** The lines of these reviews (at least one) that the whole channel may read, as its own or as shared with it, the oldest first. */
-    lines: ({ workspace, place }: InPlace, keys: readonly string[]): Promise<ReviewLine[]> =>
+    /** The same for each of several channels (at least one), in one query. */
+    async openIn(workspace: string, places: readonly string[], now: Ms): Promise<Map<string, ListedOutage[]>> {
+      const rows = await listed(workspace, now - THREAD_RETENTION_MS, ...places)
+      const shown = rows.filter(({ audience }) => audience !== 'thread')
+      const isIn = (place: string) => (row: ListedOutage) =>
+        [row.place, row.countsIn].includes(place) || row.countsIn === SEVERAL
+      return new Map(places.map((place) => [place, shown.filter(isIn(place))]))
+    },
+    /** The lines of these reviews (at least one) that the whole channel may read, the oldest first. */
+    lines: ({ workspace, place, sharing }: Audience, keys: readonly string[]): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')
         .select({ workspace })
-        .where(readableIn({ workspace, place }))
+        .where(readableIn({ workspace, place, sharing }))
         .where('review', 'in', keys)
         .where(isPublicLine)
         .orderBy('id')

@@ -9,6 +9,7 @@ import { table } from './table.ts'
 export const PLACE_TABLES = [
   'schedules',
   'weeklyPosts',
+  'sharing',
   'watches',
   'watchCursors',
   'watchStops',

@@ -7,6 +7,7 @@ import { type Audience, readableIn } from './audience.ts'
 import { auditingOutages } from './audit-outages.ts'
 import type { Actor } from './decisions.ts'
 import { LINE_GROUPS } from './line-groups.ts'
+import { isFromWatch } from './line-sources.ts'
 import {
   type Exclusion,
   followReview,
@@ -278,23 +279,32 @@ export function storedReviews(db: Db, engine: Engine) {
       for (const touch of touches) await touch(workspace, place, review, at)
     },
     /** The lines of the incidents that touch the time from `from` to `to`, the oldest first. Of a timeline, only those with a role. */
-    async between(reader: Reader, from: Ms, to: Ms): Promise<PastLine[]> {
-      const { rows } = await sql<PastLine>`
-        select l.incident, l.review, l.kind, l.happened_at as "happenedAt", l.role,
+    async between(reader: Reader, from: Ms, to: Ms): Promise<(PastLine & { slo: string })[]> {
+      const { rows } = await sql<PastLine & { slo: string }>`
+        select i.slo, l.incident, l.review, l.kind, l.happened_at as "happenedAt", l.role,
           case when l.kind in (${sql.join([...LINE_GROUPS.causes, 'detected', 'title'])}) then l.text else '' end as text
         ${readableLines(reader)} and i.starts_at < ${to} and (i.ends_at is null or i.ends_at > ${from})
           and l.kind <> 'zone' and (l.kind <> 'timeline' or l.role is not null)
         order by l.id`.execute(db.withoutPlugins())
       return rows
     },
-    /** The numbers of a channel's incidents for which another channel has written lines. */
-    async reviewedElsewhere(workspace: string, place: string): Promise<ReadonlySet<number | null>> {
-      const lines = all
-        .select({ workspace, incidentPlace: place, removed: 0 })
-        .where('place', '<>', place)
-        .where('kind', 'not in', ['facts', 'unsorted'])
-      return new Set((await lines.clearSelect().select('incident').distinct().execute()).map((line) => line.incident))
+    /** The lines of the incidents of these outages (at least one), the oldest first. */
+    async ofOutages(reader: Reader, outages: readonly string[]): Promise<(ReviewLine & { outage: string })[]> {
+      const query = sql<ReviewLine & { outage: string }>`
+        select l.*, i.outage ${readableLines(reader)} and i.outage in (${sql.join(outages)}) order by l.id`
+      return (await query.execute(db)).rows
     },
+    /** The incidents of these channels (at least one) for which another channel has written lines. */
+    async reviewedElsewhere(workspace: string, places: readonly string[]): Promise<IncidentKey[]> {
+      const { rows } = await sql<IncidentKey>`
+        select distinct incident_place as place, incident as number from review_lines
+        where workspace = ${workspace} and incident_place in (${sql.join(places)}) and place <> incident_place
+          and removed = 0 and kind not in ('facts', 'unsorted')`.execute(db)
+      return rows
+    },
+    /** The titles that the watches of these channels (at least one) have written. Only their sources may be used, and never their words. */
+    watchedTitles: (workspace: string, places: readonly string[]): Promise<ReviewLine[]> =>
+      all.select({ workspace, kind: 'title', removed: 0 }).where('place', 'in', places).where(isFromWatch).execute(),
     async openActions(reader: Reader): Promise<ReviewLine[]> {
       const query = sql<ReviewLine>`select l.* ${readableLines(reader)} and l.kind = 'action' and l.done = 0 order by l.id`
       return (await query.execute(db)).rows
@@ -324,8 +334,9 @@ const hasNoIncident = sql<boolean>`not exists (
     and i.number = review_lines.incident and i.removed = 0)`
 
 function isReadable({ workspace, slos }: Reader): RawBuilder<boolean> {
-  const ofSlos = slos.map(({ place, id }) => sql`(i.place = ${place} and i.slo = ${id})`)
-  return sql`i.workspace = ${workspace} and i.removed = 0 and (${sql.join(ofSlos, sql` or `)})`
+  const places = sql.join([...new Set(slos.map(({ place }) => place))])
+  const ids = sql.join(slos.map(({ id }) => id))
+  return sql`i.workspace = ${workspace} and i.removed = 0 and i.place in (${places}) and i.slo in (${ids})`
 }
 
 /** The lines for questions across incidents. Sharing an SLO shares its incidents, but not their lines. */

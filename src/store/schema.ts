@@ -384,6 +384,8 @@ export type Act =
   | 'policy'
   | 'watch'
   | 'unwatch'
+  | 'share'
+  | 'unshare'
 
 /** One line of an incident review. */
 export interface ReviewLine extends InWorkspace, RevisedRow {
@@ -611,6 +613,14 @@ export interface WatchRow extends InPlace {
   readonly orderedAt?: Ms | null | undefined
 }
 
+/** A channel that shares its reviews with the workspace, or one in which its watch has found lines. */
+export interface SharingRow extends InPlace {
+  /** The watched channel. Empty for the team's own row. */
+  readonly source: string
+  /** It has had a notice that the workspace can read what was found there, or it's archived. */
+  readonly isTold: Flag
+}
+
 /** A time in which a team's watch of a channel or a pattern was stopped. What people wrote in it is never read. */
 export interface WatchStopRow extends InPlace {
   readonly source: string
@@ -730,6 +740,7 @@ export interface Tables {
   readonly tokens: TokenRow
   readonly trackers: TrackerRow
   readonly watches: WatchRow
+  readonly sharing: SharingRow
   readonly watchCursors: CursorRow
   readonly watchStops: WatchStopRow
   readonly missedTalk: MissedTalkRow

@@ -4,11 +4,12 @@
 // channel: the SLO may be renamed, or another may take its name. So it's resolved when its row is written, and the id decides from then
 // on. A name without an id is that of a service which had no SLO then.
 
-import type { storedOutages } from './outages.ts'
+import type { ListedOutage, storedOutages } from './outages.ts'
 import type { storedReviewCards } from './review-cards.ts'
 import type { storedReviews, Writes } from './reviews.ts'
 import type { InPlace, ReviewCard, ReviewLine, UnloggedRow } from './schema.ts'
-import { hasIds, hasNames, type SloNames } from './slo-names.ts'
+import { hasIds, hasNames, SloNames } from './slo-names.ts'
+import type { storedSlos } from './slos.ts'
 import type { storedThreads, ThreadWrite } from './threads.ts'
 import type { storedWatches } from './watches.ts'
 
@@ -40,6 +41,9 @@ const unloggedWithNames = (row: UnloggedRow, names: SloNames): UnloggedRow => ({
   ...figuresWithNames(row, names),
   history: names.withNames(row.history),
 })
+
+const listedWithNames = (rows: readonly ListedOutage[], names: SloNames): ListedOutage[] =>
+  rows.map((row) => ({ ...figuresWithNames(row, names), subject: names.withNames(row.subject) }))
 
 const threadWithIds = (write: ThreadWrite, names: SloNames): ThreadWrite => ({
   ...write,
@@ -117,7 +121,11 @@ export function threadsWithIds(threads: ReturnType<typeof storedThreads>, namesI
   }
 }
 
-export function outagesWithIds(outages: ReturnType<typeof storedOutages>, namesIn: NamesIn): typeof outages {
+export function outagesWithIds(
+  outages: ReturnType<typeof storedOutages>,
+  slos: ReturnType<typeof storedSlos>,
+): typeof outages {
+  const { namesIn } = slos
   const rowsOf: typeof outages.rowsOf = async (key) => inOwnChannels(await outages.rowsOf(key), ofOutage, namesIn)
   return {
     ...outages,
@@ -133,9 +141,12 @@ export function outagesWithIds(outages: ReturnType<typeof storedOutages>, namesI
     /** Another channel's rows get the names of the one that reads them. */
     async open(channel, now, own) {
       const rows = await outages.open(channel, now, own)
-      if (rows.length === 0) return rows
-      const names = await namesIn(channel)
-      return rows.map((row) => ({ ...figuresWithNames(row, names), subject: names.withNames(row.subject) }))
+      return rows.length > 0 ? listedWithNames(rows, await namesIn(channel)) : rows
+    },
+    async openIn(workspace, places, now) {
+      const lists = [...(await outages.openIn(workspace, places, now))].filter(([, rows]) => rows.length > 0)
+      const all = lists.length > 0 ? await slos.ofWorkspace(workspace) : []
+      return new Map(lists.map(([place, rows]) => [place, listedWithNames(rows, new SloNames(all, place))]))
     },
   }
 }

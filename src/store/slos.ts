@@ -3,7 +3,7 @@
 // Changes are compare-and-swap: a row is only replaced if it still has the revision that was read, so that two people who change
 // something at once, on any replicas, lose nothing.
 
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { auditIncident, auditSlo } from './audit-ledger.ts'
 import { audit } from './decisions.ts'
 import {
@@ -147,6 +147,9 @@ export const withParsedPhases = (row: StoredIncident): IncidentRow => ({
   phases: row.phases ? (JSON.parse(row.phases) as Phase[]) : null,
 })
 
+const inOrder = (rows: readonly StoredIncident[]): IncidentRow[] =>
+  rows.map(withParsedPhases).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
+
 /** False if its number is taken. */
 export const addIncident = (db: Db, row: IncidentRow): Promise<boolean> =>
   inTransaction(db, async (step) => {
@@ -207,15 +210,24 @@ export function storedSlos(db: Db) {
   const byOutage = readOnce(db, ['incidents'], (workspace: string, ...outages: string[]) =>
     incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages),
   )
+  const touching = (workspace: string, from: Ms, to: Ms, which: RawBuilder<unknown>) => sql<StoredIncident>`
+    select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
+      outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
+    where workspace = ${workspace} and ${which} and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`
   // Without the plugin that renames columns: it's slow for thousands of rows.
+  const onSlos = readOnce(
+    db.withoutPlugins(),
+    ['incidents'],
+    (workspace: string, from: Ms, to: Ms, ...ids: string[]) => {
+      const isOnThem = sql`(place, slo) in (select place, id from slos where workspace = ${workspace} and id in (${sql.join(ids)}))`
+      return touching(workspace, from, to, isOnThem)
+    },
+  )
   const byTime = readOnce(
     db.withoutPlugins(),
     ['incidents'],
-    (workspace: string, place: string, from: Ms, to: Ms, ...[slo]: string[]) => sql<StoredIncident>`
-      select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
-        outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
-      where workspace = ${workspace} and place = ${place} ${slo === undefined ? sql`` : sql`and slo = ${slo}`}
-        and removed = 0 and starts_at < ${to} and (ends_at is null or ends_at > ${from})`,
+    (workspace: string, place: string, from: Ms, to: Ms, ...[slo]: string[]) =>
+      touching(workspace, from, to, sql`place = ${place} ${slo === undefined ? sql`` : sql`and slo = ${slo}`}`),
   )
 
   /** The channel's highest incident number, or 0. It drops the turn's cached incidents, so later reads have all up to that number. */
@@ -238,8 +250,9 @@ export function storedSlos(db: Db) {
     namesIn: async ({ workspace, place }: InPlace): Promise<SloNames> =>
       new SloNames(await listed(workspace, place), place),
     /** Those of all channels, private ones too. */
-    ofWorkspace: (workspace: string): Promise<SloRow[]> =>
-      slos.select({ workspace, removed: 0 }).orderBy('key').execute(),
+    ofWorkspace: readOnce(db, ['slos'], (workspace: string) =>
+      slos.select({ workspace, removed: 0 }).orderBy('key').orderBy('place'),
+    ),
     /** Inserts revision 1, or replaces the revision before. False if somebody else was faster. */
     put: (row: SloRow): Promise<boolean> => inTransaction(db, (step) => putSlo(step, row)),
     /** False, and nothing is changed, if the name is taken or the SLO has changed since it was read. */
@@ -249,7 +262,12 @@ export function storedSlos(db: Db) {
     async incidents(workspace: string, place: string, slo: string | undefined, from: Ms, to: Ms): Promise<Incident[]> {
       turnSources().places.add(place)
       const rows = await byTime(workspace, place, from, to, ...(slo === undefined ? [] : [slo]))
-      return rows.map(withParsedPhases).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
+      return inOrder(rows)
+    },
+    /** The same for any number of SLOs, of any channels, in one query. */
+    async incidentsOn(on: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
+      for (const { place } of on) turnSources().places.add(place)
+      return on[0] ? inOrder(await onSlos(on[0].workspace, from, to, ...on.map(({ id }) => id))) : []
     },
     async incident(workspace: string, place: string, number: number): Promise<IncidentRow | undefined> {
       turnSources().places.add(place)

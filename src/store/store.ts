@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs'
 import { type Dialect, Kysely } from 'kysely'
 import { within } from '../runtime/timeout.ts'
+import { reviewsWithCopies } from './action-copies.ts'
 import { RENEW_AFTER_MS, storedActions } from './actions.ts'
 import { withTraces } from './card-inputs.ts'
 import { ColumnNames } from './column-names.ts'
@@ -43,6 +44,7 @@ import { CARD_RETENTION_MS, storedReviewCards } from './review-cards.ts'
 import { storedReviewExpiry } from './review-expiry.ts'
 import { storedReviews } from './reviews.ts'
 import type { Db, Ms, Tables } from './schema.ts'
+import { storedSharing } from './sharing.ts'
 import { cardsWithIds, outagesWithIds, reviewsWithIds, threadsWithIds, watchesWithIds } from './slo-ids.ts'
 import { storedSlos } from './slos.ts'
 import { storedTerms } from './terms.ts'
@@ -80,7 +82,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   const { slos, reviews, outages } = withTraces({
     slos: ledger,
     reviews: reviewsWithIds(withStoreErrors(storedReviews(db, engine)), namesIn),
-    outages: outagesWithIds(withStoreErrors(storedOutages(db)), namesIn),
+    outages: outagesWithIds(withStoreErrors(storedOutages(db)), ledger),
   })
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
@@ -101,7 +103,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     people: withStoreErrors(storedPeople(db)),
     reports: withStoreErrors(storedReports(db)),
     slos,
-    reviews,
+    reviews: reviewsWithCopies(reviews, actions.copiesOf),
     outages,
     decisions: withStoreErrors(storedDecisions(db)),
     reviewExpiry: withStoreErrors(storedReviewExpiry(db)),
@@ -116,6 +118,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     imports: withStoreErrors(storedImports(db)),
     documents,
     watches: watchesWithIds(withStoreErrors(storedWatches(db)), namesIn),
+    sharing: withStoreErrors(storedSharing(db)),
     pastReadings: withStoreErrors(storedPastReadings(db)),
     watchGaps: withStoreErrors(storedWatchGaps(db)),
     places: withStoreErrors(storedPlaces(db, engine)),

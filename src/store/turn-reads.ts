@@ -17,6 +17,7 @@ type Table =
   | 'threads'
   | 'policies'
   | 'decisions'
+  | 'sharing'
 
 interface Read {
   readonly tables: readonly string[]

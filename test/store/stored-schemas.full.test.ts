@@ -164,8 +164,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       await expectAll('terms', async (row) =>
         (await store.terms.ofWorkspace(row.workspace)).find(({ key }) => key === row.key),
       )
-      for (const row of rows('threads'))
-        expect(await store.threads.find(row, row.at)).toBe(row.question.replace(/,"sloId":"[^"]*"/g, ''))
+      // A reader gets an SLO's name, and not the id that is stored beside it.
+      const withoutIds = (json: string): string => json.replace(/,"sloId":"[^"]*"/g, '')
+      for (const row of rows('threads')) expect(await store.threads.find(row, row.at)).toBe(withoutIds(row.question))
       await expectAll('messages', async ({ workspace, place, room, thread, at }) =>
         (await store.messages.latest({ workspace, place, room, thread }, 1, at)).at(0),
       )
@@ -176,7 +177,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         )
         return (await Promise.all(found)).flat().at(0)
       })
-      await expectAll('outages', async (row) => (await store.outages.rowsOf(row)).find(({ part }) => part === row.part))
+      for (const row of rows('outages')) {
+        const found = (await store.outages.rowsOf(row)).find(({ part }) => part === row.part)
+        expect(found).toMatchObject({ ...row, subject: withoutIds(row.subject) })
+      }
       // Up to schema 23, those had another table.
       for (const { subject, ...row } of rows('channelReviews' as 'outages')) {
         const found = await store.outages.find(row)

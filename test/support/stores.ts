@@ -147,6 +147,7 @@ export const SINCE_THREADS = [
   'documents',
   'tokens',
   'trackers',
+  'sharing',
   'watches',
   'watch_cursors',
   'watch_stops',
@@ -214,6 +215,7 @@ export async function furnishIn(store: Store, workspace: string, place = 'C1'): 
   const card = { workspace, place, id: 'r', names: '', room: '', thread: null, zone: 'UTC', call: '{}', ref: null }
   await store.reviewCards.add({ ...card, shown: '', revision: 0, dueAt: null, claimedAt: null, at: 1 })
   await store.actions.mute(workspace, place, true)
+  await store.sharing.start({ workspace, place }, [])
   const slo = {
     workspace,
     place,

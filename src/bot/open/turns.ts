@@ -98,6 +98,7 @@ export function createTurn(input: Input, asker: Asker, thread: Thread, core: Cor
     prometheus,
     documents,
     watcher,
+    channels: watcher?.poster.channels?.(asker.workspace),
     commands,
     typed: (line) => core.typed(line, asker.notation),
     worked,

@@ -116,6 +116,7 @@ import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 import { watchDelete } from './watch/forget.ts'
 import { openAndWatch, pastRead, watchFirst, watchSubcommand, withWatchOffer } from './watch/order.ts'
 import { pastClose, pastRemove, pastStop } from './watch/past/tidy.ts'
+import { shareAnswer, shareReviews, shareSubcommand } from './watch/share.ts'
 import { watchAnswer } from './watch/status.ts'
 
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
@@ -181,6 +182,8 @@ export const sloWithReviews = command({
     'change-action': changeAction,
     reminders: remindersSubcommand,
     watch: watchSubcommand,
+    share: shareSubcommand,
+    'share-reviews': shareReviews,
     'open-and-watch': openAndWatch,
     'watch-delete': watchDelete,
     'past-read': pastRead,
@@ -305,5 +308,6 @@ export const sloWithReviews = command({
     draftAnswer,
     cannotAnswer,
     watchAnswer,
+    shareAnswer,
   ]),
 })

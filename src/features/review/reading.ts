@@ -22,6 +22,7 @@ export { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from './facts
 export { isUnderReview, otherService, toldOutageOf, toldOutagesOf } from './facts/told-outage.ts'
 export { findExcludedRunning, runsExcluded } from './outages/revive.ts'
 export { loadListed, loadUnloggedHistory, onePerReview, referenceTo, referredKey } from './record/channel.ts'
+export { withCopies } from './record/copies.ts'
 export { detectedAt } from './record/detection.ts'
 export { LONGEST_LINE } from './record/edits.ts'
 export {

@@ -1,7 +1,7 @@
 // What the /slo subcommands share: access to the store, the SLOs that a channel may read or change, and which one a name means.
 
 import { isMember, seesChannel } from '../../access/checks.ts'
-import { mayChange, maySee, OPEN } from '../../access/rules.ts'
+import { mayChange, maySee } from '../../access/rules.ts'
 import { viewerOf } from '../../access/viewer.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
@@ -70,8 +70,8 @@ export function slosForReading(all: readonly SloRow[], place: string): SloRow[] 
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */
 export async function slosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
   const slos = await loadSlos(context)
-  const meant =
-    name === undefined && slos.length > 0 ? usualSlos(slos, placeOf(context.asker)) : [chooseSlo(name, slos)]
+  const usual = context.meansAllTeams ? slos : usualSlos(slos, placeOf(context.asker))
+  const meant = name === undefined && slos.length > 0 ? usual : [chooseSlo(name, slos)]
   // An export shows an SLO without reading any of its incidents.
   for (const { place } of meant) turnSources().places.add(place)
   return meant
@@ -151,5 +151,3 @@ export async function checkMember({ asker }: Context): Promise<void> {
 /** The names and reasons of decisions stay in their channel. A private thread may have members who can't read that. */
 export const maySeeNames = ({ place }: Pick<InPlace, 'place'>, asker: Asker): boolean =>
   maySee(viewerOf(asker), { decisionsOf: place }) === 'review'
-
-export { isMember, OPEN }

@@ -244,32 +244,48 @@ export async function findIncident(
   const guest =
     reviewed && (await loadSlos(context)).find((slo) => slo.name === reviewed && slo.place !== placeOf(context.asker))
   const meant = guest ? [guest] : await slosMeant(name, context)
-  const { workspace, place } = meant[0] as SloRow
-  const slos = meant.filter((slo) => slo.place === place)
-  const ids = slos.map(({ id }) => id)
   const number = /^#?(\d{1,9})$/.exec(which)?.[1]
   const isDated = valuesIn(which).some(({ kind }) => kind === 'day' || kind === 'period')
   if (number === undefined && !isDated && !/^last$/i.test(which))
     throw new Refusal('no-incident', `Which incident is ${quoted(which)}? Say “last” or its number.`, '/slo incidents')
   const period = isDated ? await readPeriod(which, context, (await clockOf(context)).zone) : undefined
-  const rows = await withStore(context, async (store) => {
-    if (period) return store.slos.incidents(workspace, place, undefined, period.from, exclusiveEnd(period))
-    const row = await (number === undefined
-      ? store.slos.lastLogged(workspace, place, ids)
-      : store.slos.incident(workspace, place, Number(number)))
-    return row && !row.removed ? [row] : []
-  })
-  const found = rows.flatMap((incident) =>
-    slos.filter(({ id }) => id === incident.slo).map((slo) => ({ incident, slo })),
-  )
+  const inChannel = (place: string, slos: readonly SloRow[]): Promise<Incident[]> =>
+    withStore(context, async (store) => {
+      const { workspace } = context.asker
+      if (period) return store.slos.incidentsOn(slos, period.from, exclusiveEnd(period))
+      const row = await (number === undefined
+        ? store.slos.lastLogged(
+            workspace,
+            place,
+            slos.map(({ id }) => id),
+          )
+        : store.slos.incident(workspace, place, Number(number)))
+      return row && !row.removed ? [row] : []
+    })
+  const rows = await Promise.all([...Map.groupBy(meant, ({ place }) => place)].map((team) => inChannel(...team)))
+  const found = rows
+    .flat()
+    .flatMap((incident) => meant.filter(({ id }) => id === incident.slo).map((slo) => ({ incident, slo })))
   const [first, second] = found
   if (!first) throw noIncident(period?.text ?? (number === undefined ? 'logged' : `#${number}`))
   if (!second) return first
+  if (found.some(({ slo }) => slo.place !== first.slo.place)) throw whichTeam(found)
   const clock = await clockOf(context)
   const shown = found.slice(-4).map(({ incident }) => incident)
   const listed = shown.map((each) => `#${each.number} (${incidentText(each, clock)})`).join(' or ')
   const numbers = shown.map((each) => `#${each.number}`)
   throw new Refusal('which', `Which one: ${listed}?`, '/slo incidents', numbers, 'incident')
+}
+
+const MOST_TEAMS_NAMED = 5
+
+/** Each channel numbers its own incidents, so a number or a day may fit those of several teams. */
+function whichTeam(found: readonly { incident: Incident; slo: SloRow }[]): Refusal {
+  const latest = found.toSorted((a, b) => b.incident.startsAt - a.incident.startsAt)
+  const named = latest.slice(0, MOST_TEAMS_NAMED).map(({ incident, slo }) => `#${incident.number} on ${slo.name}`)
+  const listed = listText(latest[MOST_TEAMS_NAMED] ? [...named, "another team's"] : named, 'or')
+  const names = [...new Set(latest.map(({ slo }) => slo.name))]
+  return new Refusal('which-slo', `Which one do you mean: ${listed}?`, '/slo incidents', names, 'name')
 }
 
 /** Puts an incident's note on one line. Throws a Refusal if the note is too long. */

@@ -1,5 +1,6 @@
 // /slo set: reads what is to change of an SLO, asks where that's unclear, and says what it has saved.
 
+import { OPEN } from '../../access/rules.ts'
 import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -17,7 +18,7 @@ import { targetAnswer } from '../../values/slo-answers.ts'
 import { findName, formerKeysOf, nameKey, placeOf } from '../../values/slo-names.ts'
 import { type Target, target } from '../../values/target.ts'
 import { usualTraffic } from '../../values/traffic.ts'
-import { loadSlos, OPEN, SET_EXAMPLE } from './command-context.ts'
+import { loadSlos, SET_EXAMPLE } from './command-context.ts'
 import { askedText, keepsZone, type ScheduleArgs, scheduleColumns, setsSchedule } from './hours/change.ts'
 import { NONE, SCHEDULE_OPTIONS } from './hours/options.ts'
 import { scheduleReceipt } from './hours/receipt.ts'

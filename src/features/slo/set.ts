@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
+import { viewerOf } from '../../access/viewer.ts'
 import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
@@ -10,6 +11,8 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
+import { plural } from '../../format/numbers.ts'
+import { listText } from '../../format/text.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../math/rational.ts'
 import { asUpkeep } from '../../store/attempt.ts'
 import { SLO_COLUMNS } from '../../store/revisions.ts'
@@ -258,6 +261,19 @@ export const loggedWork = (slo: SloRow, context: Context): Promise<number[]> =>
 
 export const WITH_INCIDENTS = ' Its incidents and their reviews went with it.'
 
+const MOST_ACTIONS_NAMED = 3
+
+/** Names the open actions that go with an SLO, as far as they may be read here. Empty if there are none. */
+async function openActionsText(slo: SloRow, verb: string, context: Context): Promise<string> {
+  const open = await withStore(context, ({ reviews }) =>
+    reviews.openActions({ ...viewerOf(context.asker), slos: [slo] }),
+  )
+  if (open.length === 0) return ''
+  const named = open.slice(0, MOST_ACTIONS_NAMED).map((action) => quoted(action.text, 80))
+  const others = open.length - named.length
+  return ` ${plural(open.length, 'open action')} ${verb}: ${listText(others > 0 ? [...named, `${others} more`] : named)}.`
+}
+
 export const forget = subcommand({
   about: 'Forget an SLO',
   changes: true,
@@ -266,7 +282,7 @@ export const forget = subcommand({
   async effect({ name }, context): Promise<Effect | undefined> {
     const slo = await sloMeant(name, context)
     return {
-      question: `Should I forget the SLO of ${slo.name}?`,
+      question: `Should I forget the SLO of ${slo.name}?${await openActionsText(slo, 'would go with it', context)}`,
       call: sloCall('forget', { name: slo.name }),
       removes: true,
     }
@@ -280,10 +296,11 @@ export const forget = subcommand({
     const { workspace, place, id } = slo
     await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: id })))
     const along = (await loggedWork(slo, context)).length > 0 ? WITH_INCIDENTS : ''
+    const actions = await openActionsText(slo, 'went too', context)
     const headline = text(
       'Forgotten: ',
       bold(slo.name),
-      ` (${promiseText(slo)}).${along}${correctedNameText(name, slo)}`,
+      ` (${promiseText(slo)}).${along}${actions}${correctedNameText(name, slo)}`,
     )
     return savedReply(await saveSlo(slo.name, { removed: 1 }, context), headline, context)
   },

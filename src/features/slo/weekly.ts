@@ -1,7 +1,9 @@
 // The weekly post on a channel's SLOs, and /slo weekly, which schedules it.
 
+import { viewerOf } from '../../access/viewer.ts'
 import { encodePress } from '../../declarations/buttons.ts'
 import { sloCall } from '../../declarations/call.ts'
+import { INSIDER } from '../../declarations/context.ts'
 import { bold, buttons, compact, list, spans, text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
@@ -9,6 +11,7 @@ import { cut, listText } from '../../format/text.ts'
 import { actionText, isOverdue } from '../../replies/action-text.ts'
 import { WEEKLY } from '../../schedule/rhythms.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../schedule/weekly.ts'
+import { withoutCopies } from '../../store/action-copies.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
 import { readable } from '../../store/slo-names.ts'
@@ -21,12 +24,13 @@ import { inOrder } from './cost.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
 import { incidentLength, isUnlogged, periodAt } from './ledger.ts'
 import { overviewBlocks } from './overview.ts'
-import { readChannelList } from './pending/channel-list.ts'
+import { loadChannelList, readChannelList } from './pending/channel-list.ts'
 import { countedAmong } from './pending/history.ts'
 import { likelyStatus } from './pending/load.ts'
 import { pendingText } from './pending/text.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
+import { unseenText, withSharedReviews } from './sharing.ts'
 import { backText } from './status.ts'
 
 const MOST_NAMED = 3
@@ -76,13 +80,28 @@ export const weeklySlos: WeeklyPost = {
   about: 'A weekly post on the SLOs of this channel: set, show, pause or end it',
   example: '/slo weekly mon 09:00 Europe/Berlin',
   rhythm: WEEKLY,
-  async write({ workspace, place, zone }, { store, now, prometheus, hasOutsiders }) {
+  async write({ workspace, place, zone }, { store, poster, now, prometheus, hasOutsiders }) {
     const slos = await loadPostedSlos(store, { workspace, place }, now)
     if (slos.length === 0) return 'there was no SLO here'
     if (slos.some((slo) => slo.place !== place) && (await hasOutsiders()))
       return "I only had other channels' SLOs, and another company may be reading along"
     const at = now.epochMilliseconds
-    const pending = await readChannelList(store, { workspace, place }, at)
+    const asker = {
+      ...INSIDER,
+      workspace,
+      place,
+      now,
+      hasOutsiders,
+      person: '',
+      name: '',
+      direct: false,
+      manager: false,
+    }
+    const here = { asker, thread: {}, store: async () => store, channels: poster.channels?.(workspace) }
+    // A team's post is about its own SLOs alone.
+    const isOfOthers = slos.some((slo) => slo.place !== place)
+    const reader = isOfOthers ? await withSharedReviews(here) : here
+    const pending = await (isOfOthers ? loadChannelList(reader) : readChannelList(store, { workspace, place }, at))
     const statuses = await Promise.all(
       slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
     )
@@ -103,7 +122,8 @@ export const weeklySlos: WeeklyPost = {
       }),
     )
     const unlogged = pendingText(all)
-    const open = await store.actions.open({ workspace, place })
+    const open = withoutCopies(await store.actions.open(viewerOf(reader.asker)), place)
+    const unseen = await unseenText('actions', slos, reader)
     const overdue = open.filter((action) => isOverdue(action, { now, zone }))
     const token = encodePress({ act: 'call', call: sloCall('actions', { incident: 'all' }) })
     const late = overdue.slice(0, MOST_OVERDUE).map((action) => spans(actionText(action, { now, zone })))
@@ -127,6 +147,7 @@ export const weeklySlos: WeeklyPost = {
           clock: { now, zone },
         }),
         ...(open[0] ? actions : []),
+        ...(unseen ? [text(unseen)] : []),
       ],
       answer: { type: 'slo-review' },
     }

@@ -8,6 +8,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { forAllReaders } from '../../declarations/team-thread.ts'
 import { areReadable, versionOf } from '../../features/documents/citations.ts'
 import { notSearchedText } from '../../features/documents/readable.ts'
+import { withoutSharedReviews, withSharedReviews } from '../../features/slo/sharing.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { ANSWER_TIMEOUTS } from '../config.ts'
 import type { Conversation } from '../conversation.ts'
@@ -115,7 +116,8 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
   const limits = { timeoutMs: Math.max(LIMITS[task.kind].ms, ANSWER_TIMEOUTS * timeoutMs), outputTokens }
   const signal = AbortSignal.timeout(limits.timeoutMs)
   const forReaders = await forAllReaders(asked)
-  const context = { ...forReaders, hidesOtherReviews: task.isPublic }
+  const readers = task.isPublic ? withoutSharedReviews(forReaders) : await withSharedReviews(forReaders)
+  const context = { ...readers, hidesOtherReviews: task.isPublic }
   const material = await loadMaterial(task, context, forReaders !== asked, room)
   const fitted = material.within(room)
   const turns: string[] = []

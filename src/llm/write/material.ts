@@ -23,8 +23,10 @@ import {
   loadUnloggedHistory,
   type Review,
   threadReview,
+  withCopies,
 } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
+import { unseenText } from '../../features/slo/sharing.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
@@ -155,7 +157,9 @@ export async function loadMaterial(
   const { asker, exchange, commands } = context
   const isNamed = task.which?.incident !== undefined || task.which?.name !== undefined
   const [wholeReview, wholeConversation, slos, zone, corpus] = await Promise.all([
-    isNamed ? findReview(task.which ?? {}, context, sloCall('review')) : threadReview(context),
+    (isNamed ? findReview(task.which ?? {}, context, sloCall('review')) : threadReview(context)).then((found) =>
+      task.kind === 'document' ? withCopies(found, context) : found,
+    ),
     loadConversation(context),
     task.isPublic ? [] : loadSlos(context),
     context.zones.get(),
@@ -234,6 +238,7 @@ export async function loadMaterial(
     asker.hasPicture && "(It has a picture that you can't see.)",
     !exchange?.message?.includes(task.request) && task.request,
   ].flatMap((line) => line || [])
+  const unseen = compact([await unseenText('reviews and actions', slos, context)]).map((each) => `Nines says: ${each}`)
   const verdict = verdictLines(task, context, hasOutsiders)
   const authors = seen.map(({ author }) => author)
   const everything = [
@@ -265,7 +270,11 @@ export async function loadMaterial(
     )
     const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
     const today = take(budgetsTitle(review, isAhead), all(budgets), SHARE.budgets)
-    const past = take('\nOTHER INCIDENTS', (limit) => historyWithin(history, limit), task.isPublic ? 0 : SHARE.history)
+    const past = take(
+      '\nOTHER INCIDENTS',
+      (limit) => [...unseen, ...historyWithin(history, limit)],
+      task.isPublic ? 0 : SHARE.history,
+    )
     const layout = take(LAYOUT, (limit) => (task.followsLayout && archive?.layout(limit)) || [], SHARE.layout)
     const documents = take(documentsTitle(hits.isDraft), (limit) => archive?.print(hits, limit) ?? [], SHARE.documents)
     const thread = conversationWithin(conversation, clock.zone, room)

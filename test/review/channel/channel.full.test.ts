@@ -408,7 +408,15 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     for (const table of ['outages', 'outage_numbers', 'decisions', 'tokens', 'trackers'])
       await direct(old.config, `drop table ${table}`)
     await direct(old.config, 'alter table incidents drop column lines_from')
-    for (const name of ['watches', 'watch_cursors', 'watch_stops', 'missed_talk', 'past_readings', 'forgotten_people'])
+    for (const name of [
+      'sharing',
+      'watches',
+      'watch_cursors',
+      'watch_stops',
+      'missed_talk',
+      'past_readings',
+      'forgotten_people',
+    ])
       await direct(old.config, `drop table ${name}`)
     await direct(old.config, 'alter table review_lines drop column reading')
     await direct(old.config, 'alter table unlogged_incidents drop column changed_at')

@@ -45,6 +45,9 @@ export async function openCompany({ slos = Object.entries(HOMES), store }: Optio
       if (!button) throw new Error(`there is no button ${label} under: ${plainReply(reply)}`)
       return send(place, { press: button.token, on: 'public' }, by)
     },
+    async share(...places: string[]): Promise<void> {
+      for (const place of places) await company.press(await company.say(place, '/slo share reviews'), /^Yes/)
+    },
     /** The channels in which a deploy of their own SLOs gets a yes. */
     async mayDeploy(...places: string[]): Promise<string[]> {
       const verdicts = []

@@ -2,6 +2,8 @@
 
 import { z } from 'zod'
 import { seesWorkspace } from '../../../access/checks.ts'
+import { mayRead } from '../../../access/rules.ts'
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
@@ -31,27 +33,35 @@ import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened } from '../../../format/text.ts'
 import { actionText, isOverdue } from '../../../replies/action-text.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
+import { withoutCopies } from '../../../store/action-copies.ts'
+import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import { owner as ownerKind } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay, due as dueKind, dueText } from '../../../values/due-day.ts'
-import { withStore } from '../../slo/command-context.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { loadSlos, slosMeant, withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
+import { unseenAmong, unseenText, withoutSharedReviews } from '../../slo/sharing.ts'
 import { askForTracker, loadTracker } from '../../slo/tracker.ts'
 import { referenceTo } from '../record/channel.ts'
 import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { threadReview } from '../record/load.ts'
-import { freeText, oneOf } from '../record/options.ts'
+import { freeText, oneOf, TEAMS } from '../record/options.ts'
 import { hasOutage, linesOfKind, type Review } from '../record/review.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
 import { exportActions, type Format } from './export.ts'
 import { actionReference, findActions, idOf, noAction, openHere, ownedBy, ownNames } from './find-action.ts'
-import { loadOrigins } from './origin.ts'
+import { loadOrigins, loadOtherSlos } from './origin.ts'
 import { loadTicketLinks } from './tickets.ts'
 
-export const actionsAnswer = z.strictObject({ type: z.literal('actions'), actions: z.array(lineFields) })
+export const actionsAnswer = z.strictObject({
+  type: z.literal('actions'),
+  actions: z.array(lineFields),
+  /** The SLOs of other channels whose actions can't be read here, so that the list may lack some. */
+  unseen: z.array(z.string()).optional(),
+})
 
 /** The rows of one page. With their buttons and the reply's own, that many fit into one message on every platform. */
 const PAGE = 8
@@ -145,17 +155,23 @@ async function listReply(
   const clock = review?.clock ?? (await clockOf(context))
   const isInReview = review !== undefined
   const origins = isInReview ? [] : await loadOrigins(shown, clock, context)
-  const row = (action: ReviewLine, at: number): Row =>
-    actionRow(action, clock, context, {
-      title: actionReference(action, actions, isInReview),
-      link: links?.get(action),
-      note: origins[at],
-    })
+  const sloOf = await loadOtherSlos(isInReview ? [] : shown, context)
+  // Another team's review is only for reading.
+  const own = shown.filter((action) => mayRead(viewerOf(withoutSharedReviews(context).asker), action))
+  function row(action: ReviewLine, at: number): Row {
+    const slo = sloOf.get(action)
+    const title = slo
+      ? `#${action.incident} on ${slo}, action ${action.number}`
+      : actionReference(action, actions, isInReview)
+    const isOwn = own.includes(action)
+    const link = isOwn ? links?.get(action) : undefined
+    return { ...actionRow(action, clock, context, { title, link, note: origins[at] }), ...(!isOwn && { buttons: [] }) }
+  }
   const answer = { type: 'actions' as const, actions: actions.map(fieldsOfLine) }
   const blocks = [
     lead,
     ...(shown[0] ? [rows(shown.map(row))] : []),
-    ...changeMenu(shown, context),
+    ...changeMenu(own, context),
     ...buttons(compact([next, ...more]).slice(0, 3)),
   ]
   return withParts<Reply>({ blocks, answer, thread: threadAfterActions(shown, isInReview) }, where)
@@ -202,7 +218,29 @@ const OPTIONS = {
   due: optional(dueKind, 'Only those that are due by this day'),
   page: optional(freeText, 'Which page of a long list'),
   about: optional(freeText, 'Only those with these words, from all reviews'),
+  ...TEAMS,
 }
+
+/** The SLOs whose actions a list is about. */
+async function slosOfList(
+  review: Review | undefined,
+  name: string | undefined,
+  context: Context,
+): Promise<readonly SloRow[]> {
+  // A review that was written here has its actions here.
+  if (review) return review.lines.some(({ place }) => place === placeOf(context.asker)) ? [] : compact([review.slo])
+  return (await loadSlos(context)).length > 0 ? slosMeant(name, context) : []
+}
+
+/** Adds whose actions the list can't have. */
+async function withUnseen(reply: Reply, slos: readonly SloRow[], context: Context): Promise<Reply> {
+  const unseen = unseenAmong(slos, context).map(({ name }) => name)
+  const answer = { ...reply.answer, ...(unseen.length > 0 && { unseen }) }
+  return withParts({ ...reply, answer }, caveat(await unseenText('actions', slos, context)))
+}
+
+const noneText = (slos: readonly SloRow[], context: Context): string =>
+  unseenAmong(slos, context).length > 0 ? 'No actions that I can see are' : 'No actions are'
 
 /** Answers a question about one action, which may be done already. Undefined if none has all of these words. */
 async function aboutReply(words: string, raw: Raw, context: Context): Promise<Reply | undefined> {
@@ -223,6 +261,7 @@ async function filteredReply(
   const isAll = which.incident === undefined || which.incident === 'all'
   const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
   const open = review ? linesOfKind(review, 'action').filter(({ done }) => !done) : await openHere(which.name, context)
+  const slos = await slosOfList(review, which.name, context)
   const clock = await clockOf(context)
   const owned = owner === undefined ? open : await ownedBy(owner, open, context)
   // On a typed line, an action's word looks like a person.
@@ -244,7 +283,7 @@ async function filteredReply(
   ])
   const summary = text(
     bold(
-      `${picked.length > 0 ? plural(picked.length, 'action is', 'actions are') : 'No actions are'} ${scope.join(' ')}`,
+      `${picked.length > 0 ? plural(picked.length, 'action is', 'actions are') : noneText(slos, context)} ${scope.join(' ')}`,
     ),
     owned.length > picked.length ? `, of ${plural(owned.length, 'open one')}.` : '.',
     state !== 'open' && undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
@@ -252,12 +291,14 @@ async function filteredReply(
   )
   const answer = { type: 'actions' as const, actions: picked.map(fieldsOfLine) }
   if (as === 'tickets' && picked.length > 0) return ticketsReply(picked, review, context, raw)
-  if (as && picked.length > 0) return { blocks: [summary, await exportActions(picked, as, context)], answer }
-  return listReply(summary, picked, review, raw, context, [
+  if (as && picked.length > 0)
+    return withUnseen({ blocks: [summary, await exportActions(picked, as, context)], answer }, slos, context)
+  const listed = await listReply(summary, picked, review, raw, context, [
     open.length > picked.length &&
       context.button('All open actions', sloCall('actions', { ...which, incident: which.incident ?? 'all' })),
     picked.length > 0 && context.button('CSV', sloCall('actions', { ...raw, as: 'csv', page: '' })),
   ])
+  return withUnseen(listed, slos, context)
 }
 
 /** The question may have been about the whole channel, so its open actions are counted too. */
@@ -273,37 +314,45 @@ async function noneInReview(hasDone: boolean, context: Context): Promise<Block[]
 
 /** Lists or exports the actions of the review that is meant, or else the channel's open ones. */
 async function wholeReply(
-  { as, page, incident, name }: Args<typeof OPTIONS>,
+  { as, page, incident, name, teams }: Args<typeof OPTIONS>,
   context: Context,
   raw: Raw,
 ): Promise<Reply> {
   const { thread } = context
-  const isAll = incident === 'all' || !(incident ?? (hasOutage(thread.subject) || thread.subject?.review))
+  const isAll =
+    incident === 'all' || teams !== undefined || !(incident ?? (hasOutage(thread.subject) || thread.subject?.review))
   const review = isAll ? undefined : await findReview({ incident, name }, context, sloCall('actions', raw))
   const all = review ? linesOfKind(review, 'action') : await openHere(name, context)
   const open = all.filter(({ done }) => !done)
   const answer = { type: 'actions' as const, actions: (as ? all : open).map(fieldsOfLine) }
   const unconfirmed = caveat(review && unconfirmedLinesText(review, ['action'], thread))
-  const reply = (...blocks: Block[]): Reply => withParts<Reply>({ blocks, answer }, unconfirmed)
+  const slos = await slosOfList(review, name, context)
+  const reply = (...blocks: Block[]): Promise<Reply> =>
+    withUnseen(withParts<Reply>({ blocks, answer }, unconfirmed), slos, context)
   if (as === 'tickets' && open.length > 0) return withParts(await ticketsReply(open, review, context, raw), unconfirmed)
   if (as && as !== 'tickets' && all.length > 0)
     return reply(
       text(`Here ${all.length > 1 ? 'are' : 'is'} ${plural(all.length, 'action')}.`),
       await exportActions(all, as, context),
     )
-  if (open.length === 0)
-    return reply(...(review ? await noneInReview(all.length > 0, context) : [text('No actions are open.')]))
-  const scope = review ? optionsToFindReview(review) : { incident: 'all', name }
+  if (open.length === 0) {
+    const isWhole = review && unseenAmong(slos, context).length === 0
+    return reply(
+      ...(isWhole ? await noneInReview(all.length > 0, context) : [text(`${noneText(slos, context)} open.`)]),
+    )
+  }
+  const scope = review ? optionsToFindReview(review) : { incident: 'all', name, teams }
   const listed = await listReply(ownersText(open), open, review, defined({ ...scope, page }), context, [
     context.button('My actions', sloCall('my-actions')),
     context.button('CSV', sloCall('actions', { ...scope, as: 'csv' })),
     context.button('Checklist', sloCall('actions', { ...scope, as: 'checklist' })),
   ])
-  return withParts(listed, unconfirmed)
+  return withUnseen(withParts(listed, unconfirmed), slos, context)
 }
 
 export const actionsSubcommand = subcommand({
   about: 'Who owns which action, and when it is due',
+  traits: { readsShared: true },
   forModel: 'lookup',
   options: OPTIONS,
   example: '/slo actions csv',
@@ -339,7 +388,7 @@ export async function loadOwnActions(context: Context, id?: number): Promise<rea
   const owners = [mention(person), ...(await ownNames(context)).flatMap((name) => [name, `@${name}`])]
   const owned = await withStore(context, ({ actions }) => actions.ownedBy(workspace, owners, id))
   const visible = await ifAnswered(readable(owned, context))
-  if (visible) return visible
+  if (visible) return withoutCopies(visible, placeOf(context.asker))
   throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
 }
 

@@ -7,11 +7,13 @@ import { loadMentionReplacer, nameOf } from '../../../declarations/people.ts'
 import { confirmation, quoted, Refusal } from '../../../declarations/refusal.ts'
 import { mention, withoutMentions } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
+import { withoutCopies } from '../../../store/action-copies.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { isSamePerson } from '../../../values/actions.ts'
 import { NONE } from '../../../values/due-day.ts'
 import { type ActionName, readActionName } from '../../../values/review/action-name.ts'
 import { keywords } from '../../../values/review/keywords.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, slosMeant, withStore } from '../../slo/command-context.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
 import { hasOwnReview } from '../record/find.ts'
@@ -35,10 +37,11 @@ export function actionReference(action: ReviewLine, others: readonly ReviewLine[
   return name && !others.some((each) => each.id !== action.id && usual(each) === name) ? name : `action ${idOf(action)}`
 }
 
-/** The channel's open actions, or those of one SLO. */
+/** The open actions that may be read here, or those of one SLO. Each is there once, even if several teams have it. */
 export async function openHere(name: string | undefined, context: Context): Promise<readonly ReviewLine[]> {
   const audience = viewerOf(context.asker)
-  if (name === undefined) return withStore(context, ({ actions }) => actions.open(audience))
+  if (name === undefined)
+    return withoutCopies(await withStore(context, ({ actions }) => actions.open(audience)), audience.place)
   const slos = await slosMeant(name, context)
   const unlogged = (await loadUnloggedHistory(context, name, true)).flatMap(({ slo, lines }) => (slo ? lines : []))
   const logged = await withStore(context, ({ reviews }) => reviews.openActions({ ...audience, slos }))
@@ -111,7 +114,10 @@ export async function findActions(phrase: string, context: Context, search: Sear
   )
   const all = search.slo
     ? await openHere(search.slo, context)
-    : await withStore(context, ({ actions }) => actions.all(viewerOf(context.asker)))
+    : withoutCopies(
+        await withStore(context, ({ actions }) => actions.all(viewerOf(context.asker))),
+        placeOf(context.asker),
+      )
   const isOwn = (action: ReviewLine): boolean => own.has(action.id)
   const isWanted = ({ done }: ReviewLine): boolean => Boolean(done) === (search.isDone ?? false)
   const preferring = (actions: readonly ReviewLine[], test: typeof isOwn) =>

@@ -5,6 +5,7 @@ import { quoted } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { dayText } from '../../slo/incident-time.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
@@ -34,6 +35,24 @@ async function loggedOrigin(
   return originText(title, [slo.name, dayText(incident.startsAt, clock)])
 }
 
+/** The SLO's name for each action whose incident another channel has numbered. */
+export async function loadOtherSlos(
+  actions: readonly ReviewLine[],
+  context: Context,
+): Promise<Map<ReviewLine, string>> {
+  const places = new Set(actions.map(({ incidentPlace }) => incidentPlace))
+  const slos = (await loadSlos(context)).filter(({ place }) => place !== placeOf(context.asker) && places.has(place))
+  const incidents = await withStore(context, (store) => store.slos.incidentsOn(slos, 0, Number.MAX_SAFE_INTEGER))
+  const byId = new Map(slos.map((slo) => [slo.id, slo]))
+  const names = new Map(incidents.map(({ slo, number }) => [`${byId.get(slo)?.place} ${number}`, byId.get(slo)?.name]))
+  return new Map(
+    actions.flatMap((action) => {
+      const name = names.get(`${action.incidentPlace} ${action.incident}`)
+      return name ? [[action, name] as const] : []
+    }),
+  )
+}
+
 /** For each action, such as "From “Logins fail” (shop, 3 Nov, unconfirmed)". Undefined if this channel can't see its outage. */
 export async function loadOrigins(
   actions: readonly ReviewLine[],
@@ -44,10 +63,10 @@ export async function loadOrigins(
     ? await loadUnloggedHistory(context, undefined, true)
     : []
   const places = (await loadSlos(context)).map(({ place }) => place)
-  async function originOf({ incident, incidentPlace, review }: ReviewLine): Promise<string | undefined> {
+  async function originOf({ incident, incidentPlace, review, place }: ReviewLine): Promise<string | undefined> {
     if (incident && incidentPlace && places.includes(incidentPlace))
       return loggedOrigin(incidentPlace, incident, clock, context)
-    const outage = unlogged.findLast((each) => each.review === review)
+    const outage = unlogged.findLast((each) => each.review === review && each.toldIn === place)
     if (!outage) return undefined
     const state = outage.isDismissed ? 'not counted' : 'unconfirmed'
     return originText(titleIn(outage.lines), [outage.name, dayText(outage.startsAt, clock), state])

@@ -33,6 +33,13 @@ const LATEST_DAYS = 3
 /** No reminder goes out for this long after an action was written, because people still remember it. */
 const QUIET_MS = 3_600_000
 
+/** Whether another team's copy of the action has had this day's reminder. All replicas claim in the same order. */
+async function wasRemindedElsewhere(action: ReviewLine, { actions }: Store): Promise<boolean> {
+  const claimed = (await actions.copiesOf(action)).filter(({ remindedOf }) => remindedOf === action.due)
+  const areMuted = await Promise.all(claimed.map(({ workspace, place }) => actions.isMuted(workspace, place)))
+  return areMuted.includes(false)
+}
+
 async function remind(
   action: ReviewLine,
   card: ReminderDestination,
@@ -67,7 +74,8 @@ async function remind(
     isWanted && card.call
       ? [main(await button('Done', { to: 'done' })), await button('Another week', { due: '1 week' }), await reassign()]
       : []
-  if (!(await store.actions.claim(action)) || !isWanted) return
+  const isKnown = await wasRemindedElsewhere(action, store)
+  if (!(await store.actions.claim(action)) || !isWanted || isKnown) return
   const clock = { now, zone: card.zone }
   const who: Span = { kind: 'person', name: owner, ...(person !== undefined && !isAway && { pings: person }) }
   const when = due === todayOf(clock) ? 'is due today' : `was due on ${dueText(due, clock)}`

@@ -17,7 +17,7 @@ import {
   WORD,
   wordOf,
 } from '../../../declarations/alias.ts'
-import { sloCall } from '../../../declarations/call.ts'
+import { homeCall, sloCall } from '../../../declarations/call.ts'
 import { firstWord, usageCall } from '../../../typed/aliases.ts'
 import { kindOfLabel } from '../../../values/review/kinds.ts'
 import { targetsIn } from '../../../values/values.ts'
@@ -33,7 +33,7 @@ export const GROUPS = {
 export const JOBS = [
   {
     title: 'Set up',
-    names: ['set', 'hours', 'policy', 'rename', 'forget', 'join', 'tracker'],
+    names: ['set', 'hours', 'policy', 'rename', 'forget', 'join', 'tracker', 'share'],
     example: '/slo set checkout 99.9 30d',
   },
   {
@@ -107,6 +107,23 @@ const setting = (name: string, off: string): Alias[] => [
     confirm: `/slo ${name} ${value}`,
     ...(/^\d\d(?![\d:])/.test(value) && { choices: { [`Save an SLO called ${name}`]: `/slo set ${name} ${value}` } }),
   })),
+]
+
+const SHARE = unlessSlo(wordOf(['share', 'sharing']))
+const REVIEWS = ['reviews', 'review', 'postmortems', 'actions']
+
+const TEAMS: readonly Alias[] = [
+  alias([SHARE, ['our', 'all', ''], [...REVIEWS, ...TURN_ON], ['on', '']], () => sloCall('share', { what: 'reviews' })),
+  alias([SHARE, [...REVIEWS, ''], TURN_OFF], () => sloCall('share', { what: 'off' })),
+  alias([unlessSlo(wordOf(['unshare'])), [...REVIEWS, '']], () => sloCall('share', { what: 'off' })),
+  alias([SHARE, [...SHOW, '']], () => sloCall('share')),
+  alias([SHARE, SLO], (_, name) => ({
+    confirm: sloCall('set', { name, shared: 'yes' }),
+    choices: { 'Share the reviews…': sloCall('share', { what: 'reviews' }) },
+  })),
+  alias([unlessSlo(wordOf(['move', 'transfer'])), ['slo', ''], SLO, REST], () =>
+    homeCall('help-entry', { ids: 'move-slo' }),
+  ),
 ]
 
 const SETTINGS: readonly Alias[] = [
@@ -213,6 +230,7 @@ const LOG_OF_PERIOD = [
 export const ALIASES: readonly Alias[] = [
   ...ACTIONS,
   ...SETTINGS,
+  ...TEAMS,
   ...LOG_OF_PERIOD,
   alias(['log', unlessSlo(wordOf(SHOW)), maybe(SLO)], (_, name) => `/slo incidents ${name}`),
   alias([unlessSlo(TAKES_NAME_OR_TEXT), VERB, maybe(slot((text) => /^#?\d$/.test(text)))], (name) =>

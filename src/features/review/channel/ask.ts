@@ -164,7 +164,8 @@ export async function askElsewhere(
     isOfOtherThread: true,
     hasOtherReviews: !drafted,
   }
-  const which = context.asker.direct ? 'an earlier review' : 'a review in another thread'
+  const here = context.asker.direct ? 'an earlier review' : 'a review in another thread'
+  const which = outage.isElsewhere ? "another team's review" : here
   const source = `That's from ${which}, which isn't logged (${numberedOutageText(outage, review.clock)}).`
   return withParts(answered, caveat(source), ranked('last', ...settlingButtons(outage, context)))
 }

@@ -58,7 +58,7 @@ async function askMember(call: Call, context: Context): Promise<Reply> {
   const effect = await Promise.resolve(subcommand?.effect?.(shown.raw, context)).catch(unlessBug)
   const plan = hasTrait(commands, call, 'undoes') ? 'take that change back' : subcommand && planText(shown, subcommand)
   const question = effect && !effect.isSummary ? effect.question : `Should I ${plan}?`
-  const message = `${mention(asker.person)} is a guest, and that change could let deploys through, so it waits for a member's yes. ${question}`
+  const message = `${mention(asker.person)} isn't a full member as far as I can tell, and that change could let deploys through, so it waits for a member's yes. ${question}`
   return {
     public: true,
     blocks: [text(message), ...buttons([context.answerButton('Yes', (shown === call && effect?.call) || call)])],

@@ -11,6 +11,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { checkMember } from '../../slo/command-context.ts'
 import { outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { withoutSharedReviews } from '../../slo/sharing.ts'
 import { idOf } from '../actions/find-action.ts'
 import { unlessUnfit } from '../offers/proposals.ts'
 import { loadCounted } from '../outages/counted.ts'
@@ -32,6 +33,7 @@ import { withNamedIncident } from './named-incident.ts'
 import { openListed } from './open-outage.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { undoInOwnThread } from './settle.ts'
+import { runWithSharing } from './shared-reviews.ts'
 import { withWatchedTalk } from './watched-verdict.ts'
 
 /** These add to a review or correct it. */
@@ -130,9 +132,10 @@ async function runOnReview(call: Call, context: Context, run: Run): Promise<Repl
 /** Previews a change on the review that it's for, without storing anything. A call in the result names that review too. */
 async function preview<T extends object>(
   asked: Call,
-  context: Context,
+  reader: Context,
   describe: (raw: Raw, context: Context) => Promise<T | undefined> | undefined,
 ): Promise<T | undefined> {
+  const context = withoutSharedReviews(reader)
   const given = await withNumberResolved(asked, context)
   const counted = await findCountedOutage(given, context)
   const target = counted ? undefined : await findTarget(given, context)
@@ -161,8 +164,10 @@ function withOutageNumber(effect: Effect | undefined, { incident }: Raw): Effect
 export function withChannelReviews<T extends Command['subcommands']>(subcommands: T): T {
   const wrapped = Object.entries(subcommands).map(([form, own]): [string, Subcommand] => {
     const callOf = (raw: Raw) => ({ command: 'slo', form, raw }) as Call
-    const run = async (raw: Raw, context: Context): Promise<Reply> =>
-      runInChannel(own, await withNumberResolved(callOf(raw), context), context)
+    const run = (raw: Raw, asked: Context): Promise<Reply> =>
+      runWithSharing(callOf(raw), asked, async (context) =>
+        runInChannel(own, await withNumberResolved(callOf(raw), context), context),
+      )
     const subcommand: Subcommand = {
       ...own,
       call: (raw, context) =>

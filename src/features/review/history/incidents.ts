@@ -26,6 +26,7 @@ import { findName } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { budgetShare, incidentWithCostToJson, listedAnswer, MOST_LISTED, threadAboutSlo } from '../../slo/incident.ts'
 import { periodAt } from '../../slo/ledger.ts'
+import { unseenText } from '../../slo/sharing.ts'
 import { loadUnloggedHistory, type PastOutage, referenceTo } from '../record/channel.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { type Entry, isStandout, type Listing, loadListings, OPTIONS, standoutIncident, unloggedOf } from './listing.ts'
@@ -166,13 +167,13 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
 
 export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
-  traits: { ignoresReview: true },
+  traits: { ignoresReview: true, readsShared: true },
   forModel: 'lookup',
   options: OPTIONS,
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
     // A postmortem only has a date, so it's no part of an answer that goes by anything else.
-    const { period: asked, ...narrowing } = isStandout(args.figure) ? { ...args, figure: undefined } : args
+    const { period: asked, teams: _, ...narrowing } = isStandout(args.figure) ? { ...args, figure: undefined } : args
     const isByPeriod = Object.values(narrowing).every((value) => value === undefined)
     const lacksSlo = isByPeriod && (await loadSlos(context)).length === 0
     const reviewed = await loadUnloggedHistory(context, args.name, true)
@@ -184,6 +185,7 @@ export const incidents = subcommand({
     const named = namedLines(listing)
     const connected = slos.find(({ indicator }) => indicator)
     const isWhole = !listing.filtered && !args.figure && !listing.before
+    const unseen = await unseenText('reviews', slos, context)
     const burns = await loadListedBurns(isWhole ? slos : [], figures.period, reviewed, clock, context)
     const same = { ...raw, name: only?.name }
     const listed: Reply = {
@@ -199,7 +201,7 @@ export const incidents = subcommand({
             .map(([label, each]) => context.button(label, sloCall('incidents', { ...same, period: each }))),
         ]),
       ],
-      parts: compact([note(compact([limitsText(listing), burns.limits]).join(' '))]),
+      parts: compact([note(compact([limitsText(listing, unseen), burns.limits]).join(' '))]),
       answer: listingAnswer(logged),
       thread: {
         // A follow-up such as "only the SEV1s" stays in the period that was shown.

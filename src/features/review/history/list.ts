@@ -8,7 +8,7 @@ import { incidents } from './incidents.ts'
 
 export const listAll = subcommand({
   about: 'The SLOs and their incidents',
-  traits: { ignoresReview: true },
+  traits: { ignoresReview: true, readsShared: true },
   hidden: 'plumbing',
   options: {},
   async run(_, context): Promise<Reply> {

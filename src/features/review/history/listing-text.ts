@@ -177,8 +177,11 @@ export function namedLines(listing: Listing): string[] {
   ])
 }
 
-/** What the figures leave out, for the small print. */
-export function limitsText({ slos, filter, mainTime, among, entries }: Listing): string {
+/**
+ * What the figures leave out, for the small print.
+ * @param unseen says whose reviews can't be read here
+ */
+export function limitsText({ slos, filter, mainTime, among, entries }: Listing, unseen: string): string {
   const uncounted = entries.filter((each) => !('owner' in each || each.isDismissed)).length
   return compact([
     slos.some(({ indicator }) => indicator) &&
@@ -186,6 +189,7 @@ export function limitsText({ slos, filter, mainTime, among, entries }: Listing):
     uncounted > 0 && `I can't count ${plural(uncounted, 'unconfirmed outage')} in that.`,
     ...unjudgedText(among, filter),
     mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),
+    !filter.about && !filter.missing && mainTime !== 'detect' && unseen,
   ]).join(' ')
 }
 

@@ -14,7 +14,7 @@ import { slosMeant } from '../../slo/command-context.ts'
 import { incidentLength, isCalendar, meanShare, windowAsTyped, windowDays } from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
 import type { PastOutage } from '../record/channel.ts'
-import { oneOf } from '../record/options.ts'
+import { oneOf, TEAMS } from '../record/options.ts'
 import { type PeriodStats, periodFigures, type ResponseMetric, TIMES } from './figures.ts'
 import { FILTERS, type Filter, filterText, passes } from './filter.ts'
 import { asLogged, countedOnce, loadHistory, type PastIncident } from './load-period.ts'
@@ -33,6 +33,7 @@ export const OPTIONS = {
   name: optional(sloName, 'Which SLO'),
   period: optional(periodKind, 'Such as October, 90d or all'),
   ...FILTERS,
+  ...TEAMS,
   compare: optional(yesOrNo, 'Whether to set it beside the period before'),
   figure: optional(
     figure,
@@ -76,7 +77,7 @@ export type Entry = PastIncident | PastOutage
 
 /** Returns the listing for the text, and the one for the JSON, which only has what's logged. */
 export async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonly PastOutage[], context: Context) {
-  const { name, period: asked, compare, figure: leading, ...filter } = args
+  const { name, period: asked, compare, figure: leading, teams: _, ...filter } = args
   const slos = await slosMeant(name, context)
   const first = slos[0] as SloRow
   const clock = await clockOf(context)

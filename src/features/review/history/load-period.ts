@@ -1,5 +1,6 @@
 // Loads the incidents of a period, logged or unconfirmed, each with the review lines that the channel may read.
 
+import { maySee } from '../../../access/rules.ts'
 import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
@@ -11,16 +12,17 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import type { Period } from '../../../values/period.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { exclusiveEnd, isLogged } from '../../slo/ledger.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { countedAmong } from '../../slo/pending/history.ts'
-import { isOnSlo, isUpdate, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import { isOnSlo, isSharedReview, isUpdate, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { figuresKey } from '../../slo/phases.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
+import { groupCopies, type TeamOutage } from '../record/copies.ts'
 import { detectedAt } from '../record/detection.ts'
-import { assembleRecord, isShown } from '../record/load.ts'
+import { assembleRecord } from '../record/load.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 
 export interface PastIncident extends Incident {
@@ -62,19 +64,20 @@ function groupByReview(incidents: readonly Incident[], lines: readonly PastLine[
 }
 
 /** Gives the incidents of one outage the review that they share, even if only some of its services were asked about. */
-async function withSharedReviews(all: readonly PastIncident[], context: Context): Promise<PastIncident[]> {
+async function withLinkedReviews(all: readonly PastIncident[], context: Context): Promise<PastIncident[]> {
   const { asker } = context
   const outages = [...new Set(all.flatMap(({ outage }) => outage ?? []))]
   if (outages.length === 0) return [...all]
   const readable = await loadSlos(context)
   const linked = await withStore(context, ({ slos }) => slos.ofOutages(asker.workspace, outages))
   const rows = linked.filter((row) => readable.some(({ id }) => id === row.slo))
+  const found = await withStore(context, ({ reviews }) =>
+    reviews.ofOutages({ ...viewerOf(asker), slos: readable }, outages),
+  )
+  const byOutage = Map.groupBy(found, ({ outage }) => outage)
   const shared = new Map<unknown, Partial<PastIncident>>()
   for (const [outage, outageRows] of Map.groupBy(rows, (row) => row.outage)) {
-    const found = await withStore(context, ({ reviews }) =>
-      reviews.lines({ ...placeKey(asker), review: '' }, outageRows),
-    )
-    const lines = found.filter((line) => isShown(line, asker) && line.kind !== 'facts' && line.kind !== 'unsorted')
+    const lines = byOutage.get(outage ?? '') ?? []
     // Giving each row a service makes the record treat them as one outage of several services, which has one detection.
     const record = assembleRecord(
       outageRows.map((row) => ({ ...row, service: { name: row.slo } })),
@@ -106,7 +109,7 @@ function unconfirmedIncident(unlogged: PastOutage, owner: SloRow, all: readonly 
   const record = assembleRecord(compact([unlogged, ...others].map((each) => each.incident)), lines)
   const incident = record.incidents.find(({ startsAt }) => startsAt === unlogged.incident?.startsAt) as ReviewedIncident
   const outage = all.some((each) => each.review === review && each.name !== unlogged.name) ? review : undefined
-  const isHidden = isElsewhere && !lines[0]
+  const isHidden = isElsewhere && !lines[0] && !isSharedReview(unlogged)
   return { ...incident, outage, owner, lines, isHidden, timeToDetect: timeToDetect(record, incident), unlogged }
 }
 
@@ -126,42 +129,76 @@ function withUpdate(old: PastIncident, list: readonly UnloggedOutage[]): PastInc
 export const asLogged = (all: readonly PastIncident[]): PastIncident[] =>
   all.filter(isLogged).map((each) => (each.proposed?.instead[0] as PastIncident | undefined) ?? each)
 
-/** Loads the incidents that touch the period, the earliest first. */
-export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
-  const audience = viewerOf(context.asker)
+/** The logged incidents of these SLOs that touch the period, with one list for each SLO. */
+async function loadLogged(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[][]> {
+  const viewer = viewerOf(context.asker)
+  const { workspace } = viewer
   const [from, to] = [period.from - REVIEW_SPAN_MS, exclusiveEnd(period) + REVIEW_SPAN_MS]
-
-  async function load(owner: SloRow): Promise<PastIncident[]> {
-    const { workspace, place, id } = owner
-    const incidents = await withStore(context, (store) => store.slos.incidents(workspace, place, id, from, to))
-    const lines = await withStore(context, ({ reviews }) => reviews.between({ ...audience, slos: [owner] }, from, to))
-    const isElsewhere = owner.place !== audience.place || audience.isPrivate === true
-    const inPrivate = await withStore(context, ({ reviewCards }) => reviewCards.privateNames(workspace, audience.place))
-    const ofGuests = await withStore(context, ({ reviews }) => reviews.reviewedElsewhere(workspace, place))
-    const hasHiddenLines = ({ number }: Incident): boolean =>
-      inPrivate.has(incidentName({ place, number })) || ofGuests.has(number)
-    return groupByReview(incidents, lines).flatMap((review) => {
+  const places = [...new Set(slos.map(({ place }) => place))]
+  const incidents = await withStore(context, (store) => store.slos.incidentsOn(slos, from, to))
+  const lines = await withStore(context, ({ reviews }) => reviews.between({ ...viewer, slos }, from, to))
+  const inPrivate = await withStore(context, ({ reviewCards }) => reviewCards.privateNames(workspace, viewer.place))
+  const elsewhere = await withStore(context, ({ reviews }) => reviews.reviewedElsewhere(workspace, places))
+  const withHiddenLines = inPrivate.union(new Set(elsewhere.map(incidentName)))
+  const incidentsOf = Map.groupBy(incidents, ({ slo }) => slo)
+  const linesOf = Map.groupBy(lines, ({ slo }) => slo)
+  return slos.map((owner) => {
+    const isUnseen = maySee(viewer, { slo: owner }) !== 'review'
+    const isPartlySeen = viewer.sharing?.get(owner.place)?.withheld[0] !== undefined
+    const mayHaveMore = ({ number }: Incident): boolean =>
+      isPartlySeen || withHiddenLines.has(incidentName({ place: owner.place, number }))
+    return groupByReview(incidentsOf.get(owner.id) ?? [], linesOf.get(owner.id) ?? []).flatMap((review) => {
       const record = assembleRecord(review.incidents, review.lines)
       return record.incidents.filter(touches(period)).map((incident) => ({
         ...incident,
         owner,
         lines: review.lines,
-        isHidden: isElsewhere || (review.lines.every(({ kind }) => kind === 'title') && hasHiddenLines(incident)),
+        isHidden: isUnseen || (review.lines.every(({ kind }) => kind === 'title') && mayHaveMore(incident)),
         timeToDetect: timeToDetect(record, incident),
       }))
     })
+  })
+}
+
+/** Makes the copies that several teams have of an outage one outage of several services, which counts once. */
+async function withCopiesJoined(
+  all: readonly PastIncident[],
+  slos: readonly SloRow[],
+  context: Context,
+): Promise<PastIncident[]> {
+  const describe = (incident: PastIncident): TeamOutage => ({
+    place: incident.owner.place,
+    review: incident.unlogged?.review,
+    incident,
+  })
+  const joined = new Map<PastIncident | string, Partial<PastIncident>>()
+  for (const [at, copies] of (await groupCopies(all, describe, slos, context)).entries()) {
+    const lines = new Map(copies.flatMap((each) => each.lines).map((line) => [`${line.kind} ${line.text}`, line]))
+    const shared = {
+      outage: `copies ${at}`,
+      lines: [...lines.values()],
+      isHidden: copies.some(({ isHidden }) => isHidden),
+    }
+    for (const each of copies) joined.set(each.outage ?? each, shared)
   }
-  // The queries run one after the other, because each has a time limit, and on SQLite the time spent waiting for other
-  // queries would count towards that limit.
+  return all.map((each) => (joined.has(each.outage ?? each) ? { ...each, ...joined.get(each.outage ?? each) } : each))
+}
+
+/** Loads the incidents that touch the period, the earliest first. */
+export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
+  // One channel's SLOs load one after the other, since each query has a time limit and they may have years of imports. Those of many
+  // teams would take too many queries that way.
+  const isOneTeam = slos.every(({ place }) => place === slos[0]?.place)
   const all: PastIncident[][] = []
-  for (const slo of slos) all.push(await load(slo))
+  for (const some of isOneTeam ? slos.map((slo) => [slo]) : [slos])
+    all.push(...(await loadLogged(some, period, context)))
   const [unlogged, clock] = [await loadUnloggedHistory(context, undefined, true), await clockOf(context)]
   const unconfirmed = slos.flatMap((slo, at) =>
     countedAmong(unlogged, all[at] ?? [], slo, period, clock).map((each) => unconfirmedIncident(each, slo, unlogged)),
   )
   const list = await loadChannelList(context)
-  const logged = await withSharedReviews(all.flat(), context)
-  return [...logged, ...unconfirmed]
+  const logged = await withLinkedReviews(all.flat(), context)
+  return (await withCopiesJoined([...logged, ...unconfirmed], slos, context))
     .map((each) => withUpdate(each, list))
     .sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
 }

@@ -256,9 +256,10 @@ function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   ]
 }
 
-function outageOfAction({ incident, review }: ReviewLine, { unlogged, clock }: ReliabilityReport): string {
-  if (incident) return `#${incident}`
-  const outage = unlogged.find((each) => each.review === review)
+function outageOfAction(action: ReviewLine, { unlogged, clock, sloOfAction }: ReliabilityReport): string {
+  const { incident, review, place } = action
+  if (incident) return compact([`#${incident}`, sloOfAction.get(action)]).join(' on ')
+  const outage = unlogged.find((each) => each.review === review && each.toldIn === place)
   return outage ? compact([outage.label, outage.name, dateText(outage.startsAt, clock.zone)]).join(', ') : ''
 }
 

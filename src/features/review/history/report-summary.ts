@@ -59,6 +59,8 @@ export interface ReliabilityReport {
   /** The actions that are open today, whichever period the report is for. */
   readonly open: readonly ReviewLine[]
   readonly overdue: readonly ReviewLine[]
+  /** The names of the SLOs of those that are on another channel's incidents. */
+  readonly sloOfAction: ReadonlyMap<ReviewLine, string>
   readonly unreviewed: readonly PastIncident[]
 }
 

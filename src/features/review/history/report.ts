@@ -29,10 +29,13 @@ import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
 import { statusForJson } from '../../slo/pending/text.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { inOrderOfResults } from '../../slo/result.ts'
+import { unseenText } from '../../slo/sharing.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { byDueDay } from '../actions/actions.ts'
 import { openHere } from '../actions/find-action.ts'
+import { loadOtherSlos } from '../actions/origin.ts'
 import { loadUnloggedHistory } from '../record/channel.ts'
+import { TEAMS } from '../record/options.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
 import { asLogged, loadHistory, type PastIncident, touches } from './load-period.ts'
@@ -137,6 +140,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const all = await loadHistory(slos, period, context)
   const allBefore = await loadHistory(slos, earlier, context)
   const open = await openHere(name, context)
+  const sloOfAction = await loadOtherSlos(open, context)
   const unlogged = await loadUnloggedHistory(context, name, true)
   const decisions = await loadReportDecisions(budgetStatuses, pending, context)
   const reportOn = async (incidents: PastIncident[], incidentsBefore: PastIncident[]): Promise<ReliabilityReport> => {
@@ -156,6 +160,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
       uncounted: uncountedAmong(unlogged, all, period).filter((each) => !each.isDismissed && !each.isUnrelated),
       recurring: await recurringCauses(figures.began, before.began, context),
       open,
+      sloOfAction,
       overdue: open.filter((action) => isOverdue(action, clock)).sort(byDueDay),
       unreviewed: figures.began.filter((each) => lacks(each, 'review')),
     }
@@ -197,12 +202,14 @@ function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof
   }
 }
 
-function missedText(
+/** What the report can't know of. */
+async function missedText(
   { budgetStatuses, figures, clock }: ReliabilityReport,
   context: Context,
 ): Promise<string | undefined> {
   const slos = budgetStatuses.map(({ slo }) => slo)
-  return missedTalkText(slos, figures.period, clock, context)
+  const unseen = await unseenText('causes and actions', slos, context)
+  return compact([await missedTalkText(slos, figures.period, clock, context), unseen]).join(' ') || undefined
 }
 
 /** The report as a language model may get it, with "somebody" for each person who is mentioned. */
@@ -240,17 +247,18 @@ function pictureBlocks(report: ReliabilityReport): Block[] {
 export const report = subcommand({
   about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
   noun: 'the report',
-  traits: { ignoresReview: true, reportsPeriod: true },
+  traits: { ignoresReview: true, reportsPeriod: true, readsShared: true },
   options: {
     name: optional(sloName, 'Which SLO. All by default'),
     period: optional(
       { ...periodKind, likely: LIKELY },
       'A month, a quarter or a year, such as November, Q3 or 2026. This month by default',
     ),
+    ...TEAMS,
   },
   example: EXAMPLE,
   waits: true,
-  async run({ name, period = 'this month' }, context): Promise<Reply> {
+  async run({ name, period = 'this month', teams }, context): Promise<Reply> {
     const [gathered, logged] = await gather(name, period, context)
     const { id, unit, budgetStatuses, overdue, before } = gathered
     const causes = gathered.recurring.slice(0, MOST_RECURRING).map((each) => each.name)
@@ -275,11 +283,11 @@ export const report = subcommand({
         ...pictureBlocks(gathered),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },
         ...buttons([
-          context.button(periodName(before), sloCall('report', { name, period: earlier })),
+          context.button(periodName(before), sloCall('report', { name, period: earlier, teams })),
           overdue.length > 0 &&
-            context.button('Overdue actions', sloCall('actions', { incident: 'all', name, overdue: 'yes' })),
+            context.button('Overdue actions', sloCall('actions', { incident: 'all', name, overdue: 'yes', teams })),
           gathered.unreviewed.length > 0 &&
-            context.button('Without a review', sloCall('incidents', { name, period: id, missing: 'review' })),
+            context.button('Without a review', sloCall('incidents', { name, period: id, missing: 'review', teams })),
         ]),
       ],
       answer: reportJson(logged, markdown),

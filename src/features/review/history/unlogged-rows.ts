@@ -6,7 +6,7 @@ import { type Button, type Maybe, main, type Reply } from '../../../declarations
 import type { Clock } from '../../../declarations/values.ts'
 import { namingOutage } from '../../../replies/outage-labels.ts'
 import type { Period } from '../../../values/period.ts'
-import { isInPeriod, numberedOutageText } from '../../slo/pending/impact.ts'
+import { isInPeriod, isSharedReview, numberedOutageText } from '../../slo/pending/impact.ts'
 import { onePerReview, openButton, type PastOutage, settlingButtons } from '../record/channel.ts'
 import { type Filter, passes } from './filter.ts'
 import type { PastIncident } from './load-period.ts'
@@ -28,12 +28,12 @@ export function uncountedAmong(
   return all.filter((each) => isInPeriod(each, period) && !known.has(identity(each)) && isWanted(each)).reverse()
 }
 
-const ownReviews = (all: readonly PastOutage[]): PastOutage[] =>
-  onePerReview(all.filter(({ isElsewhere }) => !isElsewhere))
+const readableReviews = (all: readonly PastOutage[]): PastOutage[] =>
+  onePerReview(all.filter((each) => !each.isElsewhere || isSharedReview(each)))
 
 /** The only unlogged review can be settled from its row. Among several, its summary has those buttons. */
 export function unloggedRowButtons(outage: PastOutage, all: readonly PastOutage[], context: Context): Maybe<Button>[] {
-  const [first, second] = ownReviews(all)
+  const [first, second] = readableReviews(all)
   const [log, dismiss] = outage === first && !second ? settlingButtons(outage.update ?? outage, context) : []
   return [openButton(outage, namingOutage('Open', outage.label), context), main(log), dismiss]
 }
@@ -46,7 +46,7 @@ export function withUnloggedButtons<R extends Reply>(
   context: Context,
 ): R {
   if (!all[0]) return reply
-  const reviews = ownReviews(all)
+  const reviews = readableReviews(all)
   const [first, second] = reviews
   const opening = reviews.slice(-MOST_IN_MENU).map((each) => openButton(each, numberedOutageText(each, clock), context))
   const [log, dismiss] = first ? settlingButtons(first.update ?? first, context) : []

@@ -22,9 +22,9 @@ import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POS
 import { postmortemGraph } from '../views/graph.ts'
 import { loadPostmortem } from '../views/postmortem.ts'
 import { documentText, fileName } from '../views/postmortem-parts.ts'
-import { withheldText } from '../views/postmortem-withheld.ts'
 import { findRestricted } from '../views/restricted.ts'
 import { buildReviewAnswer } from '../views/summary.ts'
+import { unseenInReview } from '../wording/caveats.ts'
 import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { shorterWish } from './wishes.ts'
@@ -181,7 +181,7 @@ export async function draftReply(written: Written, order: Order, context: Contex
     : asText(written, name, await answerFor(name, record, context), context))
   // Under a short text, the model's note is only for a wish that it couldn't meet.
   const remark = (shown.file ?? order.wishes[0]) && written.note
-  const withheld = shown.file && (await withheldText(record, context))
+  const withheld = shown.file && (await unseenInReview(record, context))
   const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(record), withheld, remark]).join(
     ' ',
   )

@@ -20,7 +20,7 @@ const INSTRUCTIONS = `Write only the text that was asked for, ready to paste, as
 
 export const writePeriod = subcommand({
   about: 'Draft a text on a month, a quarter or a year',
-  traits: { drafts: true, ignoresReview: true },
+  traits: { drafts: true, ignoresReview: true, readsShared: true },
   hidden: 'plumbing',
   waits: true,
   options: {

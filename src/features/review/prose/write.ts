@@ -244,7 +244,7 @@ function periodDraftCall(raw: Raw, context: Context, message = ''): Call | undef
 export const writeSubcommand = subcommand({
   about: 'Draft the postmortem, or a short update or status text for some reader',
   noun: 'the draft',
-  traits: { drafts: true },
+  traits: { drafts: true, readsShared: true },
   forModel: 'proposal',
   inThread: 'assumes-outage',
   hidden: 'askable',

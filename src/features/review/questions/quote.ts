@@ -146,7 +146,7 @@ const afterFailure = (reply: Reply): Reply => ({ ...reply, blocks: [text(MODEL_F
 
 export const askSubcommand = subcommand({
   about: 'Answer a question in words, from the review, the thread and the other incidents',
-  traits: { staysInReview: true, asksModel: true },
+  traits: { staysInReview: true, asksModel: true, readsShared: true },
   inThread: 'uses-outage',
   hidden: 'askable',
   waits: true,

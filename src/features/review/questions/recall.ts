@@ -272,6 +272,7 @@ function recalled(what: string, question: string, review: Review): Recalled {
 
 export const recall = subcommand({
   about: 'Answer a question from what the review was told',
+  traits: { readsShared: true },
   inThread: 'assumes-outage',
   hidden: 'plumbing',
   options: {

@@ -1,5 +1,6 @@
 // The channel's unlogged reviews as a part of its history, and the calls that lead to one from another thread.
 
+import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
@@ -20,7 +21,7 @@ import { findName, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { namingShare } from '../../slo/assumptions.ts'
 import { burnMatchMark } from '../../slo/burn-text.ts'
-import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { conditionOf, isUnknown, shownCost, shownSpentText } from '../../slo/estimate-text.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
@@ -34,6 +35,7 @@ import {
   isAccountedFor,
   isHeldCost,
   isOnSlo,
+  isSharedReview,
   isUpdate,
   mayBeChanged,
   outageText,
@@ -83,14 +85,14 @@ export async function loadUnloggedHistory(
   }
   const wanted = name && nameKey(findName(name, slos)?.name ?? name)
   const keys = all.map(({ review }) => review)
-  const rows = await withStore(context, ({ outages }) => outages.lines(placeKey(context.asker), keys))
+  const rows = await withStore(context, ({ outages }) => outages.lines(viewerOf(context.asker), keys))
   const lines = Map.groupBy(
     rows.filter(({ kind }) => kind !== 'zone' && kind !== 'facts'),
-    ({ review }) => review,
+    ({ place, review }) => `${place} ${review}`,
   )
   return all
     .filter((each) => (!wanted || each.name === '' || nameKey(each.name) === wanted) && !isRepeat(each))
-    .map((each) => ({ ...each, lines: lines.get(each.review) ?? [] }))
+    .map((each) => ({ ...each, lines: lines.get(`${each.toldIn} ${each.review}`) ?? [] }))
     .sort((a, b) => b.startsAt - a.startsAt)
 }
 
@@ -101,7 +103,7 @@ export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =
 /** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
 export async function findListed(key: string, context: Context, isAnyRow = false): Promise<UnloggedOutage> {
   const all = await loadChannelList(context)
-  const reviews = all.filter(mayBeChanged)
+  const reviews = all.filter((each) => mayBeChanged(each) || isSharedReview(each))
   const found =
     (isAnyRow ? all : reviews).find((each) => each.key === key) ?? reviews.find(({ review }) => review === key)
   if (found) return found
@@ -181,7 +183,7 @@ export function pastOutageParts(outage: PastOutage, clock: Clock, quote?: string
 
 /** An outage that was only overheard, or is another channel's, has no record to open. */
 export const openButton = (outage: UnloggedOutage, label: string, context: Context): Button | undefined =>
-  !hasReview(outage) || outage.isElsewhere
+  !hasReview(outage) || (outage.isElsewhere && !isSharedReview(outage))
     ? undefined
     : context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
 
@@ -212,6 +214,7 @@ export const heldCostChoices = ({ key }: UnloggedOutage): Choice[] => [
 
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
+  if (isSharedReview(outage)) return []
   if (isUpdate(outage))
     return updateChoices(outage, { now: context.asker.now, zone: outage.zone }).map(({ label, call }) =>
       context.answerButton(label, call),

@@ -256,6 +256,11 @@ async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): P
   return asker.incidentChannel || (beginsAsIncident(name) && !namesWhole(name, slo.name)) ? undefined : slo
 }
 
+/** An unconfirmed review's lines are this channel's, or those of the team that still shares it. */
+function placeOfLines({ sharedBy = '', review = '' }: Subject, { asker }: Context): string {
+  return asker.sharing?.get(sharedBy)?.unconfirmed.has(review) ? sharedBy : placeOf(asker)
+}
+
 /**
  * Loads the review that a thread's subject points to, with its incidents, lines, SLO and time zone. It may also write:
  * if its outage has been logged elsewhere, the lines move to that incident.
@@ -265,7 +270,11 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   // While a question about people's talk is answered, a copy with what they said stands in for the stored review.
   if (heardReview && heardReview.key.review === given.review) return heardReview
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
-  const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
+  const key = {
+    workspace: asker.workspace,
+    place: placeOfLines(given, context),
+    review: given.review ?? keyFor(given, asker),
+  }
   const slo = await sloOf(given, slos, asker)
   const isOfThread = (thread.subject?.review ?? key.review) === key.review
   const source = { key, slo, subject: given, clock, isReport: context.mayReport && isOfThread }
@@ -318,17 +327,11 @@ export async function loadIncidentsBetween(
   to: Ms,
   context: Pick<Context, 'store'>,
 ): Promise<readonly { slo: SloRow; incident: Incident }[]> {
-  const found = await withStore(context, (store) =>
-    Promise.all(
-      slos.map(async (slo) =>
-        (await store.slos.incidents(slo.workspace, slo.place, slo.id, from, to)).map((incident) => ({
-          slo,
-          incident,
-        })),
-      ),
-    ),
-  )
-  return found.flat().sort((a, b) => a.incident.startsAt - b.incident.startsAt)
+  const found = await withStore(context, (store) => store.slos.incidentsOn(slos, from, to))
+  const bySlo = Map.groupBy(found, ({ slo }) => slo)
+  return slos
+    .flatMap((slo) => (bySlo.get(slo.id) ?? []).map((incident) => ({ slo, incident })))
+    .sort((a, b) => a.incident.startsAt - b.incident.startsAt)
 }
 
 export const loadUnplannedIncidents: typeof loadIncidentsBetween = async (...given) =>

@@ -1,6 +1,6 @@
 // The kinds of values that the subcommands of a review take.
 
-import type { ValueKind } from '../../../declarations/option.ts'
+import { optional, type ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -52,5 +52,7 @@ export const oneOf = <T extends string>(
     )
   },
 })
+
+export const TEAMS = { teams: optional(oneOf('scope', ['all']), "All teams', and not just this channel's") }
 
 export const lineKind = oneOf('kind', LINE_KINDS, kindOfLabel)

@@ -8,7 +8,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
 import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
-import { outageText, referenceTo } from '../../slo/pending/impact.ts'
+import { isSharedReview, outageText, referenceTo } from '../../slo/pending/impact.ts'
 import { findNumbered } from '../../slo/pending/numbered.ts'
 import { loadListed } from './channel.ts'
 
@@ -38,7 +38,7 @@ export async function withNumberResolved(given: Call, context: Context): Promise
       ...('name' in options && { name: found.slo.name }),
     })
   const { outage } = found
-  if (outage.isElsewhere)
+  if (outage.isElsewhere && !isSharedReview(outage))
     throw new Refusal(
       'not-here',
       `U${number} (${outageText(outage, await clockOf(context))}) was told in another channel. Log it to work on it here.`,

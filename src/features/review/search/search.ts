@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { unlessBug } from '../../../declarations/refusal.ts'
 import { type Block, bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { loadTalk } from '../../../declarations/team-thread.ts'
@@ -25,6 +26,7 @@ import { showAnswer } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
+import { unseenText, withSharedReviews } from '../../slo/sharing.ts'
 import { loadUnloggedHistory, pastOutageLine } from '../record/channel.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -198,7 +200,7 @@ async function noMatchBlock(
 
 export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
-  traits: { usesReview: true, findsSimilar: true },
+  traits: { usesReview: true, findsSimilar: true, readsShared: true },
   forModel: 'lookup',
   inThread: 'uses-outage',
   options: {
@@ -244,7 +246,8 @@ export const searchSubcommand = subcommand({
         blocks: [text('What should I look for? Paste the error, or tell me the cause with “cause: …”.')],
         answer,
       }
-    return { blocks: [await noMatchBlock(review, hasWords, scope, context)], answer }
+    const unseen = caveat(await unseenText('reviews', slos, context))
+    return withParts<Reply>({ blocks: [await noMatchBlock(review, hasWords, scope, context)], answer }, unseen)
   },
 })
 
@@ -286,10 +289,11 @@ async function replyToAlert(words: string, context: Context): Promise<Reply | un
   return withParts({ ...reply, answer }, caveat(found.runbooks.length === 0 && (await limitText(corpus, context))))
 }
 
-export async function searchReply(words: string, shows: 'best' | 'all', context: Context): Promise<Reply> {
+export async function searchReply(words: string, shows: 'best' | 'all', asked: Context): Promise<Reply> {
+  const context = (await withSharedReviews(asked).catch(unlessBug)) ?? asked
   const ofAlert = shows === 'best' && (await replyToAlert(words, context))
   if (ofAlert) return ofAlert
-  const cached = searchesByTurn.get(context.turnKey)?.get(words)
+  const cached = context.asker.sharing ? undefined : searchesByTurn.get(context.turnKey)?.get(words)
   const found = cached ?? (await searchInThread(words, await loadCorpus(context), context))
   const hasIncidents = found.incidents.length > 0
   const clock = hasIncidents ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' }

@@ -13,20 +13,20 @@ import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
 import { noTimesYet } from '../facts/doubts.ts'
+import { withCopies } from '../record/copies.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
 import { affectedService, hasSeveralServices, joinedCauses, type Review } from '../record/review.ts'
 import { threadOfFacts } from '../record/thread.ts'
 import { longDate } from '../record/time-text.ts'
 import { searchHistory, similarText } from '../search/similar.ts'
-import { assumedText, hiddenText, waitingText } from '../wording/caveats.ts'
+import { assumedText, hiddenText, unseenInReview, waitingText } from '../wording/caveats.ts'
 import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { draftButton, draftCall, POSTMORTEM } from './draft-calls.ts'
 import { postmortemGraph } from './graph.ts'
 import { buildDocument, missingParts } from './postmortem-document.ts'
 import { fileName, type Postmortem } from './postmortem-parts.ts'
-import { withheldText } from './postmortem-withheld.ts'
 import { fillButton } from './summary.ts'
 import { withNames } from './with-names.ts'
 
@@ -47,11 +47,11 @@ export const postmortemAnswer = z.strictObject({
 })
 
 /** Says what the postmortem still lacks or leaves out. Returns '' if it's complete. */
-function gapsText(review: Review, withheld: string): string {
+function gapsText(review: Review, unseen: string): string {
   const missing = missingParts(review)
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
-  // What seems to be missing may be among the withheld lines.
-  return [withheld || gaps, waitingText(review)].filter(Boolean).join(' ')
+  // What seems to be missing may be in the review that can't be seen.
+  return [unseen || gaps, waitingText(review)].filter(Boolean).join(' ')
 }
 
 /**
@@ -69,13 +69,13 @@ export async function loadPostmortem(
     clock,
   } = named
   if (!first) throw noTimesYet(stored)
+  // A team's postmortem doesn't quote a third team's review, since its own channel wouldn't get that either.
+  const slos = (await loadSlos(context)).filter(
+    ({ place }) => place === slo?.place || !context.asker.sharing?.has(place),
+  )
   const [costs, similar] = await Promise.all([
     costsOfReview(named, context),
-    searchHistory(
-      joinedCauses(named),
-      { slos: await loadSlos(context), except: named, corpus: { indexes: [] } },
-      context,
-    ),
+    searchHistory(joinedCauses(named), { slos, except: named, corpus: { indexes: [] } }, context),
   ])
   const related = similar.incidents.filter(
     (each) => (each.isClose || each.shared > 2) && each.incident.startsAt < first.startsAt,
@@ -84,6 +84,9 @@ export async function loadPostmortem(
   const review = asMeasured(named, costs)
   const name = hasSeveralServices(named) ? affectedService(named, first).name : (slo?.name ?? '')
   const cost = costs.findLast((each) => each.slo.name === name)
+  const document = buildDocument({ review, costs, earlier, repeats: related.find(({ isClose }) => isClose) })
+  // The file gets passed on without the reply.
+  const unseen = joinedCauses(named) === '' && (await unseenInReview(named, context))
   const answer: z.infer<typeof postmortemAnswer> = {
     type: 'postmortem',
     name,
@@ -95,7 +98,7 @@ export async function loadPostmortem(
     incidents: incidentAnswers(named),
     costs: costAnswers(costs),
     missing: missingParts(named),
-    markdown: buildDocument({ review, costs, earlier, repeats: related.find(({ isClose }) => isClose) }),
+    markdown: unseen ? `${document.trimEnd()}\n\n${unseen}\n` : document,
   }
   return { review, costs, earlier, answer }
 }
@@ -103,6 +106,7 @@ export async function loadPostmortem(
 export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
   noun: 'the postmortem',
+  traits: { readsShared: true },
   forModel: 'never',
   inThread: 'assumes-outage',
   options: WHICH,
@@ -114,9 +118,10 @@ export const postmortem = subcommand({
       incident: incident ?? (context.asker.conversation || context.thread.subject ? undefined : 'last'),
     }
     const review = await findReview(which, context, sloCall('postmortem', raw))
-    const { answer, costs } = await loadPostmortem(review, context)
-    const numbers = numbersText(review)
-    const gaps = gapsText(review, await withheldText(review, context))
+    const whole = await withCopies(review, context)
+    const { answer, costs } = await loadPostmortem(whole, context)
+    const numbers = numbersText(whole)
+    const gaps = gapsText(whole, await unseenInReview(whole, context))
     const reply: Reply = {
       blocks: [
         ...assumedText(review, { incident }, context),

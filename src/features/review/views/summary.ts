@@ -271,7 +271,12 @@ async function otherActions({ lines }: Review, context: Context) {
 
 export const reviewSubcommand = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
-  traits: { identifiesOutage: true, picksReview: true, mayLackOutage: true },
+  traits: {
+    identifiesOutage: true,
+    picksReview: true,
+    mayLackOutage: true,
+    readsShared: ({ part }) => part !== 'card',
+  },
   forModel: 'lookup',
   inThread: 'assumes-outage',
   options: { part: optional(oneOf('part', PARTS), 'What to show'), ...WHICH },

@@ -3,7 +3,7 @@
 import { code, type Span } from '../../../declarations/reply.ts'
 import { mention } from '../../../format/mentions.ts'
 import type { WatchRow } from '../../../store/schema.ts'
-import { QUIET_DAYS, type Team, tell } from './channels.ts'
+import { loadSharingRows, QUIET_DAYS, type Team, tell } from './channels.ts'
 import { startCheck } from './check-watch.ts'
 
 const LEASE_MS = 60_000
@@ -13,10 +13,11 @@ export async function audienceText(source: string, team: Team): Promise<string> 
   const { workspace, place, channels, context } = team
   const home = await channels.describe(workspace, place, true)
   const homeName = home?.isPrivate === false ? `#${home.name}` : 'a private channel'
+  const isShared = (await loadSharingRows(team)).length > 0
   const audience = source === place ? 'this channel' : homeName
   return [
     `I send members' and apps' messages to a language model (${context.model?.name}) to find outages, causes and actions. `,
-    `What it finds goes to ${audience}${home?.hasGuests ? ', which has guests' : ''}. Any member can stop that here with `,
+    `What it finds goes to ${audience}${home?.hasGuests ? ', which has guests' : ''}.${isShared ? ' The whole workspace can read it too.' : ''} Any member can stop that here with `,
   ].join('')
 }
 
@@ -50,6 +51,8 @@ export async function begin(watch: WatchRow, team: Team): Promise<boolean> {
     const outcome = isBarred ? 'refused' : await postNotice(watch, team)
     if (outcome === 'refused') await store.watches.end(watch, 'idle')
     if (outcome !== 'posted') return false
+    if (watch.source !== place && (await loadSharingRows(team)).length > 0)
+      await store.sharing.addSource({ workspace, place, source: watch.source, isTold: 1 })
     await store.watchGaps.resume(watch, now)
     // The first search for lost events finds the last day of a pattern's channel.
     return await store.watches.change(watch, { state: 'on', sweptAt: watch.pattern ? 0 : now })

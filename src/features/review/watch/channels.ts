@@ -5,7 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Reply, type Span, text } from '../../../declarations/reply.ts'
 import type { Watcher } from '../../../declarations/watcher.ts'
 import type { ChannelSource } from '../../../declarations/watching.ts'
-import type { InPlace, Ms, SloRow, WatchRow } from '../../../store/schema.ts'
+import type { InPlace, Ms, SharingRow, SloRow, WatchRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { ACTIVE_STATES } from '../../../store/watches.ts'
 import { loadSlos } from '../../slo/command-context.ts'
@@ -35,6 +35,10 @@ export const keyOf = ({ workspace, place }: InPlace): string => `${workspace} ${
 
 export const ownSlos = async ({ context, place }: Team): Promise<SloRow[]> =>
   (await loadSlos(context)).filter((slo) => slo.place === place)
+
+/** Empty unless the team shares its reviews. */
+export const loadSharingRows = async ({ store, workspace, place }: Team): Promise<SharingRow[]> =>
+  (await store.sharing.ofWorkspace(workspace)).filter((row) => row.place === place)
 
 export const isPattern = ({ source }: Pick<WatchRow, 'source'>): boolean => source.endsWith('*')
 export const isReading = (row: WatchRow): boolean => row.state === 'on' && !isPattern(row)

@@ -1,5 +1,7 @@
 // /slo watch: turns a team's watches on and off, and shows how far they've read.
 
+import { isMember, seesChannel, seesWatches } from '../../../access/checks.ts'
+import { OPEN } from '../../../access/rules.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -14,7 +16,7 @@ import { isStoreDown } from '../../../store/errors.ts'
 import type { SloRow, WatchRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { checkMember, isMember, OPEN, withStore } from '../../slo/command-context.ts'
+import { checkMember, withStore } from '../../slo/command-context.ts'
 import { saveSlo } from '../../slo/set.ts'
 import { set } from '../../slo/set-command.ts'
 import { BECAUSE } from '../history/unread-text.ts'
@@ -61,7 +63,7 @@ const cannot = (why: string): Refusal => new Refusal('not-here', why, EXAMPLE)
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
 async function openTeam(context: Context, isEnding: boolean): Promise<Team> {
   const { asker } = context
-  if (asker.direct || asker.isPrivateThread)
+  if (asker.direct || !seesChannel(asker))
     throw cannot("I never watch direct chats or private threads. Type that in your team's channel.")
   const team = await teamOf(context, placeOf(asker))
   if (team && (team.watcher.isOn || isEnding)) return team
@@ -138,6 +140,17 @@ async function watchesAlready(source: string, team: Team): Promise<boolean> {
   return team.store.watches.change(known, { pattern: null })
 }
 
+/** Several teams may watch one channel, but few would expect what follows from that. */
+async function otherTeamsText(source: string, { workspace, place, store }: Team): Promise<string | undefined> {
+  const others = (await store.watches.ofSource(workspace, source)).filter(
+    (row) => row.place !== place && row.state === 'on',
+  )
+  return (
+    others[0] &&
+    `Another team watches that too, so each team gets its own review of a shared outage. docs/teams.md in my manual has a set-up with just one.`
+  )
+}
+
 async function watchSource(given: Order, team: Team): Promise<Reply> {
   const { channel, since, opens } = given
   const { workspace, place, context, channels } = team
@@ -154,7 +167,8 @@ async function watchSource(given: Order, team: Team): Promise<Reply> {
   await startWatch(source, name, team)
 
   const opened = `${listText(slos.map((slo) => slo.name))} ${slos.length > 1 ? 'are' : 'is'} now open.`
-  const status = await withPastOffer(await statusReply(opens ? opened : '', team), since, team)
+  const offered = await withPastOffer(await statusReply(opens ? opened : '', team), since, team)
+  const status = withParts(offered, caveat(await otherTeamsText(source, team)))
   // This channel's own notice is public already.
   return source === place ? status : { ...status, public: true }
 }
@@ -264,7 +278,7 @@ export async function withWatchOffer(reply: Reply, context: Context): Promise<Re
     !watcher.isWatched(asker.workspace, placeOf(asker))
   const team = mayWatch && (await teamOf(context, placeOf(asker)))
   if (!team || !(await ownSlos(team))[0] || (await team.store.watches.ofTeam(team))[0]) return reply
-  if (!(await isMember(asker)) || (await asker.hasOutsiders())) return reply
+  if (!(await isMember(asker)) || !(await seesWatches(asker))) return reply
   if (!(await withStore(context, ({ watches }) => watches.add(bareWatch('', 'offered', team))))) return reply
   const button = ranked('extra', context.answerButton('Watch this channel', sloCall('watch', { turn: 'on' })))
   return withParts(

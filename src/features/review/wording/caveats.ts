@@ -4,8 +4,9 @@ import type { Context } from '../../../declarations/context.ts'
 import { note, withParts } from '../../../declarations/parts.ts'
 import { type Block, type Reply, text } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
+import { unseenText } from '../../slo/sharing.ts'
 import type { Which } from '../record/find.ts'
-import { hasOutage, loggedIncidents, type Review } from '../record/review.ts'
+import { byService, hasOutage, loggedIncidents, type Review } from '../record/review.ts'
 
 /** Adds to "I can't answer that" that a language model could, once in a thread. */
 export function withModelHint(reply: Reply, { model, thread }: Context): Reply {
@@ -22,6 +23,14 @@ export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
   slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
     ? `The lines of its review stay with the channel of ${slo.name}.`
     : ''
+
+/** Says which of a review's services may have a review in their own channel that can't be read here. Empty if none may. */
+export const unseenInReview = (review: Review, context: Context): Promise<string> =>
+  unseenText(
+    'reviews',
+    byService(review).flatMap(({ slo }) => slo ?? []),
+    context,
+  )
 
 /** Says which incident the bot assumed, if neither the thread nor the asker named one. */
 export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {

@@ -139,6 +139,8 @@ const WORDS: Readonly<Record<Act, (parts: Parts) => string>> = {
   rename: (parts) => `renamed ${detailsIn(parts).from} to ${detailsIn(parts).to}`,
   forget: ({ name }) => `removed the SLO of ${name}`,
   policy: policyWords,
+  share: () => "shared this channel's reviews with the workspace",
+  unshare: () => "stopped sharing this channel's reviews",
   watch: (parts) => `had me watch ${watchedWords(parts)}`,
   unwatch: (parts) => `stopped the watch of ${watchedWords(parts)}`,
 }

@@ -96,6 +96,8 @@ const MAY_OPEN_GATE: Readonly<Record<Act, Rule>> = {
   policy: (entry, { minimum }) => (JSON.parse(entry.details).minimum ?? 0) < minimum,
   watch: never,
   unwatch: always,
+  share: never,
+  unshare: never,
 }
 
 export const mayOpenGate: Rule = (entry, around) => MAY_OPEN_GATE[entry.act](entry, around)

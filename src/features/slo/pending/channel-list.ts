@@ -2,26 +2,28 @@
 
 import { hash } from 'node:crypto'
 import { seesChannel, seesWatches, seesWorkspace } from '../../../access/checks.ts'
-import { maySee, OPEN } from '../../../access/rules.ts'
+import { maySee, type Sight } from '../../../access/rules.ts'
 import { viewerOf } from '../../../access/viewer.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { waitingOutages } from '../../../declarations/question-back.ts'
 import { compact } from '../../../declarations/reply.ts'
-import type { InPlace, Ms, SloRow, StoredOutage } from '../../../store/schema.ts'
+import { describeChannels } from '../../../declarations/watching.ts'
+import type { ListedOutage } from '../../../store/outages.ts'
+import type { DecisionRow, InPlace, Ms, SloRow, StoredOutage } from '../../../store/schema.ts'
 import { readable } from '../../../store/slo-names.ts'
 import { EXCLUDED, type Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
-import { formerKeysOf, placeOf } from '../../../values/slo-names.ts'
+import { formerKeysOf, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, withStore } from '../command-context.ts'
 import { isLogged, isSavedSlo, type SloStatus } from '../ledger.ts'
 import { haveSamePhases, sortedPhases, withPhases } from '../phases.ts'
 import { isCopyOf, sharesTimeWith } from '../same-outage.ts'
 import { withGoAhead } from './go-ahead.ts'
-import { hasReview, isAccountedFor, isHeldCost, isOnSlo, type UnloggedOutage } from './impact.ts'
+import { hasReview, isAccountedFor, isHeldCost, isOnSlo, isSharedReview, type UnloggedOutage } from './impact.ts'
 import { parseListing } from './listing.ts'
 import { isAnsweredBy, withQuestionAged } from './questions.ts'
-import { impactsOfRow } from './row-impacts.ts'
+import { impactsOfRow, type ListReader } from './row-impacts.ts'
 
 /** Only a team's own people learn which channels it watches. */
 const withoutChannelNames = (impact: UnloggedOutage): UnloggedOutage =>
@@ -123,14 +125,38 @@ async function readWithLapsed(
   const rows = await store.outages.open(channel, now)
   if (rows.length === 0) return []
   const slos = readable(await store.slos.list(workspace, place), place)
-  const decisions = new Map((await store.decisions.inForce(channel)).map((each) => [each.governs, each]))
+  return listOf(rows, await store.decisions.inForce(channel), { place, slos, now }, earlier)
+}
+
+/** The lists of several channels, in as many queries as one takes. A channel without any row is left out. */
+export async function readChannelLists(
+  store: Store,
+  workspace: string,
+  places: readonly string[],
+  now: Ms,
+): Promise<Map<string, UnloggedOutage[]>> {
+  const lists = places.length > 0 ? [...(await store.outages.openIn(workspace, places, now))] : []
+  if (lists.length === 0) return new Map()
+  const slos = await store.slos.ofWorkspace(workspace)
+  const decisions = Map.groupBy(await store.decisions.inForceIn(workspace, places), ({ place }) => place)
+  const listIn = (place: string, rows: readonly ListedOutage[]): UnloggedOutage[] =>
+    listOf(rows, decisions.get(place) ?? [], { place, slos: readable(slos, place), now })
+  return new Map(lists.map(([place, rows]) => [place, listIn(place, rows)]))
+}
+
+function listOf(
+  rows: readonly ListedOutage[],
+  inForce: readonly DecisionRow[],
+  reader: ListReader,
+  earlier?: readonly string[],
+): UnloggedOutage[] {
+  const { place, now } = reader
+  const decisions = new Map(inForce.map((each) => [each.governs, each]))
   const all = rows.flatMap((row) => {
     const listing = parseListing(row)
 
     const isShown = earlier ? earlier.includes(row.ofReview ?? row.review) : row.audience === 'channel'
-    const impacts = isShown
-      ? impactsOfRow(row, listing, { place, slos, now }).flatMap((each) => withQuestionAged(each, now))
-      : []
+    const impacts = isShown ? impactsOfRow(row, listing, reader).flatMap((each) => withQuestionAged(each, now)) : []
     if (row.place === place) return impacts
     return (
       impacts
@@ -144,48 +170,90 @@ async function readWithLapsed(
   return withoutAnswered(listed.map((each) => withGoAhead(withLowered(each, all), decisions)))
 }
 
-/** The figures that other channels have on the SLOs that are open to the asker's. A private owner's only reach an incident's channel. */
-async function loadOnOpenSlos(own: readonly UnloggedOutage[], context: Context): Promise<UnloggedOutage[]> {
-  const { asker } = context
-  const open = (await loadSlos(context)).filter(({ shared, place }) => shared === OPEN && place !== placeOf(asker))
-  const found = [...Map.groupBy(open, ({ place }) => place)].map(async ([place, slos]) => {
-    const all = await withStore(context, (store) =>
-      readWithLapsed(store, { workspace: asker.workspace, place }, asker.now.epochMilliseconds),
-    )
-    const isOwn = ({ review, isElsewhere }: UnloggedOutage): boolean =>
-      isElsewhere === true && own.some((each) => each.review === review && !each.isUnrelated)
-    const isOnThese = (each: UnloggedOutage): boolean =>
-      (each.watched !== undefined && !each.slo && !each.isUnrelated) || slos.some((slo) => isOnSlo(each, slo))
-    const others = all.filter((each) => !each.isJoined && !isOwn(each) && isOnThese(each))
-    const showsAll =
-      !others[0] ||
-      asker.incidentChannel ||
-      context.watcher?.teamsOf(asker.workspace, placeOf(asker)).includes(place) ||
-      (await asker.channelReader?.describe(place))?.isPrivate === false
-    const shown = others.filter(({ isElsewhere }) => isElsewhere || showsAll).map(withoutWords)
-    return shown.map((each) => ({ ...each, isFoundHere: each.watched?.includes(placeOf(asker)) }))
-  })
-  return (await Promise.all(found)).flat()
+/** What it takes to read the lists for somebody. A scheduled post has no more than that. */
+export type ListContext = Pick<Context, 'asker' | 'store' | 'thread' | 'watcher' | 'channels' | 'hidesOtherReviews'>
+
+/** Those of these teams whose own talk may be known where the asker is. A private one's only reaches an incident's channel. */
+async function knownTeams(teams: readonly string[], { asker, watcher, channels }: ListContext): Promise<string[]> {
+  const watching = watcher?.teamsOf(asker.workspace, placeOf(asker)) ?? []
+  const isKnown = (team: string): boolean =>
+    Boolean(asker.incidentChannel || watching.includes(team) || asker.sharing?.has(team))
+  const others = teams.filter((team) => !isKnown(team))
+  const listed =
+    asker.channelReader && !others[1] ? undefined : await describeChannels(channels, asker.workspace, others)
+  // The list lacks a public channel that the bot isn't in.
+  const described = await Promise.all(others.map((team) => listed?.get(team) ?? asker.channelReader?.describe(team)))
+  return teams.filter((team) => isKnown(team) || described[others.indexOf(team)]?.isPrivate === false)
 }
+
+/** What other channels have on the SLOs that the asker's can see: the figures of an open one, or a review that is shared. */
+async function loadFromOtherChannels(own: readonly UnloggedOutage[], context: ListContext): Promise<UnloggedOutage[]> {
+  const { asker } = context
+  const viewer = viewerOf(asker)
+  const sightOf = (slo: SloRow, isKnownOutside: boolean): Sight =>
+    maySee(viewer, { outage: { listedIn: slo.place, slo, isKnownOutside } })
+  const slos = (await loadSlos(context)).filter((slo) => slo.place !== viewer.place && sightOf(slo, true) !== 'nothing')
+  const byTeam = Map.groupBy(slos, ({ place }) => place)
+  const lists = await withStore(context, (store) =>
+    readChannelLists(store, asker.workspace, [...byTeam.keys()], asker.now.epochMilliseconds),
+  )
+  const isOwn = ({ review, isElsewhere }: UnloggedOutage): boolean =>
+    isElsewhere === true && own.some((each) => each.review === review && !each.isUnrelated)
+  /** What a watch has found without an SLO may be on any of its team's. */
+  const sloFor = (each: UnloggedOutage, team: readonly SloRow[] = []): SloRow | undefined =>
+    each.watched && !each.slo && !each.isUnrelated ? team[0] : team.find((slo) => isOnSlo(each, slo))
+  const found = [...lists].flatMap(([team, list]) =>
+    list.flatMap((outage) => {
+      const slo = !outage.isJoined && !isOwn(outage) && sloFor(outage, byTeam.get(team))
+      return slo ? { outage, slo } : []
+    }),
+  )
+  const known = await knownTeams(
+    [...new Set(found.flatMap(({ outage, slo }) => (outage.isElsewhere ? [] : slo.place)))],
+    context,
+  )
+  return found.flatMap(({ outage, slo }) => {
+    const sight = sightOf(slo, outage.isElsewhere ?? known.includes(slo.place))
+    const figures = { ...withoutWords(outage), isFoundHere: outage.watched?.includes(viewer.place) }
+    // Its SLO may have another name here.
+    const named = outage.slo && outage.name !== slo.name ? { ...figures, slo, name: slo.name } : figures
+    if (sight !== 'review' || !isShareable(outage, slo.place)) return sight === 'nothing' ? [] : named
+    const first = slos.find(
+      ({ key, plainKey, place }) =>
+        place === slo.place && (plainKey ?? key) === nameKey(outage.subject.slo ?? slo.name),
+    )
+    return { ...named, subject: { ...outage.subject, slo: first?.name ?? outage.subject.slo, sharedBy: slo.place } }
+  })
+}
+
+/** Whether a team that shares its reviews shares this one of its list. */
+export const isShareable = (outage: UnloggedOutage, team: string): boolean =>
+  hasReview(outage) && !outage.isElsewhere && outage.slo?.place === team && outage.slo.shared > 0
 
 /**
  * The rows that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
  * company gets no review that touches another channel's SLO, since it couldn't see that logged.
  */
-export const loadChannelList = async (context: Context): Promise<UnloggedOutage[]> =>
+export const loadChannelList = async (context: ListContext): Promise<UnloggedOutage[]> =>
   (await loadWithLapsed(context)).filter(isCurrent)
 
-async function loadWithLapsed(context: Context): Promise<UnloggedOutage[]> {
+async function loadWithLapsed(context: ListContext): Promise<UnloggedOutage[]> {
+  if (context.hidesOtherReviews || context.store.isEmpty?.()) return []
+  const own = await loadOwnList(context)
+  return [...own, ...(await loadFromOtherChannels(own, context))]
+}
+
+async function loadOwnList(context: ListContext): Promise<UnloggedOutage[]> {
   const { asker, thread } = context
   const earlier = asker.direct
     ? compact([thread.subject?.review, ...(thread.earlier ?? []).map(({ call }) => call.raw.review)])
     : undefined
-  if (earlier?.length === 0 || !seesChannel(asker) || context.hidesOtherReviews || context.store.isEmpty?.()) return []
+  if (earlier?.length === 0 || !seesChannel(asker)) return []
   const channel = placeKey(asker)
   const rows = await withStore(context, (store) => readWithLapsed(store, channel, asker.now.epochMilliseconds, earlier))
   const hidesNames = rows.some(({ unread }) => unread) && !(await seesWatches(asker))
   const all = hidesNames ? rows.map(withoutChannelNames) : rows
-  if (seesWorkspace(asker)) return earlier ? all : [...all, ...(await loadOnOpenSlos(all, context))]
+  if (seesWorkspace(asker)) return all
   const barred = all.filter(({ slo, subject }) => {
     const outage = { listedIn: channel.place, slo: slo ?? (subject.slo === undefined ? undefined : null) }
     return maySee(viewerOf(asker), { outage }) === 'nothing'
@@ -231,7 +299,7 @@ export async function loadUnloggedOutages(context: Context, hasElsewhere = false
     const { kind, review, slo, isJoined, isElsewhere } = each
     if (isJoined || each.unread || !(hasReview(each) || each.label || kind === 'guess' || kind === 'unread'))
       return false
-    if (isElsewhere) return hasElsewhere && slo?.place === placeOf(asker)
+    if (isElsewhere) return isSharedReview(each) || (hasElsewhere && slo?.place === placeOf(asker))
     if (asker.direct && !hasElsewhere && review === thread.subject?.review) return false
     // A thread's own answers come from reading it.
     return !(isInWords && kind !== 'review' && kind !== 'sum' && each.thread === asker.conversation?.id)

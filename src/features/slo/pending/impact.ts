@@ -25,6 +25,8 @@ export interface UnloggedOutage
   readonly key: string
   readonly review: string
   readonly thread: string
+  /** The channel that has its row. */
+  readonly toldIn: string
   /** Which of its review's outages it is. */
   readonly part: number
   /** Such as "U3". Amendments and private rows have none, and only those who may read its SLO see it. */
@@ -72,6 +74,9 @@ export const burnMatchOf = ({ incident, match }: Pick<UnloggedOutage, 'incident'
 /** Whether it has a review to open, correct and log. */
 export const hasReview = ({ kind }: Pick<PendingImpact, 'kind'>): boolean =>
   kind === 'review' || kind === 'sum' || kind === 'counted'
+
+/** Whether it's another channel's, which shares its review. */
+export const isSharedReview = ({ subject }: UnloggedOutage): boolean => subject.sharedBy !== undefined
 
 /** Whether a change can name it. One that has no review yet gets one then. */
 export const mayBeChanged = (outage: UnloggedOutage): boolean =>

@@ -61,6 +61,7 @@ function bareImpact(row: ListedOutage, listing: Listing, reader: ListReader, str
     label: maySeeNumber ? `U${row.number}` : undefined,
     review: row.ofReview ?? row.review,
     thread: row.thread,
+    toldIn: row.place,
     changedAt: row.changedAt,
     toldBy: row.toldBy,
     subject,

@@ -1,0 +1,82 @@
+// Lets an answer read the reviews that other teams share, and says whose it can't see.
+
+import { seesPublished } from '../../access/checks.ts'
+import { maySee } from '../../access/rules.ts'
+import { readingShared, viewerOf } from '../../access/viewer.ts'
+import { compact } from '../../declarations/reply.ts'
+import { describeChannels, isInternalAndPublic } from '../../declarations/watching.ts'
+import { listText } from '../../format/text.ts'
+import type { SharedReviews, Sharing } from '../../store/audience.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { placeOf } from '../../values/slo-names.ts'
+import { loadSlos, withStore } from './command-context.ts'
+import { isShareable, type ListContext, readChannelLists } from './pending/channel-list.ts'
+
+/** Each is a condition of a query, so a team with more isn't read at all. */
+const MOST_WITHHELD = 200
+const MOST_NAMED = 6
+
+/** The platform is asked each time, so sharing pauses as soon as a channel turns private or gets another company. */
+async function loadSharing(context: ListContext): Promise<Sharing | undefined> {
+  const { asker, channels } = context
+  const { workspace, now } = asker
+  const visible = new Set(
+    (await loadSlos(context)).map(({ place }) => place).filter((place) => place !== placeOf(asker)),
+  )
+  const all = visible.size > 0 ? await withStore(context, ({ sharing }) => sharing.ofWorkspace(workspace)) : []
+  const rows = all.filter(({ place }) => visible.has(place))
+  if (rows.length === 0 || !(await seesPublished(asker))) return undefined
+  const facts = await describeChannels(channels, workspace, [
+    ...new Set(rows.map(({ place, source }) => source || place)),
+  ])
+  const byTeam = Map.groupBy(rows, ({ place }) => place)
+  const teams = rows
+    .filter(({ place, source }) => !source && isInternalAndPublic(facts.get(place)))
+    .map(({ place }) => place)
+  const lists = await withStore(context, (store) => readChannelLists(store, workspace, teams, now.epochMilliseconds))
+  const sharedBy = (team: string): SharedReviews => ({
+    unconfirmed: new Set(lists.get(team)?.flatMap((outage) => (isShareable(outage, team) ? outage.review : []))),
+    withheld: (byTeam.get(team) ?? []).flatMap(({ source, isTold }) =>
+      !source || (isTold && isInternalAndPublic(facts.get(source))) ? [] : source,
+    ),
+  })
+  const shared = teams.map((team) => [team, sharedBy(team)] as const)
+  return new Map(shared.filter(([, { withheld }]) => withheld.length <= MOST_WITHHELD))
+}
+
+/** The context of an answer that only reads, with the reviews that are shared with its readers. */
+export async function withSharedReviews<C extends ListContext>(context: C): Promise<C> {
+  if (context.asker.sharing || context.store.isEmpty?.()) return context
+  const sharing = await loadSharing(context)
+  return sharing?.size ? { ...context, asker: readingShared(context.asker, sharing) } : context
+}
+
+export const withoutSharedReviews = <C extends ListContext>(context: C): C =>
+  context.asker.sharing ? { ...context, asker: readingShared(context.asker, undefined) } : context
+
+/** Those of these SLOs that belong to another channel, whose reviews can't be read here. */
+export const unseenAmong = (slos: readonly SloRow[], { asker }: Pick<ListContext, 'asker'>): SloRow[] =>
+  slos.filter((slo) => slo.place !== placeOf(asker) && maySee(viewerOf(asker), { slo }) !== 'review')
+
+function namesText(slos: readonly SloRow[]): string {
+  const names = slos.map(({ name }) => name)
+  const more = names.length - MOST_NAMED
+  return listText(more > 1 ? [...names.slice(0, MOST_NAMED), `${more} more`] : names)
+}
+
+/**
+ * Says whose reviews an answer about these SLOs leaves out. It doesn't depend on whether they have any. Empty if it leaves out none.
+ * @param what such as "actions"
+ */
+export async function unseenText(what: string, slos: readonly SloRow[], context: ListContext): Promise<string> {
+  const { asker } = context
+  const unseen = unseenAmong(slos, context)
+  const partly = slos.filter(({ place }) => asker.sharing?.get(place)?.withheld[0])
+  const whose = new Set(unseen.map(({ place }) => place)).size > 1 ? 'Their channels' : 'Their channel'
+  return compact([
+    unseen[0] && `I can't see the ${what} of ${namesText(unseen)} from here.`,
+    unseen[0] && (await seesPublished(asker)) && `${whose} can type /slo share reviews.`,
+    partly[0] &&
+      `I may not see all ${what} of ${namesText(partly)}, because some come from a channel that isn't shared.`,
+  ]).join(' ')
+}

@@ -1,0 +1,174 @@
+// Three teams watch one channel, and each gets its own review of one outage there.
+
+import { describe, expect, test } from 'vitest'
+import { plainReply } from '../../../src/replies/plain-text.ts'
+import { wrote } from '../../support/model.ts'
+import { finds } from '../../support/readings.ts'
+import { ENGINES } from '../../support/stores.ts'
+import { textOf } from '../watch/team.ts'
+import { type Company, HOMES, openCompany } from './company.ts'
+
+const TEAMS = Object.values(HOMES)
+const ENDS: Record<string, string> = { checkout: '14:41', search: '14:33', login: '14:17' }
+const THERE = { place: 'incidents', thread: 'db', by: 'U1' }
+const count = (text: string, word: string): number => text.split(word).length - 1
+
+interface Options {
+  readonly store?: Parameters<typeof openCompany>[0]
+  readonly isLogged?: boolean
+  /** How login's reading words the second action. */
+  readonly wording?: string
+}
+
+async function withCopies({ store, isLogged = true, wording = 'Test the wombat failover.' }: Options = {}) {
+  const company = await openCompany(store)
+  const { team } = company
+  for (const place of TEAMS) await company.say(place, '/slo watch #incidents')
+  team.model.reads((turns) => {
+    const slo = /SLOs: (\w+)/.exec(turns[1] ?? '')?.[1] ?? ''
+    const action = (text: string) => ({ kind: 'action', text, owner: '@2', due: '2027-05-13', from: "I'll" })
+    return finds({
+      outages: [{ phases: `14:00-${ENDS[slo]} 100%`, title: 'The database failed', from: 'database failed' }],
+      lines: [action('resize the quokka disk'), action(slo === 'login' ? wording : 'test the wombat failover')],
+    })(turns)
+  })
+  await team.say(
+    '05-06 17:10',
+    'The database failed: checkout was down 14:00-14:41, search 14:00-14:33, login 14:00-14:17',
+    THERE,
+  )
+  await team.say(
+    '05-06 17:11',
+    "I'll resize the quokka disk by 13 May, and I'll test the wombat failover by 13 May",
+    THERE,
+  )
+  const cards = (await team.tickAt('05-06 17:30', '05-06 18:10')).filter((post) => textOf(post).includes('quokka'))
+  expect(cards).toHaveLength(3)
+  for (const { reply, place } of isLogged ? cards : []) await company.press(reply, /^Log\b/, 'U1', place)
+  return company
+}
+
+const reminders = async ({ team }: Company): Promise<string> =>
+  (await team.tickAt('05-13 09:01', '05-13 09:30', '05-13 12:00')).map(textOf).join('\n')
+
+describe.each(ENGINES)('on $name', ({ fresh }) => {
+  test.each([true, false])('copies are one incident with a cost for each SLO (logged: %s)', async (isLogged) => {
+    const company = await withCopies({ store: { store: await fresh() }, isLogged })
+    await company.share(...TEAMS)
+    // It overlaps them, but no message ties it to them.
+    await company.say('blue', '/slo log login today 14:30-14:35 note="unrelated"')
+
+    expect(await company.ask('review', '/slo incidents')).toMatch(/^Two incidents/)
+    expect(await company.ask('review', '/slo report this month')).toMatch(/\b2 incidents/)
+    const { answer } = await company.say('review', `/slo postmortem search ${isLogged ? '1' : 'U1'}`)
+    const { markdown } = answer as unknown as { markdown: string }
+    for (const part of ['checkout', 'login', '41 minutes', '33 minutes', '17 minutes']) expect(markdown).toContain(part)
+    expect(count(markdown, 'quokka')).toBe(1)
+    expect(JSON.stringify((await company.say('red', '/slo postmortem search')).answer)).not.toContain('17 minutes')
+  })
+
+  test("an owner's Done holds for each copy, and so does its Undo", async () => {
+    const company = await withCopies({ store: { store: await fresh() } })
+    const done = await company.press(await company.say('red', '/slo actions'), /^Done/)
+    for (const place of TEAMS)
+      expect((await company.ask(place, '/slo actions')).match(/quokka|wombat/g)).not.toContain('quokka')
+    expect(await company.ask('blue', '/slo actions')).toContain('wombat')
+
+    await company.press(done, /^Undo/)
+    for (const place of TEAMS) expect(await company.ask(place, '/slo actions')).toContain('quokka')
+  })
+})
+
+describe('copies of an action', () => {
+  test('are listed once and reminded once, even without sharing', async () => {
+    const company = await withCopies()
+    const rowsOf = async (place: string, words: string) =>
+      ((await company.say(place, words)).answer as unknown as { actions: [] }).actions
+
+    expect(await rowsOf('incidents', '/slo actions')).toHaveLength(2)
+    expect(await rowsOf('dm', 'my actions')).toHaveLength(2)
+    const posted = await reminders(company)
+    expect([count(posted, 'quokka'), count(posted, 'wombat')]).toEqual([1, 1])
+    await company.share(...TEAMS)
+    expect(await rowsOf('leads', '/slo actions')).toHaveLength(2)
+  })
+
+  test('still get their reminder if one team has turned those off', async () => {
+    const company = await withCopies()
+    for (const place of ['red', 'blue']) await company.say(place, '/slo reminders off')
+
+    expect(count(await reminders(company), 'quokka')).toBe(1)
+  })
+
+  test('stay apart if their words differ', async () => {
+    const company = await withCopies({ wording: 'test the wombat disk failover' })
+
+    expect(count(await reminders(company), 'wombat')).toBe(2)
+  })
+
+  test("follow their owner's new day, but nobody else's change", async () => {
+    const company = await withCopies()
+    await company.say('red', '/slo action due quokka 20 May')
+    await company.say('red', '/slo action done wombat', 'U2')
+
+    expect(await company.ask('green', '/slo actions')).toMatch(/quokka.*20 May/)
+    expect(await company.ask('green', '/slo actions')).toContain('wombat')
+    expect(await company.ask('red', '/slo actions')).not.toContain('wombat')
+  })
+})
+
+describe('a watched channel', () => {
+  test('gets a notice before its lines are shared, and a later watch says so in its own', async () => {
+    const company = await withCopies()
+    const { posts } = company.team
+    await company.share('green')
+    expect(textOf(posts.findLast(({ place }) => place === 'incidents'))).toMatch(/reviews of #green.*whole workspace/)
+
+    await company.say('green', '/slo watch #random')
+    expect(textOf(posts.findLast(({ place }) => place === 'random'))).toMatch(/whole workspace can read it/)
+  })
+
+  test.each([{ isPrivate: true }, { isShared: true }, undefined])(
+    'keeps its lines once it is like %o',
+    async (facts) => {
+      const company = await withCopies()
+      await company.share('green')
+      company.team.facts.incidents = facts as never
+
+      for (const words of ['/slo actions', '/slo postmortem search 1', '/slo similar database failed', '/slo report'])
+        expect(JSON.stringify(await company.say('review', words)), words).not.toMatch(/quokka|The database failed/)
+      expect(await company.ask('review', '/slo actions')).toMatch(/may not see all actions of search/)
+    },
+  )
+
+  test("keeps them if its notice can't be posted", async () => {
+    const company = await withCopies()
+    company.team.state.mayPost = false
+    const shared = await company.press(await company.say('green', '/slo share reviews'), /^Yes/)
+
+    expect(plainReply(shared)).toMatch(/leaves out the lines from 1 watched channel/)
+    expect(await company.ask('review', '/slo actions')).not.toContain('quokka')
+    company.team.state.mayPost = true
+    await company.share('green')
+    expect(await company.ask('review', '/slo actions')).toContain('quokka')
+  })
+
+  test('that another team watches already is said to get a review in each', async () => {
+    const company = await openCompany()
+
+    expect(await company.ask('red', '/slo watch #incidents')).not.toMatch(/own review/)
+    expect(await company.ask('green', '/slo watch #incidents')).toMatch(/each team gets its own review.*teams\.md/)
+  })
+})
+
+test("the writing model gets shared reviews, and is told whose it doesn't get", async () => {
+  const company = await withCopies()
+  await company.share('green')
+  const { model } = company.team
+  model.says(wrote('Search has two open actions.'))
+  await company.say('leads', '/slo ask question="what is still open?"')
+
+  const sent = model.requests.flat().join('\n')
+  expect(sent).toContain('quokka')
+  expect(sent).toMatch(/can't see the reviews and actions of checkout and login/)
+})
