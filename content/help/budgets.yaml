@@ -33,6 +33,15 @@ window:
     why are you different from what that site says, what is the default window, can the window be 28 days,
     is the budget monthly or quarterly]
 
+service-hours:
+  title: Service hours, maintenance and holidays
+  answer: >-
+    Type `/slo set checkout hours="Mon-Fri 08:00-18:00"`, and only those hours count for its budget.
+    `/slo hours` has a form for that, and for weekly maintenance windows and holidays.
+  asked: [do you support business hours slos, count only service hours, slo for weekdays during office hours,
+    can you ignore nights and weekends, how do I set a recurring maintenance window, how do I leave out public holidays,
+    can the slo skip our weekly maintenance, how do I set service hours]
+
 status:
   title: See what's left
   answer: >-

@@ -100,8 +100,7 @@ no-hours:
     I can't tell from those words which time counts.
     Say it like “99.9 Mon-Fri 9-17, how much downtime a week?”, or add the hours up and give me the sum as the window, as in `/budget 99.5 window=220h 47m`.
   buttons: ["What can I ask?"]
-  asked: [do you support business hours slos, count only service hours, slo for weekdays during office hours,
-    can you ignore nights and weekends]
+  asked: [a quick sum for a part of the week, work out a budget for some hours without saving it, add up service hours for a quick sum]
 
 no-grant:
   title: More budget

@@ -112,8 +112,8 @@ function blockOf(schedule: Schedule, nth: number): Block {
   return block
 }
 
-/** The counted time of a block before an instant. A budget asks this twice for each incident, so it's a binary search. */
-function countedBefore(block: Block, at: Ms): Ms {
+/** The last span that begins before an instant. A budget asks this for each incident, so it's a binary search. */
+function spanBefore(block: Block, at: Ms): Block[number] | undefined {
   let low = 0
   let high = block.length
   while (low < high) {
@@ -121,9 +121,11 @@ function countedBefore(block: Block, at: Ms): Ms {
     if ((block[middle] as TimeSpan).from < at) low = middle + 1
     else high = middle
   }
-  const last = block[low - 1]
-  return last ? last.before + Math.min(at, last.to) - last.from : 0
+  return low > 0 ? block[low - 1] : undefined
 }
+
+const countedUntil = (at: Ms, span: Block[number] | undefined): Ms =>
+  span ? span.before + Math.min(at, span.to) - span.from : 0
 
 /** How much of the time from `from` to `to` counts. 0 if `to` comes first. */
 export function countedBetween(from: Ms, to: Ms, schedule: Schedule | undefined): Ms {
@@ -131,7 +133,9 @@ export function countedBetween(from: Ms, to: Ms, schedule: Schedule | undefined)
   let total = 0
   for (let nth = Math.floor(from / BLOCK_MS); nth * BLOCK_MS < to; nth++) {
     const block = blockOf(schedule, nth)
-    total += countedBefore(block, to) - countedBefore(block, from)
+    const last = spanBefore(block, to)
+    const first = last && last.from < from ? last : spanBefore(block, from)
+    total += countedUntil(to, last) - countedUntil(from, first)
   }
   return total
 }

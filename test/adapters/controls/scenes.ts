@@ -177,6 +177,15 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     shows: ["It's failing now", "It's not failing"],
   },
   'a No': { play: inThread('/slo log checkout 10:00-12:00', '/slo deploy'), shows: ['Override…'] },
+  'new hours': {
+    play: inThread('/slo log checkout 10:00-12:00', '/slo set checkout hours="Mon-Fri 08:00-18:00"'),
+    shows: ['From today'],
+  },
+  'the form for hours': {
+    play: inThread('checkout has a maintenance window every Sunday 02:00-04:00'),
+    shows: ['Set the hours'],
+  },
+  'hours in words': { play: inThread('/slo set checkout Mon-Fri 9-17'), shows: ['Save it with those hours'] },
   'an exclusion': { play: afterFinding(VAGUE, inThread('/slo exclude U1')), shows: ['Other…'] },
   'the reminder of an action that a watch has found': {
     play: remindedAt('05-02 09:30', /is due today/, (door) => watchFinds(door, VAGUE, PROMISE)),
