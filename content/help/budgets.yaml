@@ -34,7 +34,7 @@ window:
     is the budget monthly or quarterly]
 
 service-hours:
-  title: Service hours, maintenance and holidays
+  title: Service hours and maintenance
   answer: >-
     Type `/slo set checkout hours="Mon-Fri 08:00-18:00"`, and only those hours count for its budget.
     `/slo hours` has a form for that, and for weekly maintenance windows and holidays.
