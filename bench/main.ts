@@ -37,6 +37,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     return whole ? smaller(await benchDiscord(SHORT), LONG) : benchDiscord()
   },
   ledger: async () => (await import('./ledger.ts')).benchLedger(),
+  teams: async () => (await import('./teams.ts')).benchTeams(),
   similar: async () => (await import('./similar.ts')).benchSimilar(),
   documents: async () => (await import('./documents.ts')).benchDocuments(),
   report: async () => (await import('./report.ts')).benchReport(),

@@ -422,6 +422,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await direct(old.config, 'alter table unlogged_incidents drop column changed_at')
     await direct(old.config, 'alter table unlogged_incidents drop column slo_id')
     await direct(old.config, 'update incidents set slo = (select key from slos where slos.id = incidents.slo)')
+    const withoutId = (column: string) =>
+      `${column} = replace(${column}, ',"sloId":"' || (select id from slos) || '"', '')`
+    await direct(old.config, `update threads set ${withoutId('question')}`)
+    await direct(old.config, `update review_lines set ${withoutId('text')}`)
+    await direct(old.config, `update unlogged_incidents set ${withoutId('outages')}, ${withoutId('history')}`)
     await direct(old.config, 'drop index slos_by_id')
     for (const column of ['former_keys', 'scheduled', 'schedule', 'id'])
       await direct(old.config, `alter table slos drop column ${column}`)

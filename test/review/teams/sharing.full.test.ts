@@ -1,6 +1,7 @@
 // What other channels get of a team's reviews, with and without sharing.
 
-import { describe, expect, test } from 'vitest'
+import { StatementSync } from 'node:sqlite'
+import { describe, expect, test, vi } from 'vitest'
 import { buttonsOf } from '../../../src/replies/layout.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { ENGINES } from '../../support/stores.ts'
@@ -37,6 +38,31 @@ async function readAll(company: Company, place: string, by?: string): Promise<st
   for (const words of READS) replies.push(JSON.stringify(await company.say(place, words, by)))
   return replies
 }
+
+test('a list across teams takes as many queries for nine teams as for four', async () => {
+  async function queriesWith(teams: number): Promise<number[]> {
+    const places = Array.from({ length: teams }, (_, at) => `team${at}`)
+    const company = await openCompany({ slos: places.map((place) => [`${place}-api`, place] as const) })
+    for (const place of places) {
+      company.team.facts[place] = {}
+      await company.say(`${place}/1`, '/slo log today 10:00-10:05')
+      await write(company, `${place}/1`, 'plover', 'quokka')
+      await company.say(`${place}/2`, `${place}-api was down today 12:00-12:05`)
+      await write(company, `${place}/2`, 'heron', 'numbat')
+    }
+    await company.share(...places)
+    const counts = []
+    for (const words of ['/slo actions', '/slo incidents', '/slo similar certificate expired']) {
+      const reads = vi.spyOn(StatementSync.prototype, 'all')
+      expect(await company.ask('leads', words)).toContain('on team')
+      counts.push(reads.mock.calls.length)
+      reads.mockRestore()
+    }
+    return counts
+  }
+
+  expect(await queriesWith(9)).toEqual(await queriesWith(4))
+})
 
 describe('without sharing', () => {
   test.each(['leads', 'dm'])("%s is told whose actions it can't see, whether or not they have any", async (place) => {

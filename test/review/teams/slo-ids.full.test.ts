@@ -115,6 +115,19 @@ test('OpenSLO under a former name changes the renamed SLO', async () => {
   expect((await company.say('green', '/slo search')).answer).toMatchObject({ name: 'discovery', target: 0.9995 })
 })
 
+test('an import takes rows under both the former name and the new one', async () => {
+  const company = await openCompany({ slos: [['search', 'green']] })
+  await company.say('green', '/slo rename search discovery')
+  const text =
+    'service,start,end\nsearch,2027-05-02 10:00,2027-05-02 10:05\ndiscovery,2027-05-03 10:00,2027-05-03 10:07\n'
+  await company.press(
+    await company.send('green', { say: '/slo import', files: [{ name: 'outages.csv', text }] }),
+    /^Import/,
+  )
+
+  expect((await company.say('green', '/slo discovery')).answer).toMatchObject({ spentSeconds: 720 })
+})
+
 test('Undo of an earlier change keeps the new name', async () => {
   const company = await openCompany({ slos: [['search', 'green']] })
   const changed = await company.say('green', '/slo set search 99.5')

@@ -204,7 +204,8 @@ describe('only a card that may change is redrawn', () => {
     await tick(0.01)
     const statements = await statementsOf(() => say('cause: two primaries', inThread('11-19')).then(() => tick(0.02)))
     const count = (part: string): number => statements.filter((each) => each.includes(part)).length
-    expect([count('set "claimed_at"'), count('from "slos"')]).toEqual([1, 2])
+    // Claiming and releasing a card each translate between its SLO's id and name.
+    expect([count('set "claimed_at"'), count('from "slos"')]).toEqual([1, 2 + 2])
     expect(world.texts()[2]).toContain('two primaries')
   })
 })

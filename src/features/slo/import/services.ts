@@ -3,7 +3,7 @@
 import { quoted } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { findName, mentionsIn, nameKey } from '../../../values/slo-names.ts'
+import { findName, isCalled, mentionsIn, nameKey } from '../../../values/slo-names.ts'
 import { withRole } from '../../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
@@ -78,7 +78,7 @@ export function createSloFinder(
     sheet.used.add(column)
     const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
     const found = isAnyKnown
-      ? (services.get(text) ?? []).filter(({ key }) => listed.includes(key) || !exact.has(key))
+      ? (services.get(text) ?? []).filter((slo) => listed.some((name) => isCalled(slo, name)) || !exact.has(slo.key))
       : chosen
     for (const { key, name } of found)
       if (!listed.includes(key)) sheet.assumptions.add(`I read ${quoted(text)} as ${name}.`)
