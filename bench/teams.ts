@@ -36,10 +36,10 @@ function openConsole(root: string) {
   async function send(place: string, input: object, at = NOW): Promise<Answered> {
     const where = { place, placeName: place, direct: false, zone: 'UTC', now: new Date(at).toISOString() }
     child.stdin.write(`${JSON.stringify({ ...where, ...input })}\n`)
-    const answered = JSON.parse((await lines.next()).value)
+    const answered = JSON.parse((await lines.next()).value ?? '{}')
     if (!answered.reply || (answered.answer.type === 'error' && buttonsOf(answered.reply).length === 0))
       throw new Error(
-        `${JSON.stringify(input).slice(0, 80)} was answered with ${answered.text ?? answered.error.message}`,
+        `${JSON.stringify(input).slice(0, 80)} was answered with ${answered.text ?? answered.error?.message}`,
       )
     return answered
   }

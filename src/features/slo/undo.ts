@@ -14,8 +14,8 @@ import { withRedo } from '../../replies/redo.ts'
 import type { IncidentRow, ReviewLine, SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { MOST_OUTAGES } from '../../values/outage/report.ts'
-import { placeOf } from '../../values/slo-names.ts'
-import { loadChannelSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
+import { placeOf, rivalsFor } from '../../values/slo-names.ts'
+import { loadChannelSlos, loadSlos, mayLog, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply, noIncident } from './edit.ts'
 import { auditColumns, earlier, isAsLeftBy, untilWritten } from './history.ts'
 import { countsText } from './hours/receipt.ts'
@@ -105,6 +105,17 @@ async function undone(
   return { row, next, slo }
 }
 
+/** A button only has a name, which several channels may use by now. Then it means the one whose incident is as the button left it. */
+async function otherChannelsSlo(name: string, numbers: string, revisions: string, context: Context): Promise<SloRow> {
+  const [number, revision] = [Number.parseInt(numbers, 10) | 0, Number.parseInt(revisions, 10)]
+  const fitting: SloRow[] = []
+  for (const slo of rivalsFor(name, await loadSlos(context))) {
+    const row = await withStore(context, ({ slos }) => slos.incident(slo.workspace, slo.place, number))
+    if (mayLog(slo, context.asker) && row?.slo === slo.id && isAsLeftBy(row, revision)) fitting.push(slo)
+  }
+  return sloMeant(fitting.length === 1 ? fitting[0]?.name : name, context)
+}
+
 /** The incidents as Undo would leave them. `numbers` and `revisions` are separated by commas, since one message may log several. */
 export async function undoneIncidents(
   numbers: string,
@@ -114,7 +125,9 @@ export async function undoneIncidents(
 ): Promise<Undone[]> {
   const channelSlos = await withStore(context, (store) => loadChannelSlos(store, context.asker))
   const isGuest = name !== undefined && !channelSlos.some((each) => each.name === name && !each.removed)
-  const slos = isGuest ? [writableSlo(await sloMeant(name, context), context.asker)] : channelSlos
+  const slos = isGuest
+    ? [writableSlo(await otherChannelsSlo(name, numbers, revisions, context), context.asker)]
+    : channelSlos
   return Promise.all(
     numbers
       .split(',', MOST_OUTAGES)

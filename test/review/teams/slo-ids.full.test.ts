@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { direct, ENGINES } from '../../support/stores.ts'
-import { openCompany } from './company.ts'
+import { type Company, openCompany } from './company.ts'
 
 const HOUR = 'was down today 14:00-15:00'
 const RIVALS = [
@@ -126,6 +126,45 @@ test('an import takes rows under both the former name and the new one', async ()
   )
 
   expect((await company.say('green', '/slo discovery')).answer).toMatchObject({ spentSeconds: 720 })
+})
+
+test('Undo ends an override, although its entry only has an id', async () => {
+  const company = await openCompany()
+  await company.say('red', '/slo log checkout today 10:00-11:00')
+  const opened = await company.say('red', '/slo override checkout 4h reason="a fix"')
+  expect(await company.mayDeploy('red')).toEqual(['red'])
+  await company.press(opened, /^Undo/)
+
+  expect(await company.mayDeploy('red')).toEqual([])
+})
+
+describe("1.12's Undo in a third channel, once two SLOs have its name,", () => {
+  const UNDO = { press: '1:slo.undo?incident=1&revision=1&name=api', on: 'public' } as const
+  const spent = async (company: Company, place: string) => (await company.say(place, '/slo api')).answer
+  async function withNamesake() {
+    const company = await openCompany({ slos: [['api', 'red']] })
+    await company.say('third', '/slo log api today 10:00-10:05')
+    await company.save('blue', 'api')
+    return company
+  }
+
+  test('removes the incident that it logged', async () => {
+    const company = await withNamesake()
+    await company.send('third', UNDO)
+
+    expect(await spent(company, 'red')).toMatchObject({ spentSeconds: 0 })
+  })
+
+  test('asks if both have such an incident', async () => {
+    const company = await withNamesake()
+    await company.say('blue', '/slo log api today 12:00-12:07')
+    const asked = await company.send('third', UNDO)
+    expect(await spent(company, 'red')).toMatchObject({ spentSeconds: 300 })
+    await company.press(asked, /api\/2/)
+
+    expect(await spent(company, 'red')).toMatchObject({ spentSeconds: 0 })
+    expect(await spent(company, 'blue')).toMatchObject({ spentSeconds: 420 })
+  })
 })
 
 test('Undo of an earlier change keeps the new name', async () => {

@@ -19,7 +19,7 @@ import { count } from '../../../values/literals.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadStatus } from '../budget-status.ts'
-import { chooseSlo, maySeeNames, placeKey, slosMeant, withStore } from '../command-context.ts'
+import { chooseSlo, loadSlos, maySeeNames, placeKey, slosMeant, withStore } from '../command-context.ts'
 import { shortTimeText } from '../incident-time.ts'
 import { isSavedSlo } from '../ledger.ts'
 import { sloName } from '../options.ts'
@@ -195,7 +195,9 @@ export const undoOverride = subcommand({
     const undone = all.find((each) => each.id === id)
     if (!undone || undone !== all.findLast(({ slo }) => slo === undone.slo))
       return alreadyDecided('That override has changed since.')
-    const slo = await sloToOverride(undone.slo ?? '', context)
+    const name = (await loadSlos(context)).find((each) => each.id === undone.slo)?.name
+    if (!name) return alreadyDecided('That SLO has been forgotten since.')
+    const slo = await sloToOverride(name, context)
     const earlier = all.find((each) => each.id === JSON.parse(undone.details).replaces)
     const terms: Terms | undefined = earlier && JSON.parse(earlier.details)
     if (earlier && terms && terms.until > context.asker.now.epochMilliseconds)
