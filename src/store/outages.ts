@@ -101,7 +101,7 @@ export function storedOutages(db: Db) {
       return [...new Map(rows.map((row) => [JSON.stringify(keyOf(row)), row])).values()]
     },
     /** True for whoever is the first to change a reminder from one time to another. */
-    async moveReminder({ workspace, place, review }: OutageKey, from: Ms, to: Ms): Promise<boolean> {
+    async moveReminder({ workspace, place, review }: OutageKey, from: Ms, to: Ms | null): Promise<boolean> {
       const moved = reviews.updating({ workspace, place, review, remindAt: from }).set({ remindAt: to })
       return (await moved.executeTakeFirst()).numUpdatedRows > 0n
     },

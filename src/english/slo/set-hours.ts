@@ -1,11 +1,11 @@
 // Gives the form to a sentence that only sets service hours, a weekly window or holidays. Its times would otherwise pass for an outage.
 
-import { type Raw, sloCall } from '../../declarations/call.ts'
+import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { businessHoursIn, hasRange } from '../../values/business-hours.ts'
 import { readSpans, spansText } from '../../values/hours/spans.ts'
-import { toldHours } from '../../values/hours/told.ts'
+import { type ToldHours, toldHours } from '../../values/hours/told.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
@@ -49,14 +49,16 @@ function hoursIn({ text, names }: Message): Raw | undefined {
   if (!found || TROUBLE.test(found.rest) || valuesIn(found.rest).some((value) => /\d/.test(value.text)))
     return undefined
   if (names.length === 0 && !hasWord(text, OF_SCHEDULE)) return undefined
-  const { hours, maintenance, isGuess = true, isPlaced } = toldHours(found) ?? {}
+  const told = toldHours(found)
   const isOrder = hasWord(text, SETS) || LIMITS_SLO.test(text)
-  if (isGuess) return isOrder && (found.isNamed || words(text).includes('hours')) ? {} : undefined
-  if (!isOrder && !found.isNamed && !hasWord(text, OF_SCHEDULE)) return undefined
+  const saysHours = found.isNamed || words(text).includes('hours')
+  if (!told || told.isGuess) return isOrder && saysHours ? {} : undefined
+  return isOrder || saysHours || hasWord(text, OF_SCHEDULE) ? listsOf(told, text) : undefined
+}
+
+function listsOf({ hours, maintenance, isPlaced }: ToldHours, text: string): Raw {
   if (!isPlaced) return {}
-  return words(text).includes('exclude') && hours
-    ? { maintenance: hours }
-    : { ...(hours && { hours }), ...(maintenance && { maintenance }) }
+  return defined(words(text).includes('exclude') && hours ? { maintenance: hours } : { hours, maintenance })
 }
 
 function holidaysIn({ text, names, values }: Message): Raw | undefined {

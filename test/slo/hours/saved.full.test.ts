@@ -207,6 +207,14 @@ describe('an outage', () => {
     expect((await team.gate()).allowed).toBe(false)
   })
 
+  test('that seemed to end in its window gets its card once chat says that it overran', async () => {
+    const team = await open('maintenance="Thu 19:00-20:00"')
+    expect(await team.watchFinds('05-20', '19:10-19:50 100%', 'checkout was down from 19:10 to 19:50')).toEqual([])
+    await team.say('05-20 21:00', 'no, checkout was down from 19:10 to 20:40', { thread: '05-20' })
+    team.model.reads(finds({ outages: ['19:10-20:40 100%'] }), '{}')
+    expect(textOf((await team.tickAt('05-20 21:16', '05-20 21:31'))[0])).toContain('40 of them outside maintenance')
+  })
+
   test('that is excluded gives back only its counted part, and planned work stays in the total', async () => {
     const team = await open()
     await team.send('/slo log checkout 2027-05-04 17:00-21:00')

@@ -180,9 +180,9 @@ export async function postFinding(row: OutageRow, store: Store, poster: Poster, 
   )
   const unlogged = open.filter(({ name }) => outages.some((each) => each.name === name))
   if (unlogged.length > 0 && !offer && unlogged.every((each) => isMaintenance(each, at))) {
-    // One without an end may still overrun its window.
+    // One without an end may still overrun its window. For any other, null lets the next reading that changes it set a new time.
     const mayOverrun = unlogged.some((each) => sizedIncident(each, at)?.size.ending !== 'over')
-    await store.outages.moveReminder(row, dueAt, mayOverrun ? at + RECHECK_MS : 0)
+    await store.outages.moveReminder(row, dueAt, mayOverrun ? at + RECHECK_MS : null)
     return
   }
   if (unlogged.length > 0) return showOutage(row, unlogged, store, poster, at)

@@ -55,7 +55,8 @@ export const hoursForm = subcommand({
     const slo = await ownSlo(name, context)
     const clock = await clockOf(context)
     const shown = shownValues(slo, context)
-    const zone = keepsZone(slo) ? slo.zone : clock.isAssumed ? '' : clock.zone
+    const ownZone = clock.isAssumed ? '' : clock.zone
+    const zone = keepsZone(slo) ? slo.zone : ownZone
     const field = (key: string, label: string, placeholder: string, value = ''): Field => ({
       name: key,
       label,
