@@ -106,9 +106,10 @@ test("an option's labels aren't counted, unless they're regular expressions", ()
 })
 
 test('the English patterns of the whole source stay under their cap', () => {
-  // The shapes of secrets read no sentence.
+  // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON.
+  const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts']
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
-    (file) => !file.endsWith('secrets.ts'),
+    (file) => !notEnglish.some((each) => file.endsWith(each)),
   )
   const hasTemplates = (file: string): boolean => /english.(?:plain-forms|templates)/.test(file)
   const total = files.reduce((sum, file) => sum + englishIn([readFileSync(file, 'utf8')], !hasTemplates(file)), 0)

@@ -128,6 +128,17 @@ function lookUpSeveral(
   return { type: 'several', entries, ignored: beside.join(' ') }
 }
 
+/** Each part is an entry's name. They may all be names of the same one. */
+function comparisonOfNames(
+  named: readonly NonNullable<ReturnType<Tools['names']['exact']>>[],
+): LookupResult | undefined {
+  const entries = [...new Set(named.map(({ entry }) => entry))]
+  const [a, b, third] = entries
+  if (third) return { type: 'several', entries, ignored: '' }
+  if (a && b) return { type: 'pair', pair: [a, b] }
+  return a && { type: 'entry', entry: a, matched: named[0]?.matched ?? 'search', others: [] }
+}
+
 /** A question about two or more entries, or about one and something the library does not hold. */
 function lookUpComparison(text: string, bare: string, tools: Tools): LookupResult | undefined {
   const { names, entry } = tools
@@ -138,13 +149,7 @@ function lookUpComparison(text: string, bare: string, tools: Tools): LookupResul
   const exact = parts.map(
     (part) => names.exact(part) ?? (parts.length > 1 ? names.exact(`${part} ${last}`) : undefined),
   )
-  const meant = [...new Set(exact.flatMap((each) => each?.entry ?? []))]
-  if (parts.length > 1 && exact.every((each) => each !== undefined)) {
-    const [a, b] = meant
-    if (a && b)
-      return meant.length === 2 ? { type: 'pair', pair: [a, b] } : { type: 'several', entries: meant, ignored: '' }
-    if (a) return { type: 'entry', entry: a, matched: exact[0]?.matched ?? 'search', others: [] }
-  }
+  if (parts.length > 1 && exact.every((each) => each !== undefined)) return comparisonOfNames(exact)
   if (!compares(text)) return undefined
   const ids = [...new Set(names.mentions(words(text)).map(({ id }) => id))]
   const [one, two] = ids.map(entry)
