@@ -45,8 +45,6 @@ export const HINTS: Readonly<Record<string, string>> = {
   'nines no-team': 'who does what',
   'nines no-systems': 'their setup',
   'nines no-self': 'what are you?',
-  'slo set':
-    'hours, weekly maintenance and holidays too, which are no outage. A list replaces the last, and none removes it',
   'nines no-weights': 'weighted SLOs',
 }
 

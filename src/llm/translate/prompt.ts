@@ -13,10 +13,14 @@ import { EXAMPLES, HINTS, RULES } from './instructions.ts'
  * A request has room to describe only the common subcommands. Any other subcommand is only named, unless a message seems to be
  * about it.
  */
-const COMMON =
-  /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!exclude|include|override|audit|cannot|remark|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
+const COMMON = /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!.*actions))/
+/** The /slo calls that are too rare for that. */
+const RARE =
+  'exclude include override audit cannot remark prevent join start-review export report discover burns freeze catch-up hours'.split(
+    ' ',
+  )
 const isCommon = (id: string, { changes, stakes }: Subcommand): boolean =>
-  COMMON.test(id) && (!changes || stakes !== undefined)
+  COMMON.test(id) && !RARE.some((name) => id.startsWith(`slo ${name}`)) && (!changes || stakes !== undefined)
 /** This ratio holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
 const MOST_FOUND = { subcommands: 3, tokens: 230 }

@@ -278,5 +278,5 @@ function hoursState(slo: SloRow, now: number): string {
   const { hours, maintenance } = weekAt(schedule, now)
   const holidays = schedule.holidays.filter((day) => day >= dayAt(now, schedule)).join(', ')
   const lists = Object.entries({ hours, maintenance, holidays })
-  return lists.map(([name, list]) => (list ? `, ${name}="${list}"` : '')).join('')
+  return `${lists.map(([name, list]) => (list ? `, ${name}="${list}"` : '')).join('')} (a new list replaces the old)`
 }

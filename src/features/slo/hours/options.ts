@@ -31,8 +31,8 @@ const holidayList: ValueKind<readonly string[]> = {
 }
 
 export const SCHEDULE_OPTIONS = {
-  hours: optional(weeklySpans, 'The hours that count: Mon-Fri 08:00-18:00'),
-  maintenance: optional(weeklySpans, "Weekly windows that don't: Sun 02:00-04:00"),
-  holidays: optional(holidayList, "Dates that don't, or none"),
-  zone: optional({ ...zoneBeside, example: HOURS_EXAMPLE }, 'Their time zone'),
+  hours: optional(weeklySpans, 'Only these count: Mon-Fri 8-18'),
+  maintenance: optional(weeklySpans, 'Every week: Sun 2-4, or none'),
+  holidays: optional(holidayList, 'Their dates'),
+  zone: optional({ ...zoneBeside, example: HOURS_EXAMPLE }, 'Its time zone'),
 }
