@@ -1,14 +1,12 @@
-// /slo actions: who owns what, a person's own actions, and their export.
+// /slo actions: who owns what, and its export.
 
 import { z } from 'zod'
-import { seesWorkspace } from '../../../access/checks.ts'
 import { mayRead } from '../../../access/rules.ts'
 import { viewerOf } from '../../../access/viewer.ts'
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { caveat, note, type Part, withParts } from '../../../declarations/parts.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
 import {
   type Block,
   type Button,
@@ -28,18 +26,16 @@ import {
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { hasMention, mention, withoutMentions } from '../../../format/mentions.ts'
+import { hasMention, withoutMentions } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened } from '../../../format/text.ts'
 import { actionText, isOverdue } from '../../../replies/action-text.ts'
-import { ifAnswered } from '../../../runtime/timeout.ts'
-import { withoutCopies } from '../../../store/action-copies.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import { owner as ownerKind } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay, due as dueKind, dueText } from '../../../values/due-day.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { loadSlos, slosMeant, withStore } from '../../slo/command-context.ts'
+import { loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { unseenAmong, unseenText, withoutSharedReviews } from '../../slo/sharing.ts'
@@ -52,7 +48,7 @@ import { freeText, oneOf, TEAMS } from '../record/options.ts'
 import { hasOutage, linesOfKind, type Review } from '../record/review.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
 import { exportActions, type Format } from './export.ts'
-import { actionReference, findActions, idOf, noAction, openHere, ownedBy, ownNames } from './find-action.ts'
+import { actionReference, findActions, idOf, noAction, openHere, ownedBy } from './find-action.ts'
 import { loadOrigins, loadOtherSlos } from './origin.ts'
 import { loadTicketLinks } from './tickets.ts'
 
@@ -109,7 +105,7 @@ export function actionRow(
 }
 
 /** Each entry opens an action's form. */
-const changeMenu = (actions: readonly ReviewLine[], context: Context): Block[] =>
+export const changeMenu = (actions: readonly ReviewLine[], context: Context): Block[] =>
   menu(
     'Reassign or postpone',
     actions.map((action) =>
@@ -125,7 +121,7 @@ interface Page {
 }
 
 /** A page past the end is the last one, because the list may have shrunk since its button was shown. */
-function pageOf(actions: readonly ReviewLine[], wanted: string | undefined, call: Call, context: Context): Page {
+export function pageOf(actions: readonly ReviewLine[], wanted: string | undefined, call: Call, context: Context): Page {
   const pages = Math.ceil(actions.length / PAGE)
   const page = Math.max(1, Math.min(Math.trunc(Number(wanted)) || 1, pages))
   const from = (page - 1) * PAGE
@@ -365,75 +361,4 @@ export const actionsSubcommand = subcommand({
     const isOfPerson = owner !== undefined && owner !== context.thread.subject?.service
     return (overdue === 'yes' || due || isOfPerson ? filteredReply : wholeReply)(args, context, raw)
   },
-})
-
-/** Keeps the actions whose channel or private thread the asker can read. If the platform can't tell, only an action's author sees it. */
-async function readable(actions: readonly ReviewLine[], { asker }: Context): Promise<readonly ReviewLine[]> {
-  const here = [asker.place, asker.channel]
-  const homeOf = ({ place, privateTo }: ReviewLine): string => privateTo ?? place
-  const others = !seesWorkspace(asker) ? [] : [...new Set(actions.map(homeOf))].filter((place) => !here.includes(place))
-  const isIn = new Map(await Promise.all(others.map(async (place) => [place, await asker.isIn?.(place)] as const)))
-  return actions.filter((action) => {
-    const home = homeOf(action)
-    return here.includes(home) || (isIn.has(home) && (isIn.get(home) ?? action.setBy === asker.person))
-  })
-}
-
-/**
- * The asker's open actions in the channels that they're in, with those that somebody has typed their name for.
- * @param id only this action, even if it's done
- */
-export async function loadOwnActions(context: Context, id?: number): Promise<readonly ReviewLine[]> {
-  const { workspace, person } = context.asker
-  const owners = [mention(person), ...(await ownNames(context)).flatMap((name) => [name, `@${name}`])]
-  const owned = await withStore(context, ({ actions }) => actions.ownedBy(workspace, owners, id))
-  const visible = await ifAnswered(readable(owned, context))
-  if (visible) return withoutCopies(visible, placeOf(context.asker))
-  throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
-}
-
-async function myActionsReply(page: string | undefined, context: Context): Promise<Reply> {
-  const mine = await loadOwnActions(context)
-  const clock = await clockOf(context)
-  const { shown, where, next } = pageOf(mine, page, sloCall('my-actions-page'), context)
-  const origins = await loadOrigins(shown, clock, context)
-  const row = (action: ReviewLine, at: number): Row =>
-    actionRow(action, clock, context, {
-      hidesOwner: true,
-      note: compact([
-        origins[at],
-        !hasMention(action.owner ?? '') && `It's under the name ${action.owner}, which may be somebody else.`,
-      ]).join('. '),
-    })
-  const lead = text(bold(`You have ${plural(mine.length, 'open action')}.`))
-  const actions = mine.map(({ kind, number, text, owner, due, ticket }) => ({
-    kind,
-    number,
-    text,
-    ...(owner && !hasMention(owner) && { owner }),
-    ...(due && { due }),
-    ...(ticket && { ticket }),
-  }))
-  const answer = { type: 'actions' as const, actions }
-  const blocks = mine[0]
-    ? [lead, rows(shown.map(row)), ...changeMenu(shown, context), ...buttons([next])]
-    : [text('You have no open actions.')]
-  // Others in the thread don't see this list, and its asker no longer means the one before.
-  return withParts<Reply>({ private: true, thread: { listed: undefined }, blocks, answer }, where)
-}
-
-/** This subcommand has no options. On a platform without private replies, a private reply to a call with options would be posted for all to see. */
-export const myActionsSubcommand = subcommand({
-  about: "The asker's own open actions, from all channels that they are in",
-  forModel: 'never',
-  hidden: 'askable',
-  options: {},
-  run: (_, context): Promise<Reply> => myActionsReply(undefined, context),
-})
-
-export const myActionsPage = subcommand({
-  about: "A further page of the asker's own actions",
-  hidden: 'plumbing',
-  options: { page: OPTIONS.page },
-  run: ({ page }, context): Promise<Reply> => myActionsReply(page, context),
 })

@@ -17,12 +17,13 @@ import { dueDay } from '../../../values/due-day.ts'
 import { readActionName } from '../../../values/review/action-name.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { loadOwnActions } from '../actions/actions.ts'
 import { actionReference, findActions, idOf, noAction, whichAction } from '../actions/find-action.ts'
+import { loadOwnActions } from '../actions/own-actions.ts'
 import { hashFieldValue, STATES } from '../editing/record-form.ts'
 import { referredKey } from '../record/channel.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { freeText, oneOf, prose } from '../record/options.ts'
+import { sharedActionRefusal } from './shared-reviews.ts'
 
 const OPTIONS = {
   line: needed(freeText, 'Its words, its owner or its reference', 'Which action do you mean?'),
@@ -108,7 +109,7 @@ async function findByName({ line, to, unsure, or }: Values, raw: Raw, context: C
   const callFor = (each: ReviewLine): Call =>
     sloCall('change-action', { ...raw, line: idOf(each), review: each.review, unsure: '', or: '' })
   const asked = !action
-    ? noAction(line)
+    ? ((await sharedActionRefusal(line, context)) ?? noAction(line))
     : to === 'drop' && !other
       ? confirmation(`Should I drop ${actionReference(action, [], areOwn)}, ${quoted(action.text)}?`, callFor(action))
       : whichAction(actions, callFor, areOwn)

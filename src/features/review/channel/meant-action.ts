@@ -24,6 +24,7 @@ import { hasOwnReview, RECENT_DAYS } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { NO_SUBJECT } from '../record/review.ts'
 import { loadChoices } from './ask.ts'
+import { sharedActionRefusal } from './shared-reviews.ts'
 
 /** A call, with the context in which it finds the action's review. */
 export interface ActionTarget {
@@ -124,7 +125,7 @@ export async function findTarget(call: Call, context: Context): Promise<ActionTa
   if (!action) {
     // With one review to look in, that says itself that the number is done already.
     if (!isReference && !name.keywords[0] && !(await loadRecent(call, context))[1]) return undefined
-    throw noAction(line)
+    throw (await sharedActionRefusal(line, context)) ?? noAction(line)
   }
   const isBareNumber = !isReference && !areOwn && !isDone && name.numbers[0]
   if (other || !isWhole || (isBareNumber && (await isDoneInLatest(action, call, context))))

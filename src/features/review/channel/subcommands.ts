@@ -33,7 +33,7 @@ import { withNamedIncident } from './named-incident.ts'
 import { openListed } from './open-outage.ts'
 import { offeringTeamSlo } from './other-channels.ts'
 import { undoInOwnThread } from './settle.ts'
-import { runWithSharing } from './shared-reviews.ts'
+import { checkNotSharedReview, runWithSharing } from './shared-reviews.ts'
 import { withWatchedTalk } from './watched-verdict.ts'
 
 /** These add to a review or correct it. */
@@ -123,7 +123,10 @@ async function runOnReview(call: Call, context: Context, run: Run): Promise<Repl
   const key = referredKey(call.raw.incident)
   if (key === undefined) return run(call, context)
   if (key === context.thread.subject?.review) return run(withArguments(call, { incident: '' }), context)
-  const listed = await findListed(key, context)
+  const listed = await findListed(key, context).catch(async (error: unknown) => {
+    if (error instanceof Refusal && !asksAboutReview(call)) await checkNotSharedReview(key, context)
+    throw error
+  })
   const refusal = await whyNotFromHere(call, context)
   if (refusal) throw new Refusal('not-here', refusal, '/slo incidents')
   return (asksAboutReview(call) ? askElsewhere : editElsewhere)(call, listed, context, run)

@@ -21,6 +21,7 @@ import { findIncident, WHICH } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { dayText } from '../../slo/incident-time.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
+import { referredKey } from '../../slo/pending/impact.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import { freeText } from './options.ts'
@@ -104,15 +105,28 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const now = clock.now.epochMilliseconds
   const slos = (await loadSlos(context)).length > 0 ? await slosMeant(name ?? subject.slo, context) : []
   const recent = (await loadUnplannedIncidents(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
-  const mayBeNew = ['note', 'added'].includes(call.form) && asker.conversation !== undefined
+  const mayBeNew = mayBeginReview(call, context)
   // If the bot has just asked about this thread's own outage, the note isn't about an earlier incident.
   if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return loadReview(subject, context)
+  askIfForShown(recent, call, clock, context)
   if (recent.length > 1) throw whichIncident(recent, call, clock, mayBeNew)
   if (recent[0])
     return loadReview({ slo: recent[0].slo.name, incidents: [recent[0].incident.number], told: [] }, context)
   if (mayBeNew) return loadReview(subject, context)
   if (slos.length > 0) return findReview({ incident: 'last', name: name ?? subject.slo }, context, call)
   throw noIncident("I don't know of an incident here, and I only see messages that mention me.", context)
+}
+
+const mayBeginReview = ({ form }: Call, { asker }: Context): boolean =>
+  ['note', 'added'].includes(form) && asker.conversation !== undefined
+
+/** After another thread's review was shown, a line is at least as likely to be for that one as for a recent incident. */
+function askIfForShown(recent: Parameters<typeof whichIncident>[0], call: Call, clock: Clock, context: Context): void {
+  const incident = context.thread.shown?.incident
+  const mayBeForIt = mayBeginReview(call, context) && call.raw.name === undefined && !context.asker.direct
+  if (!mayBeForIt || !recent[0] || !referredKey(incident)) return
+  const question = whichIncident(recent.slice(0, 1), call, clock, true)
+  throw question.offering([{ label: 'The one above', call: withArguments(call, { incident }) }, ...question.choices])
 }
 
 /** Asks which incident is meant, with buttons for the first few. `mayBeNew` adds a "Not logged yet" button. */
