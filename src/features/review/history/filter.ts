@@ -89,7 +89,9 @@ export const filterText = ({ severity, about, missing, lead, running, length }: 
 
 /** Names the SLOs that may have reviews which this channel can't read. Empty if there are none. */
 export function hiddenText(incidents: readonly PastIncident[]): string {
-  const names = new Set(incidents.filter(({ isHidden }) => isHidden).map(({ owner }) => owner.name))
+  const names = new Set(
+    incidents.filter(({ isHidden }) => isHidden).flatMap((each) => each.hiddenOn ?? each.owner.name),
+  )
   return names.size > 0
     ? `I can't read all reviews of ${listText([...names])} from here, so ask where they were written.`
     : ''

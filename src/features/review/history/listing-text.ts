@@ -77,11 +77,11 @@ function timeText(time: ResponseMetric, figures: PeriodStats): string {
 }
 
 function numbersText(incidents: readonly PastIncident[]): string {
-  const numbers = listText(
-    incidents
-      .slice(-MOST_NUMBERED)
-      .map(({ number, unlogged }) => (number ? `#${number}` : (unlogged?.label ?? 'an unconfirmed one'))),
-  )
+  // Each channel numbers its own incidents.
+  const isOneTeam = incidents.every(({ owner }) => owner.place === incidents[0]?.owner.place)
+  const nameOf = ({ number, unlogged, owner }: PastIncident): string =>
+    `${number ? `#${number}` : (unlogged?.label ?? 'an unconfirmed one')}${isOneTeam ? '' : ` on ${owner.name}`}`
+  const numbers = listText(incidents.slice(-MOST_NUMBERED).map(nameOf))
   return `${incidents.length > MOST_NUMBERED ? 'The latest are' : "They're"} ${numbers}.`
 }
 

@@ -7,11 +7,22 @@ import { toNumber } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { readPeriod } from '../../../values/period.ts'
+import { countedLength } from '../../../values/hours/counted.ts'
+import { type Period, readPeriod } from '../../../values/period.ts'
 import { periodBefore } from '../../../values/period-before.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { slosMeant } from '../../slo/command-context.ts'
-import { incidentLength, isCalendar, meanShare, windowAsTyped, windowDays } from '../../slo/ledger.ts'
+import {
+  hasHadSchedule,
+  incidentLength,
+  isCalendar,
+  meanShare,
+  secondsSpent,
+  windowAsTyped,
+  windowDays,
+  windowOf,
+} from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
 import type { PastOutage } from '../record/channel.ts'
 import { oneOf, TEAMS } from '../record/options.ts'
@@ -119,7 +130,11 @@ export async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonl
 
 export const unloggedOf = (entry: Entry): PastOutage | undefined => ('owner' in entry ? entry.unlogged : entry)
 
-function weightedLength(incident: Incident, now: Ms): Ms {
+function weightedLength(incident: Incident, window: Period | undefined, now: Ms): Ms {
+  if (window?.schedule && incident.clocked) {
+    const whole = { ...window, from: Math.min(window.from, incident.startsAt) }
+    return 1000 * toNumber(secondsSpent([incident], whole, now))
+  }
   const length = incidentLength(incident, now)
   const isFull = incident.share === '1/1' && !incident.phases
   return isFull || length === 0 ? length : length * toNumber(meanShare(incident, now))
@@ -127,15 +142,20 @@ function weightedLength(incident: Incident, now: Ms): Ms {
 
 /** The incidents by the share of their SLO's budget that they spent, the worst first. A range counts by its estimate, or else by its least. */
 export function worstIncidents(incidents: readonly PastIncident[], now: Ms): PastIncident[] {
-  const cost = (each: PastIncident): Ms => {
+  const cost = (each: PastIncident, window: Period | undefined): Ms => {
     const { failed, owner, size } = each
     if (failed && owner.traffic) return (1000 * Number(failed)) / toNumber(eventsPerSecond(owner.traffic))
-    return weightedLength(size?.isVague ? (size.estimate ?? size.least) : each, now)
+    return weightedLength(size?.isVague ? (size.estimate ?? size.least) : each, window, now)
   }
-  // A target of 100% has no budget to divide by.
-  const budget = ({ target, window }: SloRow): number => Math.max(1e-9, 100 - Number(target)) * windowDays(window)
+  function shareOfBudget(each: PastIncident): number {
+    const { owner } = each
+    const window = hasHadSchedule(owner) ? windowOf(owner, each, now) : undefined
+    const days = window?.schedule ? Math.max(1, countedLength(window)) / DAY_MS : windowDays(owner.window)
+    // A target of 100% has no budget to divide by.
+    return cost(each, window) / (Math.max(1e-9, 100 - Number(owner.target)) * days)
+  }
   return incidents
-    .map((each) => ({ each, cost: cost(each) / budget(each.owner) }))
+    .map((each) => ({ each, cost: shareOfBudget(each) }))
     .sort((a, b) => b.cost - a.cost)
     .map(({ each }) => each)
 }

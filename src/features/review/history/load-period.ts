@@ -33,6 +33,10 @@ export interface PastIncident extends Incident {
   readonly isHidden: boolean
   /** Undefined if nobody recorded the detection, or if the start is only known from the detection. */
   readonly timeToDetect: Ms | undefined
+  /** Set on a copy, whose `lines` have the other teams' titles too. */
+  readonly ownTitle?: string
+  /** Set on a copy: the SLOs whose copies make it hidden. */
+  readonly hiddenOn?: readonly string[]
   /** Set if it isn't logged. */
   readonly unlogged?: PastOutage
 }
@@ -174,12 +178,9 @@ async function withCopiesJoined(
   const joined = new Map<PastIncident | string, Partial<PastIncident>>()
   for (const [at, copies] of (await groupCopies(all, describe, slos, context)).entries()) {
     const lines = new Map(copies.flatMap((each) => each.lines).map((line) => [`${line.kind} ${line.text}`, line]))
-    const shared = {
-      outage: `copies ${at}`,
-      lines: [...lines.values()],
-      isHidden: copies.some(({ isHidden }) => isHidden),
-    }
-    for (const each of copies) joined.set(each.outage ?? each, shared)
+    const hiddenOn = copies.flatMap(({ isHidden, owner }) => (isHidden ? owner.name : []))
+    const shared = { outage: `copies ${at}`, lines: [...lines.values()], isHidden: hiddenOn.length > 0, hiddenOn }
+    for (const each of copies) joined.set(each.outage ?? each, { ...shared, ownTitle: titleOf(each) })
   }
   return all.map((each) => (joined.has(each.outage ?? each) ? { ...each, ...joined.get(each.outage ?? each) } : each))
 }
@@ -205,6 +206,10 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
 
 export const lineTexts = ({ lines }: PastIncident, kinds: readonly LineKind[]): string[] =>
   lines.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text)
+
+/** Its review's title, or else its note. */
+export const titleOf = (incident: PastIncident): string =>
+  incident.ownTitle ?? lineTexts(incident, ['title'])[0] ?? incident.note
 
 /** Keeps only the first incident of each outage that hit several services, so that the outage counts once. */
 export const countedOnce = <T extends Incident>(incidents: readonly T[]): T[] => {

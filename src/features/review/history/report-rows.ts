@@ -32,7 +32,7 @@ import { seenLengthText } from '../../slo/seen-text.ts'
 import { sizeQuestion } from '../../slo/size-text.ts'
 import { uptimeOf, uptimeText } from '../../slo/status.ts'
 import { outageName } from '../../slo/verdict-text.ts'
-import { lineTexts, type PastIncident } from './load-period.ts'
+import { lineTexts, type PastIncident, titleOf } from './load-period.ts'
 
 const MOST_QUESTIONS = 3
 
@@ -139,10 +139,8 @@ export const numberOf = (incident: PastIncident): string =>
   isLogged(incident) ? `#${incident.number}` : (incident.unlogged?.label ?? '')
 
 /** Such as "U2 Stuck uploads". */
-function outageTitle(incident: PastIncident): string {
-  const [title = incident.note] = lineTexts(incident, ['title'])
-  return compact([numberOf(incident), shortened(title, 140)]).join(' ')
-}
+const outageTitle = (incident: PastIncident): string =>
+  compact([numberOf(incident), shortened(titleOf(incident), 140)]).join(' ')
 
 export const OUTAGE_HEAD = ['Outage', 'Day', 'Service', 'Length', 'Cause', 'Budget used']
 

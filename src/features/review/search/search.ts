@@ -240,13 +240,15 @@ export const searchSubcommand = subcommand({
       ...(await bestMatchReply(best, found, clock, context, found === bySymptom ? undefined : 'verdict')),
       ...afterQuoting(best, found),
     }
-    if (shown || unlogged[0]) return withUnloggedMatches({ blocks: [], ...shown, answer }, unlogged, context)
+    // A match here doesn't rule out a better one in a review that can't be read.
+    const unseen = caveat(await unseenText('reviews', slos, context))
+    if (shown || unlogged[0])
+      return withParts(await withUnloggedMatches({ blocks: [], ...shown, answer }, unlogged, context), unseen)
     if (!isEmpty(scope.corpus) && slos.length === 0 && !hasWords && found.query.text === '')
       return {
         blocks: [text('What should I look for? Paste the error, or tell me the cause with “cause: …”.')],
         answer,
       }
-    const unseen = caveat(await unseenText('reviews', slos, context))
     return withParts<Reply>({ blocks: [await noMatchBlock(review, hasWords, scope, context)], answer }, unseen)
   },
 })
