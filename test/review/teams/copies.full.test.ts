@@ -1,6 +1,7 @@
 // Three teams watch one channel, and each gets its own review of one outage there.
 
 import { describe, expect, test } from 'vitest'
+import { buttonsOf } from '../../../src/replies/layout.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
@@ -18,9 +19,15 @@ interface Options {
   readonly isLogged?: boolean
   /** How login's reading words the second action. */
   readonly wording?: string
+  readonly titleOf?: (slo: string) => string
 }
 
-async function withCopies({ store, isLogged = true, wording = 'Test the wombat failover.' }: Options = {}) {
+async function withCopies({
+  store,
+  isLogged = true,
+  wording = 'Test the wombat failover.',
+  titleOf = () => 'The database failed',
+}: Options = {}) {
   const company = await openCompany(store)
   const { team } = company
   for (const place of TEAMS) await company.say(place, '/slo watch #incidents')
@@ -28,13 +35,20 @@ async function withCopies({ store, isLogged = true, wording = 'Test the wombat f
     const slo = /SLOs: (\w+)/.exec(turns[1] ?? '')?.[1] ?? ''
     const action = (text: string) => ({ kind: 'action', text, owner: '@2', due: '2027-05-13', from: "I'll" })
     return finds({
-      outages: [{ phases: `14:00-${ENDS[slo]} 100%`, title: 'The database failed', from: 'database failed' }],
+      outages: [
+        {
+          phases: `14:00-${ENDS[slo]} 100%`,
+          title: titleOf(slo),
+          detected: '2027-05-06 14:04',
+          from: 'database failed',
+        },
+      ],
       lines: [action('resize the quokka disk'), action(slo === 'login' ? wording : 'test the wombat failover')],
     })(turns)
   })
   await team.say(
     '05-06 17:10',
-    'The database failed: checkout was down 14:00-14:41, search 14:00-14:33, login 14:00-14:17',
+    'The database failed: checkout was down 14:00-14:41, search 14:00-14:33, login 14:00-14:17. Paged at 14:04',
     THERE,
   )
   await team.say(
@@ -115,6 +129,97 @@ describe('copies of an action', () => {
     expect(await company.ask('green', '/slo actions')).toContain('wombat')
     expect(await company.ask('red', '/slo actions')).not.toContain('wombat')
   })
+})
+
+describe('a channel without SLOs', () => {
+  test.each([true, false])("gets a day's one postmortem without a question (logged: %s)", async (isLogged) => {
+    const company = await withCopies({ isLogged })
+    await company.share(...TEAMS)
+    const { markdown } = (await company.say('review', '/slo postmortem today')).answer as unknown as {
+      markdown: string
+    }
+
+    for (const part of ['41 minutes', '33 minutes', '17 minutes']) expect(markdown).toContain(part)
+    expect([count(markdown, 'Detected at 14:04'), count(markdown, '14:04: it was detected')]).toEqual([1, 1])
+    await company.say('blue', '/slo log login today 09:00-09:05')
+    expect(await company.ask('review', '/slo postmortem today')).toMatch(
+      isLogged ? /^Which/ : /^Postmortem for #1 on login\./,
+    )
+  })
+
+  test("gets each team's own title in a report, and only hears of the reviews that aren't shared", async () => {
+    const company = await withCopies({ titleOf: (slo) => `Trouble on ${slo}` })
+    await company.share('red', 'green')
+    const report = await company.ask('leads', '/slo report this month')
+
+    expect([count(report, '#1 Trouble on checkout'), count(report, '#1 Trouble on search')]).toEqual([1, 1])
+    expect(await company.ask('leads', '/slo incidents missing=lessons')).toContain(
+      "can't read all reviews of login from here",
+    )
+  })
+
+  test('is told whose number each is', async () => {
+    const company = await withCopies()
+    await company.share(...TEAMS)
+    await company.say('blue', '/slo log login today 09:00-09:05')
+
+    expect(await company.ask('leads', '/slo incidents missing=lessons')).toMatch(/They're #2 on login, #1 on /)
+  })
+
+  test("is told whose reviews a search couldn't read, even if it found something", async () => {
+    const company = await withCopies()
+    await company.share('green')
+
+    expect(await company.ask('leads', '/slo similar database failed')).toMatch(
+      /^Yes.*can't see the reviews of checkout and login/s,
+    )
+  })
+
+  test('is told where to close a shared action', async () => {
+    const company = await withCopies()
+    expect(await company.ask('review', '/slo action done quokka')).toMatch(/can't find/)
+    await company.share('green')
+
+    expect(await company.ask('review', '/slo action done quokka')).toMatch(/changed nothing.*channel of search/)
+    expect(await company.ask('green', '/slo actions')).toContain('quokka')
+  })
+})
+
+test('a line after an unconfirmed review never goes to another incident unasked', async () => {
+  const company = await withCopies({ isLogged: false })
+  await company.share('green')
+  await company.say('green', '/slo log search yesterday 09:00-09:05')
+  const addLesson = async (place: string): Promise<string> => {
+    await company.say(place, '/slo review search U1')
+    const asked = await company.say(place, '/slo note lesson: disks need an owner')
+    expect(plainReply(asked)).toMatch(/^Which incident do you mean/)
+    return plainReply(await company.press(asked, /^The one above/))
+  }
+
+  expect(await addLesson('review/T')).toMatch(/changed nothing.*channel of search/)
+  expect(await addLesson('green/T')).toMatch(/Lesson: disks need an owner.*for the unconfirmed outage/s)
+})
+
+test("an owner who isn't in the team's channel gets their shared actions, but can't change them", async () => {
+  const company = await withCopies()
+  const { team } = company
+  const asker = { ...team.askerIn({ place: 'dm', thread: 'D', by: 'U1' }), direct: true, isIn: async () => false }
+  const mine = async () => (await team.main.bot.answer({ say: 'my actions' }, asker)).reply
+  expect(plainReply(await mine())).toBe("You have no open actions in the channels that you're in.")
+  await company.share('red', 'green')
+
+  const reply = await mine()
+  expect(plainReply(reply)).toMatch(/^You have 2 open actions.*quokka.*that team's channel/s)
+  expect(buttonsOf(reply)).toEqual([])
+})
+
+test('the worst incident goes by the time in service hours', async () => {
+  const company = await openCompany({ slos: [] })
+  await company.say('red', '/slo set checkout 99.5 30d hours="Mon-Fri 9-17"')
+  await company.say('red', '/slo log checkout 2027-05-01 10:00-13:00')
+  await company.say('red', '/slo log checkout 2027-05-04 16:30-18:00')
+
+  expect(await company.ask('red', '/slo incidents figure=worst')).toMatch(/^The worst was #2/)
 })
 
 describe('a watched channel', () => {

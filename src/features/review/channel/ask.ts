@@ -28,6 +28,7 @@ import {
   referredKey,
   settlingButtons,
 } from '../record/channel.ts'
+import { groupCopies } from '../record/copies.ts'
 import { hasOwnReview, RECENT_DAYS } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { hasSeveralServices } from '../record/review.ts'
@@ -43,6 +44,10 @@ export const asksAboutReview = ({ command, form, raw }: Call): boolean =>
 const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>
   !['actions', 'what-if'].includes(form) && raw.part !== 'actions' && !(form === 'ask' && model)
 
+/** A postmortem covers every team's copy of an outage, whichever of them it's asked for. */
+const coversCopies = ({ form, raw }: Call): boolean =>
+  raw.name === undefined && (form === 'postmortem' || (form === 'write' && raw.for === 'postmortem'))
+
 /** The logged and the unlogged incidents that a call may mean, each as that call. The latest comes first. */
 export async function loadChoices(call: Call, period: Period | undefined, context: Context) {
   const { name } = call.raw
@@ -51,7 +56,7 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
   const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1
-  const isNeeded = history[0] || call.raw.incident === 'last'
+  const isNeeded = history[0] || call.raw.incident === 'last' || (period && coversCopies(call))
   const incidents = isNeeded ? await loadUnplannedIncidents(meant, period?.from ?? 0, until, context) : []
   // Only what has no end yet can be ended.
   const mayBeMeant = ({ incident }: { incident?: Incident | undefined }): boolean =>
@@ -64,6 +69,7 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
       call: withArguments(call, { name: slo.name, incident: `${incident.number}` }),
       startsAt: incident.startsAt,
       isLogged: true,
+      outage: { place: slo.place, review: undefined, incident },
     }))
   // A drill is only meant if somebody asks for its day.
   const fitting = history.filter((each) => (period ? isInPeriod(each, period) : !each.isDismissed))
@@ -72,8 +78,16 @@ export async function loadChoices(call: Call, period: Period | undefined, contex
     call: withArguments(call, { incident: referenceTo(each) }),
     startsAt: each.startsAt,
     isLogged: false,
+    outage: each.incident && { place: each.toldIn, review: each.review, incident: each.incident },
   }))
   return [...logged.toReversed(), ...unlogged].sort((a, b) => b.startsAt - a.startsAt)
+}
+
+/** The call for one of these, if they're all other teams' copies of one outage. */
+async function onlyOutageAmong(all: Awaited<ReturnType<typeof loadChoices>>, context: Context) {
+  const outages = all.flatMap(({ outage }) => (outage && outage.place !== placeOf(context.asker) ? outage : []))
+  const [copies] = await groupCopies(outages, (each) => each, await loadSlos(context), context)
+  return copies?.length === all.length ? (all.find(({ isLogged }) => isLogged) ?? all[0])?.call : undefined
 }
 
 /** The outage that a thread without a review has just shown, or else for a change the only one that a watch has found there. */
@@ -105,6 +119,8 @@ export async function withMeantIncident(call: Call, context: Context): Promise<C
   if (!isDated && incident !== undefined && incident !== 'last') return call
   const period = isDated ? await readPeriod(incident, context, (await clockOf(context)).zone) : undefined
   const all = await loadChoices(call, period, context)
+  const joined = period && all[1] && coversCopies(call) && (await onlyOutageAmong(all, context))
+  if (joined) return joined
   const [latest] = all
   if (!latest || (!isInWords && all.some(({ isLogged }) => isLogged))) return call
   if (incident === 'last') return latest.call

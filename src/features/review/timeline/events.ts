@@ -190,7 +190,13 @@ export function timelineItems(review: Review): readonly { readonly time: string;
   const steps = linesOfKind(review, 'impact', 'cause', ...REMEDIES)
     .filter((line) => (line.author ? line.happenedAt !== null : isTimedFix(line, zone) && !isRecorded(line)))
     .map((line) => stepEvent(line, zone))
-  const events = [...recorded, ...implied, ...steps].sort((a, b) => a.at - b.at)
+  // Each team's copy of an outage has the same detection.
+  const isRepeated = (event: TimelineEvent, nth: number): boolean =>
+    !event.line &&
+    recorded.slice(0, nth).some(({ at, role }) => at === event.at && role === 'detected' && role === event.role)
+  const events = [...recorded.filter((event, nth) => !isRepeated(event, nth)), ...implied, ...steps].sort(
+    (a, b) => a.at - b.at,
+  )
   const days = events.map(({ at }) => dateText(at, zone))
   return events.map((event, nth) => ({
     event,

@@ -243,7 +243,7 @@ export function detectionItems(review: Review): readonly string[] {
   const { incidents, clock } = review
   const alone = detectedWithoutIncident(review)
   if (alone) return [`Detected at ${timeBeside(alone, review.facts?.[0]?.read?.ranges?.[0]?.from ?? 0, clock.zone)}.`]
-  return incidents.flatMap((incident) => {
+  const items = incidents.flatMap((incident) => {
     const at = detectedAt(review, incident)
     if (at === undefined) return []
     if (hasVagueStart(incident) || hasVagueTimes(rangesOf(incident) ?? []))
@@ -255,6 +255,7 @@ export function detectionItems(review: Review): readonly string[] {
     const until = end > at ? ` From then it took ${minutesText(end - at)} to recover.` : ''
     return `Detected at ${timeBeside(at, incidents[0]?.startsAt ?? at, clock.zone)}${since && `, ${since}`}.${until}`
   })
+  return [...new Set(items)]
 }
 
 /** The table of actions. They're numbered from 1 without gaps, even if some were dropped. */
