@@ -44,10 +44,10 @@ export type Thing =
   /** What was given to the workspace's members, such as the operator's documents. */
   | 'published'
 
-/** A logged incident's lines are only loaded for those who can see its SLO, so that one is shared. */
+/** A logged incident's lines are only loaded for those who can see its SLO, so that one is shared. A review's `facts` may be of any SLO. */
 function isSharedLine({ sharing }: Audience, line: Line): boolean {
   const shared = sharing?.get(line.place)
-  if (!shared || line.privateTo || !line.kind || line.kind === 'unsorted') return false
+  if (!shared || line.privateTo || !line.kind || ['unsorted', 'facts'].includes(line.kind)) return false
   const isOnOwnSlo = line.incidentPlace ? line.incidentPlace === line.place : shared.unconfirmed.has(line.review ?? '')
   return isOnOwnSlo && !sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))
 }

@@ -2,7 +2,7 @@
 
 import type { Context } from '../declarations/context.ts'
 import type { OwnMessage, ThreadMessage } from '../declarations/history.ts'
-import { keptMessages, MOST_KEPT } from '../declarations/kept-messages.ts'
+import { ifStillShared, keptMessages, MOST_KEPT } from '../declarations/kept-messages.ts'
 import { compact } from '../declarations/reply.ts'
 import { ifTalkUnchanged } from '../declarations/team-thread.ts'
 import { mention } from '../format/mentions.ts'
@@ -69,7 +69,7 @@ export async function loadConversation(context: Context): Promise<Conversation> 
       ({ person, text, reply, at }): ConversationMessage => ({
         author: mention(person),
         text,
-        reply: ifTalkUnchanged(reply, talk),
+        reply: ifTalkUnchanged(ifStillShared(reply), talk),
         at,
         isToNines: true,
       }),

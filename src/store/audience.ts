@@ -41,7 +41,7 @@ function isSharedBy(
 
 function isShared(sharing: Sharing, line: RawBuilder<unknown>): RawBuilder<boolean> {
   const byTeam = [...sharing].map(([team, shared]) => isSharedBy(team, shared, line))
-  return sql`(${line}.private_to is null and ${line}.kind <> 'unsorted' and (${sql.join(byTeam, sql` or `)})
+  return sql`(${line}.private_to is null and ${line}.kind not in ('unsorted', 'facts') and (${sql.join(byTeam, sql` or `)})
     and (${line}.incident is null or exists (select 1 from incidents si join slos ss on ss.workspace = si.workspace and ss.id = si.slo
       where si.workspace = ${line}.workspace and si.place = ${line}.incident_place and si.number = ${line}.incident
         and si.place = ${line}.place and si.removed = 0 and ss.removed = 0 and ss.shared > 0)))`

@@ -30,6 +30,8 @@ interface Sources {
   readonly places: Set<string>
   /** The SLOs that it could choose from. */
   slos: readonly SloRow[]
+  /** A digest of what other teams share, if it could read that. */
+  shared?: string
 }
 
 interface Scope {

@@ -50,6 +50,7 @@ const TABLE: Record<string, readonly (readonly [Thing, string, string])[]> = {
     [{ line }, 'rrr- ----r', 'xxx- -----'],
     [{ line: { ...line, incidentPlace: null } }, 'rrr- ----r', 'xxx- -----'],
     [{ line: { ...line, incidentPlace: null, review: 'of an SLO that is not shared' } }, 'rrr- -----', 'xxx- -----'],
+    [{ line: { ...line, kind: 'facts' } }, 'rrr- -----', 'xxx- -----'],
     [{ line: { ...line, reading: from('incidents') } }, 'rrr- ----r', 'xxx- -----'],
     [{ line: { ...line, reading: from('secret') } }, 'rrr- -----', 'xxx- -----'],
     [{ line: { ...line, place: 'third', sharedWith: 'team' } }, 'rrr- -----', '---- -----'],

@@ -144,6 +144,15 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       const info = SLACK_INFO[state]
       return { body: info ? { ok: true, channel: { ...channel, ...info } } : { ok: false, error: 'internal_error' } }
     }
+    // The emulator lacks this method.
+    if (method === 'users.conversations') {
+      const { channels } = await api.act<{ channels: (Fields & { id: string })[] }>('conversations.list', {})
+      const own = channels.flatMap((each) => {
+        const info = SLACK_INFO[states.get(each.id) ?? 'public']
+        return each.is_member && info ? { ...each, is_member: undefined, ...info } : []
+      })
+      return { body: { ok: true, channels: own.filter((each: Fields) => !each.is_private) } }
+    }
     if (method === 'conversations.members') return { body: { ok: true, members: Object.values(api.people) } }
     if (!['conversations.history', 'conversations.replies'].includes(method)) return answer(method, token, form)
     const {
@@ -490,8 +499,8 @@ export async function openWorkspace(
     isPrivate,
   })
   routes[platform.toLowerCase()] = route
-  /** Opens the deploy gate with a token for the last input's channel. Call the result for its HTTP status. */
-  async function openGate(): Promise<(query?: string) => Promise<number>> {
+  /** Opens the port for pipelines and assistants, with a token for the last input's channel. */
+  async function openPort() {
     const platforms = { [platform.toLowerCase()]: route }
     const api = createApi({
       bot,
@@ -506,10 +515,16 @@ export async function openWorkspace(
     onTestFinished(() => api.stop())
     const owner = { workspace: last.workspace, place: last.place, person: last.person, at: Date.now() }
     const headers = { authorization: `Bearer ${await (await parts.store()).tokens.create(owner)}` }
-    return async (query = '') => (await fetch(`http://127.0.0.1:${api.port()}/v1/deploy?${query}`, { headers })).status
+    return { url: `http://127.0.0.1:${api.port()}`, headers }
+  }
+  /** Call the result for the deploy gate's HTTP status. */
+  async function openGate(): Promise<(query?: string) => Promise<number>> {
+    const { url, headers } = await openPort()
+    return async (query = '') => (await fetch(`${url}/v1/deploy?${query}`, { headers })).status
   }
   return {
     ...workspace,
+    openPort,
     openGate,
     source: poster.channels?.(workspace.id) as ChannelSource,
     /** The asker of the last input, as the adapter made it. */

@@ -3,7 +3,7 @@
 import { isMember } from '../../access/checks.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { messagesKey } from '../../declarations/kept-messages.ts'
+import { messagesKey, tiedToSharing } from '../../declarations/kept-messages.ts'
 import type { Result } from '../../declarations/model.ts'
 import { loadTalk, tiedToTalk } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
@@ -74,7 +74,7 @@ export function createProgress(
     if (!key || !id || !model?.keepsMessages) return
     const shown = outcome ? cut(maskSecrets(publicReply(outcome, results)), LONGEST_PASTE) : ''
     const isOfModel = results.some(({ reply: { answer } }) => 'words' in answer || 'draft' in answer)
-    const reply = shown && isOfModel ? tiedToTalk(shown, await loadTalk(context)) : shown
+    const reply = tiedToSharing(shown && isOfModel ? tiedToTalk(shown, await loadTalk(context)) : shown)
     if (!message && !reply) return
     const text = cut(message ?? '', LONGEST_PASTE)
     const isForeign =

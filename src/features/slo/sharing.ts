@@ -1,5 +1,6 @@
 // Lets an answer read the reviews that other teams share, and says whose it can't see.
 
+import { hash } from 'node:crypto'
 import { seesPublished } from '../../access/checks.ts'
 import { maySee } from '../../access/rules.ts'
 import { readingShared, viewerOf } from '../../access/viewer.ts'
@@ -8,6 +9,7 @@ import { describeChannels, isInternalAndPublic } from '../../declarations/watchi
 import { listText } from '../../format/text.ts'
 import type { SharedReviews, Sharing } from '../../store/audience.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { turnSources } from '../../store/turn-reads.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { loadSlos, withStore } from './command-context.ts'
 import { isShareable, type ListContext, readChannelLists } from './pending/channel-list.ts'
@@ -44,11 +46,20 @@ async function loadSharing(context: ListContext): Promise<Sharing | undefined> {
   return new Map(shared.filter(([, { withheld }]) => withheld.length <= MOST_WITHHELD))
 }
 
+/** It changes when sharing ends or pauses for any team, SLO or watched channel. */
+function digestOf(sharing: Sharing, slos: readonly SloRow[]): string {
+  const shared = slos.flatMap(({ id, place }) => (sharing.has(place) ? id : []))
+  const withheld = [...sharing].flatMap(([team, each]) => each.withheld.map((source) => `${team} ${source}`))
+  return hash('sha256', [...shared, ...withheld].sort().join('\n'), 'base64url').slice(0, 12)
+}
+
 /** The context of an answer that only reads, with the reviews that are shared with its readers. */
 export async function withSharedReviews<C extends ListContext>(context: C): Promise<C> {
   if (context.asker.sharing || context.store.isEmpty?.()) return context
   const sharing = await loadSharing(context)
-  return sharing?.size ? { ...context, asker: readingShared(context.asker, sharing) } : context
+  if (!sharing?.size) return context
+  turnSources().shared = digestOf(sharing, await loadSlos(context))
+  return { ...context, asker: readingShared(context.asker, sharing) }
 }
 
 export const withoutSharedReviews = <C extends ListContext>(context: C): C =>

@@ -17,6 +17,8 @@ export interface Door extends AsyncDisposable, Pick<Workspace, 'say' | 'ask' | '
   readonly model: Awaited<ReturnType<typeof serveModel>>
   /** Sets the clock to a time in 2027, such as "05-03 14:30", and runs every job. */
   tickAt(time: string): Promise<Seen[]>
+  /** Makes the channel 'new', with the bot in it. */
+  addChannel(): Promise<void>
   /** The bot's last reply, before an adapter has rendered it. */
   lastReply(): Reply
 }
@@ -33,6 +35,10 @@ export async function openPlatform(platform: (typeof PLATFORMS)[number]): Promis
     tickAt(time) {
       clock.mockReturnValue(instantOf(time))
       return team.tickAt(time)
+    },
+    async addChannel() {
+      await team.create('leads')
+      await team.source.join?.(team.id, team.ids.new)
     },
     lastReply: () => team.outcomes.at(-1)?.reply as Reply,
     async [Symbol.asyncDispose]() {
@@ -103,6 +109,7 @@ export async function openConsole(): Promise<Door> {
 
   return {
     model,
+    addChannel: async () => {},
     lastReply: () => last,
     tickAt(time) {
       now = instantOf(time)

@@ -227,6 +227,21 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     shows: [],
   },
   'a new name': { play: inThread('/slo rename checkout payments'), shows: [] },
+  'how sharing stands': { play: inThread('/slo share'), shows: ['Share them…', 'Yes'] },
+  'the question before sharing': {
+    play: inThread('/slo set payroll 99.9 30d', '/slo share reviews'),
+    shows: ['Share all SLOs too', 'Stop sharing'],
+  },
+  'the question which team has that number': {
+    async play(door) {
+      await door.addChannel()
+      await door.ask('incident', '/slo set search 99.9 30d open')
+      await door.ask('incident', '/slo log search 2027-05-01 10:00-10:10 UTC')
+      await door.ask('team', '/slo log checkout 11:00-11:10')
+      return door.ask('new', '/slo review part=summary incident=1')
+    },
+    shows: ['search'],
+  },
   help: {
     play: (door) => door.command('/nines help'),
     shows: ['Start a review'],

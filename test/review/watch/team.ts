@@ -148,7 +148,7 @@ export async function openTeam({
       await own.tick(now())
       await bot.tick(now())
     }
-    return { bot, watcher, tick }
+    return { bot, watcher, store, tick }
   }
 
   const main = await openReplica()

@@ -124,7 +124,10 @@ export const readUnlogged = async (
 export async function readRows(store: Store, source: Source, slos: readonly SloRow[]): Promise<Rows> {
   const { key, slo, subject, clock, isReport } = source
   const incidents = await readLogged(store, source, slos)
-  const unlogged = await readUnlogged(store, key, subject, clock.now)
+  // A review that another team shares may also have an outage on an SLO that it doesn't.
+  const isVisible = ({ sloId }: UnloggedIncident): boolean =>
+    !subject.sharedBy || !sloId || slos.some(({ id }) => id === sloId)
+  const unlogged = (await readUnlogged(store, key, subject, clock.now)).filter(isVisible)
   for (const [at, row] of subject.isApart ? [] : unlogged.entries()) {
     const isFirst = isOfSubject(row, subject)
     // Only look on the row's own SLO. Services often fail together, so the same time on another SLO doesn't make it the same incident.

@@ -1,7 +1,10 @@
 // Says why a search may have found nothing: who is asking, where, and which documents there are.
 
 import type { Context } from '../../../declarations/context.ts'
-import { type Corpus, documentAudience, isEmpty, settingThatBars } from '../../documents/readable.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { type Corpus, documentAudience, isEmpty, STORE_IS_DOWN, settingThatBars } from '../../documents/readable.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { unseenText } from '../../slo/sharing.ts'
 import type { HistoryMatches } from './similar.ts'
 
 const MEMBERS_ONLY =
@@ -19,7 +22,7 @@ export async function limitText(corpus: Corpus, { asker, documents }: Context): 
     : undefined
 }
 
-export async function nothingFoundText({ corpus }: HistoryMatches, { asker, documents }: Context): Promise<string> {
+async function whereSearchedText(corpus: Corpus, { asker, documents }: Context): Promise<string> {
   if (corpus.gap) return `I found nothing with those words. ${corpus.gap}`
   if (!(await documentAudience(asker)).isInternal) return `Nothing from this channel has those words. ${MEMBERS_ONLY}`
   const setting = documents?.folder && settingThatBars(documents.folder, asker)
@@ -27,4 +30,9 @@ export async function nothingFoundText({ corpus }: HistoryMatches, { asker, docu
   if (!isEmpty(corpus)) return 'None of your documents or incidents has those words.'
   const orFolder = documents?.folder ? 'put them into my folder' : 'set NINES_DOCS_DIR'
   return `No incident has those words, and I have no documents here yet. Send me postmortems or runbooks with “import this”, or ask whoever runs me to ${orFolder}.`
+}
+
+export async function nothingFoundText({ corpus }: HistoryMatches, context: Context): Promise<string> {
+  const slos = corpus.gap === STORE_IS_DOWN || context.store.isEmpty?.() ? [] : await loadSlos(context)
+  return compact([await whereSearchedText(corpus, context), await unseenText('reviews', slos, context)]).join(' ')
 }

@@ -21,6 +21,13 @@ export async function audienceText(source: string, team: Team): Promise<string> 
   ].join('')
 }
 
+/** Call it once a notice with `audienceText` stands. Sharing then checks that channel before it passes on any of its lines. */
+export async function noteAudienceTold(source: string, team: Team): Promise<void> {
+  const { workspace, place, store } = team
+  if (source !== place && (await loadSharingRows(team)).length > 0)
+    await store.sharing.addSource({ workspace, place, source, isTold: 1 })
+}
+
 async function noticeText({ source, setBy, pattern }: WatchRow, team: Team): Promise<(string | Span)[]> {
   const until = pattern ? `, until it has been quiet for ${QUIET_DAYS} days` : ''
   return [
@@ -51,8 +58,7 @@ export async function begin(watch: WatchRow, team: Team): Promise<boolean> {
     const outcome = isBarred ? 'refused' : await postNotice(watch, team)
     if (outcome === 'refused') await store.watches.end(watch, 'idle')
     if (outcome !== 'posted') return false
-    if (watch.source !== place && (await loadSharingRows(team)).length > 0)
-      await store.sharing.addSource({ workspace, place, source: watch.source, isTold: 1 })
+    await noteAudienceTold(watch.source, team)
     await store.watchGaps.resume(watch, now)
     // The first search for lost events finds the last day of a pattern's channel.
     return await store.watches.change(watch, { state: 'on', sweptAt: watch.pattern ? 0 : now })

@@ -14,6 +14,7 @@ import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
 import { sourcesOf } from '../../../store/line-sources.ts'
+import { channelsOf } from '../../../store/past-readings.ts'
 import type { SharingRow } from '../../../store/schema.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { checkMember, SET_EXAMPLE } from '../../slo/command-context.ts'
@@ -87,12 +88,15 @@ async function askToShare(team: Team): Promise<Refusal> {
   return confirmation(sentences.join(' '), shared[0] ? sloCall('share-reviews') : withKept, others)
 }
 
-/** The other channels that the team watches, or has lines from. */
+/** The other channels that the team watches, has lines from, or is reading the past of. */
 async function loadSources(team: Team): Promise<string[]> {
   const { store, place } = team
   const watched = (await store.watches.ofTeam(team)).filter(isReading).map(({ source }) => source)
   const ofLines = (await store.watches.linesFrom(team)).flatMap(sourcesOf).flatMap((each) => each.place ?? [])
-  return [...new Set([...watched, ...ofLines])].filter((source) => source !== place)
+  const past = await store.pastReadings.find(team)
+  const ofPast =
+    past?.state === 'running' ? channelsOf(past).flatMap(({ source, isTold }) => (isTold ? source : [])) : []
+  return [...new Set([...watched, ...ofLines, ...ofPast])].filter((source) => source !== place)
 }
 
 /** A watched channel's notice said where its findings go. Resolves to whether its lines may go further from now on. */

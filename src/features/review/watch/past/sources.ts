@@ -6,7 +6,7 @@ import { listText } from '../../../../format/text.ts'
 import type { PastChannel, PastObstacle, PastReadingRow, WatchRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
 import { BECAUSE } from '../../history/unread-text.ts'
-import { audienceText } from '../begin-watch.ts'
+import { audienceText, noteAudienceTold } from '../begin-watch.ts'
 import { fitsPattern, isPattern, isReading, type Team, tell } from '../channels.ts'
 import { startCheck, type WatchCheck } from '../check-watch.ts'
 import { firstUnreadAt } from '../end-watch.ts'
@@ -81,7 +81,9 @@ export async function tellChannel(channel: PastChannel, reading: PastReadingRow,
     code(context.typed('/slo watch off')),
   )
   if (outcome === 'later') throw new Error("a notice can't be posted yet")
-  return outcome === 'posted' ? { ...channel, isTold: true } : { ...channel, obstacle: 'untold' }
+  if (outcome !== 'posted') return { ...channel, obstacle: 'untold' }
+  await noteAudienceTold(source, team)
+  return { ...channel, isTold: true }
 }
 
 export function namesText(channels: readonly PastChannel[]): string {
