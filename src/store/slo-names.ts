@@ -30,6 +30,10 @@ export function readable(rows: readonly SloRow[], place: string): readonly SloRo
   return [...own, ...shared.map(withOwnName)]
 }
 
+/** Its name in its own channel, where the number that it has here would mean another SLO. */
+export const nameAtHome = ({ name, plainKey }: SloRow): string =>
+  plainKey ? name.slice(0, name.lastIndexOf('/')) : name
+
 const TEXT = String.raw`"(?:[^"\\]|\\.)+"`
 /** Quotes inside a JSON string are escaped, so people's words can't match these. */
 const NAME = new RegExp(`"(slo|service|name)":(${TEXT})(?!,"sloId")`, 'g')

@@ -160,7 +160,7 @@ function lookUpComparison(text: string, bare: string, tools: Tools): LookupResul
   if (a && b && a !== b) return { type: 'pair', pair: [a, b] }
   const known = a ?? b
   if (!known || a === b || words(body).length > 8) return undefined
-  const at = a ? 0 : 1
+  const at = [a, b].indexOf(known)
   return { type: 'half', known, matched: exact[at]?.matched ?? 'search', unknown: parts[1 - at] ?? '' }
 }
 

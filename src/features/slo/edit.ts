@@ -10,6 +10,7 @@ import type { Subject, Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { nameAtHome } from '../../store/slo-names.ts'
 import type { Incident } from '../../store/slos.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
@@ -154,14 +155,18 @@ export async function ledgerChange(
   const undo = more.undo ?? ofLedger
   const state = removed ? 'remove' : incident.endsAt === null ? 'end' : 'edit'
   const numbers = listText(all.map(({ number }) => `#${number}`))
-  const headline = `${lead} ${numbers} on ${slo.name}: ${all.map((each) => incidentText(each, clock, slo)).join('; ')}.`
+  const headlineWith = (name: string): string =>
+    `${lead} ${numbers} on ${name}: ${all.map((each) => incidentText(each, clock, slo)).join('; ')}.`
   const { subject } = context.thread
   const earlier = revision === 1 && subject?.slo === slo.name ? subject.incidents : []
   const remarks = removed ? [] : ledgerRemarks(incident, earlier, status)
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
   // The SLO's channel may not see what this one has unconfirmed.
   const notice = [
-    text(`${headline} `, ...balanceText(status, promiseText(slo) + limitText(status.period), remarks, context)),
+    text(
+      `${headlineWith(nameAtHome(slo))} `,
+      ...balanceText(status, promiseText(slo) + limitText(status.period), remarks, context),
+    ),
     ...buttons([ofLedger && context.button('Undo', ofLedger), working]),
   ]
   const reply: LedgerChange['reply'] = {
@@ -192,7 +197,7 @@ export async function ledgerChange(
     [...remarks, correctedNameText(more.name, slo), measured],
     context,
   )
-  return { reply, headline, balance }
+  return { reply, headline: headlineWith(slo.name), balance }
 }
 
 /**

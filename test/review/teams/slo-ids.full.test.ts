@@ -128,6 +128,14 @@ test('an import takes rows under both the former name and the new one', async ()
   expect((await company.say('green', '/slo discovery')).answer).toMatchObject({ spentSeconds: 720 })
 })
 
+test("an SLO's channel is told of a change by the name that the SLO has there", async () => {
+  const company = await openCompany({ slos: RIVALS })
+  await company.say('third', '/slo log api/2 today 10:00-10:05')
+  const told = () => company.team.posts.filter(({ place }) => place !== 'third').map(({ reply }) => plainReply(reply))
+
+  await expect.poll(told).toEqual([expect.stringMatching(/^Logged #1 on api:/)])
+})
+
 test('Undo ends an override, although its entry only has an id', async () => {
   const company = await openCompany()
   await company.say('red', '/slo log checkout today 10:00-11:00')
