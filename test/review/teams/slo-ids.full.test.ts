@@ -136,6 +136,23 @@ test("an SLO's channel is told of a change by the name that the SLO has there", 
   await expect.poll(told).toEqual([expect.stringMatching(/^Logged #1 on api:/)])
 })
 
+test.each(['/slo line line=alert to=done', '/slo action done alert', '/slo action due alert 20 May'])(
+  'an unconfirmed outage keeps its SLO if another thread says %s',
+  async (change) => {
+    const company = await openCompany({
+      slos: [
+        ['payments', 'red'],
+        ['checkout', 'red'],
+      ],
+    })
+    for (const words of [`payments ${HOUR}`, '/slo note action: add an alert']) await company.say('red/a', words)
+    await company.press(await company.say('red/b', change), /^Undo/)
+
+    expect(await company.ask('red', '/slo deploy payments')).toMatch(/^No/)
+    expect(await company.ask('red', '/slo deploy checkout')).toMatch(/^Yes/)
+  },
+)
+
 test('Undo ends an override, although its entry only has an id', async () => {
   const company = await openCompany()
   await company.say('red', '/slo log checkout today 10:00-11:00')

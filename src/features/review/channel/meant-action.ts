@@ -16,6 +16,8 @@ import { readLineName } from '../../../values/review/line-name.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { checkMember, loadSlos, withStore } from '../../slo/command-context.ts'
+import { findRow } from '../../slo/pending/channel-list.ts'
+import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { actionReference, type FoundActions, findActions, idOf, noAction, whichAction } from '../actions/find-action.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { findLines } from '../editing/edit-line.ts'
@@ -55,7 +57,9 @@ async function targetOf(action: ReviewLine, isOwn: boolean, given: Call, context
   if (action.incident)
     return { call: withArguments(call, await incidentOf(action, context)), context, elsewhere: action }
   await checkMember(context)
-  const thread = { subject: { ...NO_SUBJECT, review: action.review, isApart: true as const } }
+  // Saving the change writes the outage's row anew from this subject, so it has to have the row's SLO.
+  const listed = parseReviewListing(await findRow(action.review, context))?.subject
+  const thread = { subject: { ...(listed ?? { ...NO_SUBJECT, isApart: true }), review: action.review } }
   return { call, context: { ...context, thread, mayReport: false, subjectWrite: () => undefined }, elsewhere: action }
 }
 
