@@ -24,6 +24,7 @@ const NEEDS_SETUP: Readonly<Record<string, RegExp>> = {
   prometheus: /Prometheus|Which series|isn't connected/,
   'catch-up': /transcript/,
   watch: /NINES_READ_THREADS=watch/,
+  'share-reviews': /Only a channel can share/,
 }
 
 test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))('every line of $id works', async (entry) => {
