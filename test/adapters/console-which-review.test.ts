@@ -41,6 +41,8 @@ async function openChannel() {
 test.each([
   'what actions are still open?',
   'what happened to checkout on november 8?',
+  'give me three lines for the leadership update on how november is going',
+  'write a summary of this month for the board',
   'who excluded the 5 November outage and why? it was our own cert, that should count',
   'the report says checkout missed November at 123%, but its rows only make 62%. can we still make November?',
 ])('a model answers "%s" from the whole channel', async (say) => {

@@ -9,6 +9,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
+import { periodIn } from '../../values/period.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import type { Core } from '../open/core.ts'
@@ -67,7 +68,7 @@ export async function relationTo(
   // The language model may understand a message that the built-in reader declines.
   const isPart =
     (isDeclined(alone.call) && core.withModel && !isInThread) || needsReview(alone, inReview.call, commands)
-  if (!isPart) return 'none'
+  if (!isPart || (core.withModel && asksAboutPeriod(inReview, commands))) return 'none'
   const isForeign = namesOtherService(alone.message?.names ?? [], review)
   const question = core.withModel && !isInThread && alone.message?.asks ? alone.message : undefined
   return relationOfPart(question, isForeign, findSubcommand(commands, inReview.call)?.changes === true)
@@ -79,6 +80,10 @@ function relationOfPart(question: Message | undefined, isForeign: boolean, isCha
   if (question && !isChange) return 'question'
   return isForeign ? 'foreign' : 'part'
 }
+
+/** As in "three lines on how June is going". A language model answers that from the channel's whole record. */
+const asksAboutPeriod = ({ call, message }: CallRequest, commands: Commands): boolean =>
+  !findSubcommand(commands, call)?.changes && periodIn(message?.unquotedText ?? '')?.period !== undefined
 
 /** A question that names a day or a period says by itself what it's about. */
 const namesTime = ({ period, unquotedText }: Message): boolean =>
