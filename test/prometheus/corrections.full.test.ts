@@ -94,7 +94,8 @@ describe.skipIf(!hasPrometheus)('a correction on a measured SLO', () => {
     const team = await openMeasuredTeam(server)
     const card = await team.tell('2027-05-01 05:00..07:00-5m..30m ?')
     const reply = plainReply(await team.run(withArguments(correction, { incident: 'U1' })))
-    expect(textOf(card)).not.toContain('A language model read this')
+    // A start alone leaves the model's range as its length.
+    expect(textOf(card).includes('A language model read this')).toBe('start' in correction.raw)
 
     for (const text of [reply, textOf(card), await team.ask('/slo incidents')]) expect(text).not.toMatch(INVENTED)
   })
@@ -107,6 +108,47 @@ describe.skipIf(!hasPrometheus)('a correction on a measured SLO', () => {
     expect(plainReply(reply)).toContain("That's 14% of the error budget")
     expect(textOf(card)).toContain('Took 14%')
     expect(textOf(card)).not.toMatch(INVENTED)
+  })
+
+  const NIGHT = '2027-05-01 01:00..06:00-2m..2h ?'
+
+  test.each([
+    [[sloCall('facts', { day: '2027-05-03', start: '09:00' })]],
+    [[sloCall('edit', { when: 'today 09:00' })]],
+    [[sloCall('facts', { day: 'yesterday evening' }), sloCall('facts', { day: 'today', start: '9:00' })]],
+  ])('of only the start takes the burn that began then: %j', async (corrections) => {
+    const team = await openMeasuredTeam(server)
+    const card = await team.tell(NIGHT)
+    let reply = ''
+    for (const each of corrections) reply = plainReply(await team.run(withArguments(each, { incident: 'U1' })))
+
+    expect(reply).toMatch(/20% failing from today 09:00 UTC to 09:30.*14% of the error budget/)
+    expect(textOf(card)).toMatch(/09:00 started.*30 minutes, 20%/)
+    expect(await team.ask('/slo incidents')).not.toContain('Only in Prometheus')
+  })
+
+  test.each([sloCall('facts', { start: '03:00' }), sloCall('edit', { start: '03:00' })])(
+    "of only the start doesn't make the top of a range its length: %j",
+    async (correction) => {
+      const team = await openMeasuredTeam(server)
+      const card = await team.tell(NIGHT)
+      const reply = plainReply(await team.run(withArguments(correction, { incident: 'U1' })))
+
+      expect(textOf(card)).toContain("It began at 03:00. Its length isn't known.")
+      for (const text of [reply, textOf(card), await team.ask('/slo incidents')])
+        expect(text).not.toMatch(/05:00|120 minutes|2 hours/)
+    },
+  )
+
+  test('of only the start keeps the range of a length without Prometheus too', async () => {
+    const team = await openMeasuredTeam(server)
+    await team.send('/slo disconnect checkout')
+    const card = await team.tell(NIGHT)
+    const reply = await team.ask('/slo edit U1 start=03:00', HOME)
+
+    expect(reply).toContain('It began on 1 May at 03:00')
+    for (const text of [reply, textOf(card), await team.ask('/slo incidents')])
+      expect(text).not.toMatch(/05:00|120 minutes|2 hours/)
   })
 
   test('that excludes it keeps its card', async () => {

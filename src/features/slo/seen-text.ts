@@ -130,7 +130,10 @@ export function firstSeenAt(size: Size): Ms {
 /** Such as "Seen from 14:04 to 14:54 (50 minutes at 40%), and it may have begun earlier." The reader has to know its day. */
 export function seenText(size: Size, zone: string): string {
   const time = timePrinter(firstSeenAt(size), zone)
-  return phasesOf(size)[0]?.start ? spansText(size, time) : reportText(size, time)
+  const { start } = phasesOf(size)[0] ?? {}
+  if (!start) return reportText(size, time)
+  if (!size.phases.every((each) => each.began)) return spansText(size, time)
+  return `It began at ${time(start)}. ${seenLengthText(size) ? reportText(size, time) : "Its length isn't known."}`
 }
 
 /**

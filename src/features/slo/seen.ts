@@ -85,7 +85,9 @@ function seenByTimes(phase: ToldPhase): Omit<SeenPhase, 'share'> {
 }
 
 export function seenPhase(phase: ToldPhase): SeenPhase {
-  const times = isToldByLength(phase) ? { ...seenByLength(phase), mayBeEarlier: false } : seenByTimes(phase)
+  const { began } = phase
+  const start = began && began[0] === began[1] && { start: began[0] }
+  const times = isToldByLength(phase) ? { ...seenByLength(phase), ...start, mayBeEarlier: false } : seenByTimes(phase)
   return { ...times, share: statedShare(phase) }
 }
 

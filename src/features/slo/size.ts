@@ -47,10 +47,13 @@ export function rangesOf(incident: Incident | undefined): readonly ToldPhase[] |
   return incident?.ranges && incident.ranges.of === figuresKey(incident) ? incident.ranges.phases : undefined
 }
 
+export const hasOpenStart = ({ earliest, began }: ToldPhase): boolean =>
+  earliest !== undefined || (began !== undefined && began[0] < began[1])
+
 /** Whether its start is only known as a range, so that nothing can be measured from it. */
 export function hasVagueStart(incident: Incident): boolean {
   const [first] = incident.size?.phases ?? rangesOf(incident) ?? []
-  return (first?.earliest ?? first?.began) !== undefined || first?.guessed?.includes('from') === true
+  return first !== undefined && (hasOpenStart(first) || first.guessed?.includes('from') === true)
 }
 
 /** Whether an incident's own fields would make these phases look better known than they are. */

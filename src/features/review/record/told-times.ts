@@ -4,7 +4,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident, ToldPhase } from '../../../store/slos.ts'
 import { withoutGuesses } from '../../slo/seen.ts'
-import { rangesOf, toldPhasesOf, withRanges } from '../../slo/size.ts'
+import { hasOpenStart, rangesOf, toldPhasesOf, withRanges } from '../../slo/size.ts'
 import type { Review } from './review.ts'
 
 /** Which of an outage's times a person has given. They may be the very ones that stood in for its ranges. */
@@ -25,8 +25,6 @@ export const ALL_TIMES: ToldTimes = { start: true, end: true, phase: 'each' }
 /** The ranges of an incident, or those of the review's outage that makes none yet. */
 export const rangesIn = ({ incidents, facts }: Pick<Review, 'incidents' | 'facts'>, incident: Incident | undefined) =>
   incidents.length > 0 ? rangesOf(incident) : facts?.[0]?.read?.ranges
-
-const hasOpenStart = ({ earliest, began }: ToldPhase): boolean => (earliest ?? began) !== undefined
 
 /** What of it is about one of an outage's phases. */
 function toldOfPhase({ start, end, length, share, phase }: ToldTimes, at: number, count: number): ToldTimes {
