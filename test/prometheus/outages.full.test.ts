@@ -190,6 +190,15 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
   })
 
+  test("a running outage's graph gives its measured start as known", async () => {
+    const team = await open('lasting')
+    await team.tell('09:20..09:50-10:00..running ?')
+    const graph = await team.ask('/slo graph U1')
+
+    expect(graph).toContain('09:40')
+    expect(graph).not.toMatch(/some time between|in all that time/)
+  })
+
   test('a service that fails for five minutes and then dies gets no yes', async () => {
     const team = await open('dies')
     await team.tell('08:50..09:02-09:05..09:58 100%')

@@ -15,7 +15,7 @@ import { toldSpan } from '../../slo/burn-match.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { findDataGaps, incidentSpan, isMeasured, type MeasuredStatus, measuredImpact } from '../../slo/measured.ts'
 import { sortedPhases } from '../../slo/phases.ts'
-import { rangesOf } from '../../slo/size.ts'
+import { hasVagueStart, rangesOf } from '../../slo/size.ts'
 import { hasVagueTimes } from '../../slo/size-text.ts'
 
 export interface GraphFigures {
@@ -48,10 +48,11 @@ const addUp = (all: readonly number[]): number => all.reduce((sum, each) => sum 
 export const hasTimesOfDay = (incident: Incident): boolean =>
   Boolean(incident.clocked || rangesOf(incident)?.[0]?.began)
 
-/** Undefined if both its ends are known. A vague share doesn't matter here, since Prometheus has that. */
+/** Undefined if both its ends are known, or its start while it's running. A vague share doesn't matter here, since Prometheus has that. */
 function possibleSpan(incident: Incident, { now, zone }: Clock): TimeSpan | undefined {
   const phases = rangesOf(incident) ?? []
-  if (incident.clocked && !hasVagueTimes(phases)) return undefined
+  const isKnown = incident.endsAt === null ? !hasVagueStart(incident) : !hasVagueTimes(phases)
+  if (incident.clocked && isKnown) return undefined
   const day = localOf(incident.startsAt, zone).toPlainDate().toString()
   return toldSpan(
     phases.map((phase) => ({ ...phase, day })),
