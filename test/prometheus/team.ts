@@ -22,12 +22,16 @@ const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
     ['09:00', '09:05', 20],
     ['09:06', '09:55'],
   ],
+  vanishes: [['08:20', '09:06']],
+  unscraped: [['08:54', '09:06', 24]],
   quieter: [['09:00', '09:30', 20]],
   noisy: [['09:00', '09:30', 80]],
   lasting: [['09:40', '12:00', 20]],
 }
 /** The minutes of 3 May in which a probe fails. They fill no step. */
 const PROBE_FAILS = ['09:02', '09:09'] as const
+/** The hours of 3 May in which one job isn't scraped, while its counters run on. */
+const UNSCRAPED = [at('05-03 07:00'), at('05-03 09:45')] as const
 const SELECTORS: Record<string, string> = {
   probe: 'up:probe_success',
   good: 'good:good_total{job="one"} total:requests_total{job="one"}',
@@ -46,7 +50,8 @@ export function samples(): string {
       const trouble = JOBS[job]?.find(([from, to]) => at(`05-03 ${from}`) < time && time <= at(`05-03 ${to}`))
       const isDead = trouble && trouble[2] === undefined
       count = isDead ? 0 : count + perMinute(trouble?.[2] ?? 0, time)
-      return isDead ? [] : `${name}{job="${job}"} ${count} ${time / 1000}`
+      const isUnscraped = job === 'unscraped' && UNSCRAPED[0] < time && time < UNSCRAPED[1]
+      return isDead || isUnscraped ? [] : `${name}{job="${job}"} ${count} ${time / 1000}`
     })
   }
   const [fails, recovers] = PROBE_FAILS.map((time) => at(`05-03 ${time}`)) as [number, number]

@@ -37,6 +37,7 @@ import { shownBudgetText, shownCase, shownLeftText, shownSpentText } from './est
 import type { BudgetStatus, SloPeriod, SloStatus } from './ledger.ts'
 import { countsRequests } from './measured.ts'
 import { roundedLeft } from './range.ts'
+import { unplacedOutages } from './unplaced.ts'
 
 export type Precision = 'chat' | 'document'
 
@@ -114,6 +115,8 @@ export function leftText(status: Spending | BudgetStatus, precision: Precision =
   if (shown) return shownLeftText(shown)
   const gap = gapText(status, precision)
   if (isBounded(status)) return status.met ? `At least ${gap}${ofWhat} left` : `Up to ${gap} over budget`
+  if ('slo' in status && unplacedOutages(status)[0])
+    return status.met ? `At most ${gap} left` : `Over budget by at least ${gap}`
   if (!status.met) return `Over budget by ${gap}`
   if (!('slo' in status)) return `${gap}${ofWhat} left`
   return `${isEstimated(status) ? capitalized(gap) : gap}${isShareOfBudget(status) ? '' : ofWhat} left`

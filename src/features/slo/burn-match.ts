@@ -208,5 +208,7 @@ export function matchOutageToBurns(
   }
   const offered = offeredBurns(burns, stretches).map(stored)
   if (offered[0]) return { found: 'choice', burns: offered }
-  return { found: hasGap(whole.from, whole.to) ? 'no-data' : 'nothing', burns: [] }
+  // A long time without scrapes thins its errors out, so that they make no burn.
+  const isUnscraped = steps.some(({ since, from }) => since !== undefined && since < whole.to && whole.from < from)
+  return { found: isUnscraped || hasGap(whole.from, whole.to) ? 'no-data' : 'nothing', burns: [] }
 }

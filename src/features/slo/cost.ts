@@ -10,8 +10,10 @@ import type { Burn } from '../../prometheus/burns.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod, loadIncidents } from './budget-status.ts'
 import {
+  type BudgetStatus,
   computeSpending,
   exclusiveEnd,
   isCalendar,
@@ -143,10 +145,24 @@ async function loadBurnsAround(
   return isMeasured(around) ? notableBurns(window, around.measured.counted) : []
 }
 
-async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | UnmeasuredStatus> {
+/** A rolling window that ends in a gap can't show that the counters ran on through it. If they did, it ends with that gap instead. */
+async function loadWindow({ slo, period, clock }: SloPeriod, sources: Sources): Promise<BudgetStatus> {
+  const now = clock.now.epochMilliseconds
+  const load = (over: Period) => loadBudgetStatusForPeriod(slo, sources, clock, over)
+  const status = await load(period)
+  const gap = isMeasured(status) && status.measured.blind.find(({ to }) => to === period.to)
+  if (!gap || period.kind !== 'rolling' || period.to >= now) return status
+  const later = await load({ ...period, from: gap.from - HOUR_MS, to: Math.min(now, period.to + DAY_MS) })
+  const next = isMeasured(later) ? later.measured.steps.find(({ to }) => to > period.to) : undefined
+  if (next?.since === undefined) return status
+  return load({ ...period, from: period.from + next.to - period.to, to: next.to })
+}
+
+async function costInWindow(asked: SloPeriod, sources: Sources): Promise<Cost | UnmeasuredStatus> {
+  const stored = await loadWindow(asked, sources)
+  const of = isMeasured(stored) ? { ...asked, period: stored.period } : asked
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
-  const stored = await loadBudgetStatusForPeriod(slo, sources, clock, period)
   if ('problem' in stored) return { ...of, problem: stored.problem }
   const window = statusWithIncidents(stored, incidents, target)
   const inside = sortedPhases(incidents).filter(

@@ -10,6 +10,7 @@ import { seenPhase } from './seen.ts'
 import { EARLIER, mayBeEarlier, seenLengthText } from './seen-text.ts'
 import { lacksShare } from './size.ts'
 import { hasVagueTimes, SHARE_QUESTION, START_QUESTION, sizeQuestion, TIMES_QUESTION } from './size-text.ts'
+import { mayLieInGap } from './unplaced.ts'
 
 /** Such as "People saw it for 24 minutes, and it may have begun earlier." */
 function lastedText(size: Size): string {
@@ -41,8 +42,13 @@ function startWorthAsking(verdict: Verdict, { phases }: Size): Ms | undefined {
 
 /** @param name the service's */
 export function knownAndAsked(verdict: Verdict, size: Size, name: string): { known: string; question: string } {
-  const { assessment, minimum } = verdict
+  const { assessment, minimum, impact } = verdict
   const { phases } = size
+  if (impact?.incident && mayLieInGap(impact.incident, assessment.likely))
+    return {
+      known: `${lastedText(size)} If that was while Prometheus had no data, it could be more than ${name} can afford.`,
+      question: phases.some(lacksShare) ? `${START_QUESTION} ${SHARE_QUESTION}` : START_QUESTION,
+    }
   // A policy's minimum or a go-ahead moves the point at which deploys stop.
   const isAtBudget = !minimum && assessment.forDeploy === assessment.worst
   if (needsPlacing(size, assessment.likely.period) && !phases.some(lacksShare))

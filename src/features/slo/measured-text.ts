@@ -1,6 +1,6 @@
 // The words for a measured budget: its numbers, where they come from, what's missing from them, and the working.
 
-import type { TimeSpan } from '../../declarations/domain/prometheus.ts'
+import type { Step, TimeSpan } from '../../declarations/domain/prometheus.ts'
 import type { Block } from '../../declarations/reply.ts'
 import {
   aboutShare,
@@ -11,7 +11,7 @@ import {
   plural,
   shareText,
 } from '../../format/numbers.ts'
-import { div, fromNumber, ratio, sign, toNumber } from '../../math/rational.ts'
+import { div, fromNumber, ratio, sign, sub, toNumber } from '../../math/rational.ts'
 import { isFastBurn } from '../../prometheus/burns.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
@@ -28,6 +28,7 @@ import { timeText } from './incident-time.ts'
 import { type SloPeriod, type SloStatus, targetAsRatio } from './ledger.ts'
 import {
   allowedErrorRate,
+  countedSpan,
   countsRequests,
   elapsedLength,
   elapsedSpan,
@@ -39,9 +40,12 @@ import {
   type MeasuredStatus,
   measuredImpact,
   SCRAPE_MS,
+  shareSpentBy,
   spentDuringGaps,
+  withIncidents,
   withoutPlannedWork,
 } from './measured.ts'
+import { mayLieInGap, placedInGaps, unplacedName, unplacedOutages } from './unplaced.ts'
 
 export const percentText = (share: number): string => aboutShare(fromNumber(share))
 
@@ -121,10 +125,26 @@ export function unloggedGaps(status: MeasuredStatus, steps = status.measured.ste
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
-export function gapsText([gap, ...others]: readonly TimeSpan[], { clock }: SloPeriod): string {
-  if (!gap) return ''
+/** Says how much more the outages that may lie in a gap can have cost. Empty without any. */
+function unplacedText(status: MeasuredStatus): string {
+  const outages = unplacedOutages(status)
+  if (!outages[0]) return ''
+  const more = sub(
+    withIncidents(
+      status,
+      placedInGaps(status).toSorted((a, b) => a.startsAt - b.startsAt),
+    ).spent,
+    status.spent,
+  )
+  return `If ${unplacedName(outages)} was during a gap in the data, it took up to another ${amountText(status, more)}.`
+}
+
+export function gapsText([gap, ...others]: readonly TimeSpan[], status: MeasuredStatus): string {
+  const unplaced = unplacedText(status)
+  if (!gap) return unplaced
   const more = others.length > 0 ? ` and in ${plural(others.length, 'other gap')}` : ''
-  return `Nothing was counted for ${tookText(gap.to - gap.from)} from ${timeText(gap.from, clock)}${more}, so log it if that was an outage.`
+  const counted = `Nothing was counted for ${tookText(gap.to - gap.from)} from ${timeText(gap.from, status.clock)}${more}`
+  return unplaced ? `${counted}. ${unplaced}` : `${counted}, so log it if that was an outage.`
 }
 
 /**
@@ -166,15 +186,35 @@ export function sourceText(status: MeasuredStatus): string {
     .join(' ')
 }
 
+/** Whether Prometheus only has the sum of a longer time without scrapes for an incident. That's the most that it cost. */
+export function isUnscraped(status: SloPeriod, incident: Incident): boolean {
+  const span = incidentSpan(incident, status.clock.now.epochMilliseconds)
+  const isAround = (step: Step): boolean => step.since !== undefined && overlapOf(countedSpan(step), span) > 0
+  return isMeasured(status) && status.measured.counted.some(isAround) && !measuredImpact(status, incident)
+}
+
+/** Follows an estimate for a gap, with a space before it. A stored 100% doesn't show whether anybody said so. */
+export const ifAllFailedText = (incidents: readonly Incident[]): string =>
+  incidents.some(({ share }) => share === '1/1') ? ' if everything failed' : ''
+
 function describeImpact(status: SloPeriod, incident: Incident): { readonly text: string; readonly isCounted?: true } {
   if (!isMeasured(status) || (incident.number === 0 && !incident.clocked)) return { text: '' }
+  if (!incident.clocked && mayLieInGap(incident, status))
+    return { text: "It may have been during a gap in Prometheus' data, so tell me when it began." }
   if (!incident.clocked) return { text: "It has no time of day, so it doesn't change what Prometheus measured." }
   if (incident.planned) return { text: 'I leave that time out of what Prometheus measured.' }
   if (overlapOf(incidentSpan(incident, status.clock.now.epochMilliseconds), elapsedSpan(status)) === 0)
     return { text: '' }
   const estimated = spentDuringGaps({ ...status, incidents: [incident] }, status.measured.blind)
   if (sign(estimated) > 0)
-    return { text: `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}.` }
+    return {
+      text: `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}${ifAllFailedText([incident])}.`,
+    }
+  if (isUnscraped(status, incident))
+    return {
+      text: `Prometheus has a gap then, but the counters ran on, so it spent at most ${percentText(shareSpentBy(status, incident))} of the budget.`,
+      isCounted: true,
+    }
   if (isUnmatched(incident)) return { text: matchText(incident.read?.match, incident, status.slo, status.clock) }
   const impact = measuredImpact(status, incident)
   if (!impact) return { text: "Prometheus can't tell what failed at exactly that time, so it adds nothing." }

@@ -72,8 +72,10 @@ export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): 
 
 /** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
 export const SCRAPE_MS = 60_000
-const touches = (step: Step, { from, to }: TimeSpan): boolean =>
+const touches = (step: TimeSpan, { from, to }: TimeSpan): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
+/** The first step after missed scrapes has all that was counted meanwhile. */
+export const countedSpan = ({ since, from, to }: Step): TimeSpan => ({ from: since ?? from, to })
 const overlapShare = (step: Step, span: TimeSpan): number => overlapOf(step, span) / (step.to - step.from)
 
 /** The spans of time for which Prometheus has no data. */
@@ -189,7 +191,7 @@ function costOfEach(status: MeasuredStatus, window: Period = status.period): num
   const own = ofWindows.filter((step) => overlapOf(step, window) > 0)
   const [steps, period] = sumOf(own).total > 0 ? [own, window] : [counted, status.period]
   const elapsed = elapsedSpan({ ...status, period })
-  const seen = steps.reduce((ms, step) => ms + overlapOf({ from: step.since ?? step.from, to: step.to }, elapsed), 0)
+  const seen = steps.reduce((ms, step) => ms + overlapOf(countedSpan(step), elapsed), 0)
   return seen / 1000 / Math.round(sumOf(steps).total)
 }
 
@@ -219,7 +221,7 @@ export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
 /** The balance at an incident's start or end. The step that contains this moment counts as part of the incident. */
 export function measuredAt(status: MeasuredStatus, at: Ms, edge: 'start' | 'end'): MeasuredStatus {
   const { target, measured } = status
-  const lastStep = measured.counted.findLast(({ from }) => from < at + SCRAPE_MS)
+  const lastStep = measured.counted.findLast((step) => countedSpan(step).from < at + SCRAPE_MS)
   const spent = spentBefore(status, edge === 'start' ? at : Math.max(at, lastStep?.to ?? at))
   const whole = add(
     mul(ratio(measured.total), measured.secondsEach),
@@ -249,7 +251,7 @@ const errorRate = ({ bad, total }: Counts): number => (total > 0 ? bad / total :
  */
 function countsInStep(step: Step, around: readonly Step[], spans: readonly TimeSpan[]): Counts {
   const part = Math.min(1, addUp(spans.map((span) => overlapShare(step, span))))
-  if (part === 1) return step
+  if (part === 1 || step.since !== undefined) return step
   const rate = errorRate(step)
   const isInside = (other: Step): boolean => spans.some((span) => overlapOf(other, span) > 0)
   const inner = Math.max(0, ...around.filter(isInside).map(errorRate))
@@ -265,7 +267,7 @@ const addUp = (all: readonly number[]): number => all.reduce((total, each) => to
 function countsDuring(steps: readonly Step[], spans: readonly TimeSpan[]): Counts {
   return sumOf(
     steps.flatMap((step, at) =>
-      spans.some((span) => touches(step, span))
+      spans.some((span) => touches(countedSpan(step), span))
         ? countsInStep(step, compact([steps[at - 1], steps[at + 1]]), spans)
         : [],
     ),
@@ -377,7 +379,11 @@ export function withIncidents(
   const untimed = (all: readonly Incident[]): Ratio => secondsSpent(all.filter(isUntimed), status.period, now)
   const unpaired = Map.groupBy(added, ({ number }) => number)
   let { steps } = status.measured
-  for (const real of gone) steps = withImaginedErrors(steps, status, real, unpaired.get(real.number)?.shift())
+  for (const real of gone) {
+    const instead = unpaired.get(real.number)?.shift()
+    // Giving it a time only says where its errors were counted.
+    if (real.clocked || isWhatIf) steps = withImaginedErrors(steps, status, real, instead)
+  }
   if (isWhatIf)
     for (const each of [...unpaired.values()].flat()) steps = withImaginedErrors(steps, status, undefined, each)
   return measuredStatus(

@@ -22,6 +22,7 @@ import type { Incident } from '../../store/slos.ts'
 import { atShare, isUpperBound, mentionedShare } from './assumptions.ts'
 import { placed } from './hours/placing.ts'
 import { withIncidents } from './measured.ts'
+import { placedInGaps } from './unplaced.ts'
 
 /** A budget if its outages were as small and as large as they can have been. */
 export interface BudgetRange {
@@ -37,10 +38,12 @@ const NARROW = ratio(5, 100)
 /** The status with each outage at one end of its range. */
 export function atBound(status: SloStatus, bound: 'certain' | 'least' | 'most'): SloStatus {
   const side = bound === 'most' ? bound : 'least'
-  const incidents = status.incidents
+  const given = bound === 'most' ? placedInGaps(status) : status.incidents
+  const incidents = given
     .map((each) => (each.size ? placed(each.size[bound], each.size, side, status.period) : each))
     .sort((a, b) => a.startsAt - b.startsAt)
-  const bounded = status.incidents.some(({ size }) => size) ? withIncidents(status, incidents) : status
+  const isChanged = status.incidents.some((each, at) => each.size || each !== given[at])
+  const bounded = isChanged ? withIncidents(status, incidents) : status
   if (bound === 'most' || !isUpperBound(bounded)) return bounded
   return atShare(bounded, mentionedShare(bounded.incidents)?.percent ?? 0)
 }

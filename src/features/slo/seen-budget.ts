@@ -26,8 +26,8 @@ export interface ChatOutage {
 export function chatOutagesOf({ incidents, slo, traffic, clock }: SloStatus): ChatOutage[] {
   return incidents.flatMap((incident) => {
     if (!(incident.size ?? incident.ranges) || incident.planned || (traffic && incident.failed)) return []
-    // Prometheus has the size, unless the outage lies in a gap of its data.
-    if (slo.indicator && !incident.size?.isVague) return []
+    // Prometheus has the size, unless the outage lies in a gap of its data. Only its times can put it there.
+    if (slo.indicator && !(incident.size?.isVague && incident.clocked)) return []
     const size = chatSizeOf(incident, clock.now.epochMilliseconds)
     return size ? { incident, size } : []
   })

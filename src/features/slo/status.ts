@@ -77,6 +77,7 @@ import { WHOLE_LEDGER } from './options.ts'
 import { countingText, pendingNotes, statusForJson, unconfirmedAnswer, unconfirmedFields } from './pending/text.ts'
 import { isShareOpen, shareAsRatio, splitIntoPhases } from './phases.ts'
 import { rangeOf } from './range.ts'
+import { unplacedOutages } from './unplaced.ts'
 
 /** Set if an incident counts as a full outage because nobody has given its share, so that less may have been spent. */
 export const upperBound = z.literal(true).optional()
@@ -419,7 +420,8 @@ export function statusReply(
       ...(isMeasured(status) && { spentSeconds: secondsSpentBy(status, each) }),
     })),
   }
-  const [gap] = isMeasured(status) ? unloggedGaps(status) : []
+  // An incident that may lie in the gap would be logged twice.
+  const [gap] = isMeasured(status) && !unplacedOutages(status)[0] ? unloggedGaps(status) : []
   const offered = [
     first ?? (gap && logButton('Log the gap', status, gap, context)),
     measured && context.button('What spent it?', sloCall('burns', { name: slo.name })),

@@ -7,7 +7,7 @@ import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import type { BurnMatch, Incident } from '../../../store/slos.ts'
 import { burnFiguresText, matchText } from '../../slo/burn-text.ts'
 import type { Cost } from '../../slo/cost.ts'
-import { countedSeconds, isLogged, meanShare, targetAsRatio } from '../../slo/ledger.ts'
+import { countedSeconds, isLogged, meanShare, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import {
   allowedErrorRate,
   budgetShareSpent,
@@ -16,7 +16,7 @@ import {
   isUnmatched,
   measuredImpact,
 } from '../../slo/measured.ts'
-import { countedImpactText, impactText, percentText } from '../../slo/measured-text.ts'
+import { countedImpactText, impactText, isUnscraped, percentText } from '../../slo/measured-text.ts'
 import { accountsForBurn, isDuring, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { affectedService, type Review } from '../record/review.ts'
 
@@ -25,11 +25,14 @@ export function wholeBudget({ end, target, period }: Cost): Ratio {
   return isMeasured(end) ? mul(complement(targetAsRatio(target)), countedSeconds(period)) : end.budget
 }
 
+/** Whether nothing was counted during some of it, so that its own figures stand in. */
+export const isBlind = ({ measured, clock }: SloStatus, incident: Incident): boolean =>
+  measured?.blind.some((gap) => overlapOf(gap, incidentSpan(incident, clock.now.epochMilliseconds)) > 0) === true
+
 /** Whether Prometheus has data for its outages, but no burn that is theirs. That says nothing of what they cost. */
-export function lacksBurn({ incidents, end, window, clock }: Cost): boolean {
+export function lacksBurn({ incidents, end, window }: Cost): boolean {
   if (!isMeasured(end)) return false
-  const isInGap = (incident: Incident): boolean =>
-    end.measured.blind.some((gap) => overlapOf(gap, incidentSpan(incident, clock.now.epochMilliseconds)) > 0)
+  const isInGap = (incident: Incident): boolean => isBlind(end, incident) || isUnscraped(end, incident)
   const isCalm = (incident: Incident): boolean =>
     (measuredImpact(window, incident)?.share ?? 1) <= allowedErrorRate(end)
   const hasNoCount = (each: Incident): boolean => !each.clocked || (!each.read && !isLogged(each) && isCalm(each))

@@ -26,11 +26,11 @@ import { countedPartsText, limitText } from '../../slo/hours/text.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isSavedSlo, periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
-import { countedImpactText } from '../../slo/measured-text.ts'
+import { countedImpactText, ifAllFailedText, isUnscraped } from '../../slo/measured-text.ts'
 import { isShareOpen, sortedPhases } from '../../slo/phases.ts'
 import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
-import { differingCountsText, lacksBurn, longerBurnsText, wholeBudget } from './burn-cost.ts'
+import { differingCountsText, isBlind, lacksBurn, longerBurnsText, wholeBudget } from './burn-cost.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
 import { settlingText, unknownCostText } from './unknown-cost.ts'
 
@@ -68,13 +68,13 @@ function shareOf(cost: Cost, name: string): string {
 
 function hedgeOf(cost: Cost): string {
   if (isEstimated(cost)) return 'an estimated '
-  return isCostBounded(cost) ? 'at most ' : ''
+  return isCostBounded(cost) || cost.incidents.some((each) => isUnscraped(cost.end, each)) ? 'at most ' : ''
 }
 
 const costShare = (cost: Cost, name: string): string =>
   sign(cost.end.budget) === 0
     ? `all of ${name}`
-    : `${hedgeOf(cost)}${partOfBudget(div(cost.spent, wholeBudget(cost)), name)}`
+    : `${hedgeOf(cost)}${partOfBudget(div(cost.spent, wholeBudget(cost)), name)}${ifAllFailedText(cost.incidents.filter((each) => isBlind(cost.end, each)))}`
 
 /** Explains that a count of failed events was ignored, if the SLO can only count time. Otherwise returns ''. */
 export function uncountedText(slo: SloRow | undefined, incidents: readonly Incident[]): string {

@@ -20,8 +20,10 @@ import { WHOLE_LEDGER } from '../../slo/options.ts'
 import { isExcluded, loadChannelList } from '../../slo/pending/channel-list.ts'
 import { isOnSlo, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { readIncidents } from '../../slo/read-incidents.ts'
-import { isCopyOf, sameness } from '../../slo/same-outage.ts'
+import { isCopyOf, isDuring, sameness } from '../../slo/same-outage.ts'
+import { rangesOf } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
+import { reachOf } from '../../slo/unplaced.ts'
 import { loadReview } from '../record/load.ts'
 import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
 import {
@@ -66,9 +68,16 @@ async function timesToLog(
   return [{ slo, words: when ?? phases ?? all.find((part) => part.slo.name === slo.name)?.words ?? '' }]
 }
 
+/** Whether chat's outage has no time of day, and may have run at the logged times. */
+function givesTimesOf(unlogged: ReviewedIncident, logged: Incident): boolean {
+  const reach = !unlogged.clocked && rangesOf(unlogged) && reachOf(unlogged)
+  return reach && logged.clocked ? isDuring(logged, reach) : false
+}
+
 /** Whether an incident that is being logged is this one of the review. If nobody gave its day, the same length is enough. */
 const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
   isCopyOf(logged, unlogged, { zone }) ||
+  givesTimesOf(unlogged, logged) ||
   (!unlogged.reported?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
 
 /**

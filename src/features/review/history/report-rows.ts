@@ -22,7 +22,7 @@ import {
   secondsSpentBy,
   shareSpentBy,
 } from '../../slo/measured.ts'
-import { percentText } from '../../slo/measured-text.ts'
+import { isUnscraped, percentText } from '../../slo/measured-text.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { reasonText, withFigures } from '../../slo/pending/text.ts'
 import { assessmentOf, holdsEitherWay, vagueOutages } from '../../slo/pending/verdict.ts'
@@ -111,6 +111,7 @@ export function openQuestions(statuses: readonly BudgetStatus[]): string[] {
 
 /** A share is of the SLO's own window and not of the report's period, so that it's the same in every reply. */
 function measuredCostCell(incident: Incident, status: MeasuredStatus): string {
+  if (isUnscraped(status, incident)) return `at most ${percentText(shareSpentBy(status, incident))} of the budget`
   if (!measuredImpact(status, incident) || isUnmatched(incident)) return ''
   if (!countsRequests(status)) return amountText(status, fromNumber(secondsSpentBy(status, incident)), 'document')
   return `${percentText(shareSpentBy(status, incident))} of the budget`

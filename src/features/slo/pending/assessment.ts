@@ -3,8 +3,8 @@
 import type { SloStatus } from '../../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
 
-/** What a verdict may depend on: a share that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
-export type Reason = { readonly kind: 'share' | 'size' | 'proposal' } | PendingImpact
+/** What a verdict may depend on: a share or a start that nobody has given, a change that waits for a yes in the thread, or a pending impact. */
+export type Reason = { readonly kind: 'share' | 'start' | 'size' | 'proposal' } | PendingImpact
 
 export interface Assessment {
   /** The status that was assessed, without anything pending. */

@@ -8,6 +8,7 @@ import { needsPlacing, placed } from '../hours/placing.ts'
 import { withIncidents } from '../measured.ts'
 import { isShareOpen } from '../phases.ts'
 import { atBound, costRange, unitOf } from '../range.ts'
+import { mayLieInGap } from '../unplaced.ts'
 
 export interface Estimate {
   /** The budget with each outage at its estimate. Those in `unsized` count at their least. */
@@ -17,6 +18,7 @@ export interface Estimate {
 }
 
 function lacksEstimate(incident: Incident, status: SloStatus): boolean {
+  if (mayLieInGap(incident, status)) return true
   const isOpen = incident.size
     ? !incident.size.estimate || needsPlacing(incident.size, status.period)
     : isShareOpen(incident)

@@ -22,6 +22,7 @@ import {
 } from '../same-outage.ts'
 import { asNothing, isEndless, joinPhases, type SizedIncident, sizeOutage } from '../size.ts'
 import { hasVagueShare } from '../size-text.ts'
+import { mayLieInGap } from '../unplaced.ts'
 import { withCorrectionsPlaced, withoutUpdated } from './corrections.ts'
 import { hasReview, isAccountedFor, isInPeriod, isListed, isOnSlo, isUpdate, sizedIncident } from './impact.ts'
 import { isAnsweredBy } from './questions.ts'
@@ -57,12 +58,14 @@ export function concernsBudget(impact: PendingImpact, { slo, period, clock, inci
 }
 
 /** Prometheus wins for the time that it has data for. Only a correction can still say that this time wasn't planned. */
-export function isMeasuredInstead(impact: PendingImpact, { measured, clock }: SloStatus): boolean {
+export function isMeasuredInstead(impact: PendingImpact, status: SloStatus): boolean {
+  const { measured, clock } = status
   if (!measured || impact.replaces || impact.question) return false
   const { kind, startsAt, during } = impact
   const roughly = { startsAt, endsAt: kind === 'review' ? null : (during?.to ?? null) }
-  const time = sizedIncident(impact, clock.now.epochMilliseconds)?.size.most ?? roughly
-  return measured.blind.every((gap) => !isDuring(time, gap))
+  const outage = sizedIncident(impact, clock.now.epochMilliseconds)
+  if (outage && mayLieInGap(outage, status)) return false
+  return measured.blind.every((gap) => !isDuring(outage?.size.most ?? roughly, gap))
 }
 
 /** An impact's outage with its size. If it has no end, and an overlapping known incident has ended since its last sign, it gets that end. */

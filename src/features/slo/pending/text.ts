@@ -12,6 +12,7 @@ import type { BudgetStatus, SloStatus, UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
 import { seenPhase } from '../seen.ts'
 import { seenLengthText } from '../seen-text.ts'
+import { unplacedName, unplacedOutages } from '../unplaced.ts'
 import type { Assessment } from './assessment.ts'
 import { wholeEstimate } from './estimate.ts'
 import {
@@ -27,7 +28,8 @@ import { questionText } from './questions.ts'
 import { type Assessed, assessmentOf, hasEnough, holdsEitherWay, withImpacts } from './verdict.ts'
 
 /** Such as "a correction that nobody has confirmed". */
-export function reasonText({ reasons: [reason], logged }: Assessment): string {
+export function reasonText({ reasons: [reason], logged, likely }: Assessment): string {
+  if (reason?.kind === 'start') return `when ${unplacedName(unplacedOutages(likely))} began`
   if (reason?.kind === 'share') return 'how many requests failed'
   if (reason?.kind === 'size') return 'how long the outage was and how many it hit'
   if (!reason || !('startsAt' in reason))

@@ -13,6 +13,7 @@ import { haveSamePhases } from '../phases.ts'
 import { atBound, costRange, rangeOf } from '../range.ts'
 import { isDuring } from '../same-outage.ts'
 import { isEndless, isUncertain } from '../size.ts'
+import { mayLieInGap, unplacedOutages } from '../unplaced.ts'
 import type { Assessment, Reason } from './assessment.ts'
 import { withoutUpdated } from './corrections.ts'
 import { type AssessOptions, concernsBudget, groupImpacts, isMeasuredInstead } from './groups.ts'
@@ -120,6 +121,7 @@ export function assessBudget(
   // A reason that decides whether the SLO is met comes first.
   const all = [...counted, ...doubts, ...duplicates, ...margins]
   const reasons = compact<Reason>([
+    unplacedOutages(likely)[0] && !hasEnough(atBound(likely, 'most')) && { kind: 'start' },
     atBound(logged, 'certain').met !== atBound(logged, 'most').met && rangeOf(logged) && { kind: 'size' },
     isUpperBound(likely) && atBound(likely, 'least').met !== likely.met && { kind: 'share' },
     unchanged && unchanged.met !== logged.met && { kind: 'proposal' },
@@ -127,6 +129,7 @@ export function assessBudget(
     unchanged && { kind: 'proposal' },
     isUpperBound(logged) && { kind: 'share' },
     logged.incidents.some(({ size }) => size) && { kind: 'size' },
+    unplacedOutages(likely)[0] && { kind: 'start' },
   ])
   const best = cheapest(withFirm, 'least')
   const hasEstimatedShare = withFirm.some(({ incidents }) =>
@@ -227,7 +230,7 @@ export interface Verdict {
 function widthOf({ incident, slo }: PendingImpact, status: SloStatus): number {
   if (!incident) return Infinity
   const [least, most] = costRange([incident], status)
-  const isEstimated = incident.size?.phases.some(isUncertain)
+  const isEstimated = incident.size?.phases.some(isUncertain) || mayLieInGap(incident, status)
   return toNumber(slo && !isEstimated ? sub(most, least) : most)
 }
 
