@@ -67,7 +67,7 @@ test('a list across teams takes as many queries for nine teams as for four', asy
 describe('without sharing', () => {
   test.each(['leads', 'dm'])("%s is told whose actions it can't see, whether or not they have any", async (place) => {
     const [busy, idle] = [await withReviews(), await withReviews({}, false)]
-    for (const words of ['/slo actions overdue', '/slo actions', 'any overdue actions?']) {
+    for (const words of ['/slo actions overdue', '/slo actions', 'any overdue actions?', '/slo actions about=quokka']) {
       const reply = await busy.ask(place, words)
       expect(reply).toMatch(/I can't see the actions of checkout, login and search from here.*share reviews/s)
       expect(reply).not.toMatch(/No actions are/)

@@ -356,7 +356,8 @@ export const actionsSubcommand = subcommand({
     const { overdue, owner, due, about } = args
     const found = about && (await aboutReply(about, raw, context))
     if (found) return found
-    if (about) throw noAction(about)
+    if (about)
+      throw noAction(about, await unseenText('actions', await slosOfList(undefined, args.name, context), context))
     // On a typed line, the service of an unlogged review looks like a person.
     const isOfPerson = owner !== undefined && owner !== context.thread.subject?.service
     return (overdue === 'yes' || due || isOfPerson ? filteredReply : wholeReply)(args, context, raw)

@@ -182,7 +182,9 @@ export function whichAction(
   )
 }
 
-export const noAction = (name: string): Refusal =>
-  new Refusal('no-line', `I can't find ${quoted(name)} among the open actions here.`, '/slo actions').offering([
-    { label: 'Open actions', call: sloCall('actions', { incident: 'all' }) },
-  ])
+export const noAction = (name: string, unseen = ''): Refusal =>
+  new Refusal(
+    'no-line',
+    `I can't find ${quoted(name)} among the open actions here. ${unseen}`.trim(),
+    '/slo actions',
+  ).offering([{ label: 'Open actions', call: sloCall('actions', { incident: 'all' }) }])
