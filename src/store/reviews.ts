@@ -302,9 +302,14 @@ export function storedReviews(db: Db, engine: Engine) {
           and removed = 0 and kind not in ('facts', 'unsorted')`.execute(db)
       return rows
     },
-    /** The titles that the watches of these channels (at least one) have written. Only their sources may be used, and never their words. */
-    watchedTitles: (workspace: string, places: readonly string[]): Promise<ReviewLine[]> =>
-      all.select({ workspace, kind: 'title', removed: 0 }).where('place', 'in', places).where(isFromWatch).execute(),
+    /** The titles, causes and fixes that the watches of these channels (at least one) have written. Only their sources may be used. */
+    watchedLines: (workspace: string, places: readonly string[]): Promise<ReviewLine[]> =>
+      all
+        .select({ workspace, removed: 0 })
+        .where('kind', 'in', ['title', 'cause', 'fix'])
+        .where('place', 'in', places)
+        .where(isFromWatch)
+        .execute(),
     async openActions(reader: Reader): Promise<ReviewLine[]> {
       const query = sql<ReviewLine>`select l.* ${readableLines(reader)} and l.kind = 'action' and l.done = 0 order by l.id`
       return (await query.execute(db)).rows

@@ -93,6 +93,29 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 })
 
+test('copies are joined by the message with their cause, if their titles rest on different ones', async () => {
+  const company = await openCompany()
+  const { team } = company
+  for (const place of ['red', 'green']) await company.say(place, '/slo watch #incidents')
+  team.model.reads((turns) => {
+    const title = /SLOs: checkout/.test(turns[1] ?? '') ? 'Checkout dead' : 'Search timeouts'
+    const lines = [{ kind: 'cause', text: 'Redis ran out of memory', from: 'Redis' }]
+    return finds({ outages: [{ phases: '14:00-14:20 100%', title, from: 'Redis' }], lines })(turns)
+  })
+  const talk = [
+    'checkout dead since 14:00',
+    'search timeouts since 14:00',
+    'Redis ran out of memory, all back at 14:20',
+  ]
+  for (const [at, words] of talk.entries()) await team.say(`05-06 17:1${at}`, words, THERE)
+  await team.tickAt('05-06 17:30', '05-06 18:10')
+  await company.share('red', 'green')
+
+  const list = await company.ask('review', '/slo incidents')
+  expect(list).toMatch(/^One incident/)
+  expect(list).toMatch(/on checkout.*on search|on search.*on checkout/s)
+})
+
 describe('copies of an action', () => {
   test('are listed once and reminded once, even without sharing', async () => {
     const company = await withCopies()

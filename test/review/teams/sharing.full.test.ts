@@ -65,6 +65,31 @@ test('a list across teams takes as many queries for nine teams as for four', asy
 })
 
 describe('without sharing', () => {
+  test("lists and reports count an open SLO's unconfirmed outage, as its budget does, and have none of its words", async () => {
+    const company = await openCompany()
+    await company.say('green/1', 'search was down today 10:00-11:00')
+    await write(company, 'green/1', 'plover', 'quokka')
+
+    for (const words of ['/slo incidents', '/slo incidents search', '/slo report this month']) {
+      const reply = await company.say('leads', words)
+      expect(plainReply(reply), words).toMatch(/(One|1) incident/)
+      expect(JSON.stringify(reply), words).not.toMatch(OF_SEARCH)
+    }
+    expect(await company.ask('red', '/slo incidents')).toMatch(/^No incidents[^\n]*$/)
+  })
+
+  test.each([
+    ['private', 0],
+    ['shared', 1],
+  ])('a saved SLO can be set to %s without its target', async (word, visible) => {
+    const company = await openCompany({ slos: [['search', 'green']] })
+    await company.press(await company.say('green', `/slo set search ${word}`), /^Yes/)
+
+    expect((await company.ask('leads', '/slo search')).match(/45 minutes left|44\S* minutes left/g) ?? []).toHaveLength(
+      visible,
+    )
+  })
+
   test.each(['leads', 'dm'])("%s is told whose actions it can't see, whether or not they have any", async (place) => {
     const [busy, idle] = [await withReviews(), await withReviews({}, false)]
     for (const words of ['/slo actions overdue', '/slo actions', 'any overdue actions?', '/slo actions about=quokka']) {

@@ -67,8 +67,9 @@ export async function loadUnloggedHistory(
   context: Context,
   name?: string,
   hasElsewhere = false,
+  alsoOn: readonly SloRow[] = [],
 ): Promise<PastOutage[]> {
-  const all = await loadUnloggedOutages(context, hasElsewhere)
+  const all = await loadUnloggedOutages(context, hasElsewhere, alsoOn)
   if (all.length === 0) return []
   const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const from = Math.min(...all.map(({ startsAt }) => startsAt)) - DAY_MS

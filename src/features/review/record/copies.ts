@@ -21,12 +21,12 @@ export interface TeamOutage {
   readonly incident: Incident
 }
 
-const keyOfTitle = ({ place, incident, review }: ReviewLine): string => `${place} ${incident ?? review}`
+const keyOfReview = ({ place, incident, review }: ReviewLine): string => `${place} ${incident ?? review}`
 
-/** A watch gives each outage a title, which rests on the messages that tell of that outage. */
-async function loadTitles(slos: readonly SloRow[], context: Context): Promise<ReviewLine[]> {
+/** These lines rest on the messages that tell of their outage. A title alone may only rest on one about its own service. */
+async function loadWatchedLines(slos: readonly SloRow[], context: Context): Promise<ReviewLine[]> {
   const places = [...new Set(slos.map(({ place }) => place))]
-  return places[1] ? withStore(context, ({ reviews }) => reviews.watchedTitles(context.asker.workspace, places)) : []
+  return places[1] ? withStore(context, ({ reviews }) => reviews.watchedLines(context.asker.workspace, places)) : []
 }
 
 /** The groups of two or more that are copies of each other. */
@@ -36,11 +36,11 @@ export async function groupCopies<T>(
   slos: readonly SloRow[],
   context: Context,
 ): Promise<T[][]> {
-  const titles = Map.groupBy(await loadTitles(slos, context), keyOfTitle)
+  const lines = Map.groupBy(await loadWatchedLines(slos, context), keyOfReview)
   const told = all.flatMap((each) => {
     const outage = describe(each)
-    const messages = titles.get(`${outage.place} ${outage.review ?? outage.incident.number}`)?.flatMap(messagesOf) ?? []
-    return messages.map((message) => ({ each, message, ...outage }))
+    const messages = lines.get(`${outage.place} ${outage.review ?? outage.incident.number}`)?.flatMap(messagesOf) ?? []
+    return [...new Set(messages)].map((message) => ({ each, message, ...outage }))
   })
   const groups = new Map<T, T[]>()
   for (const ofMessage of Map.groupBy(told, ({ message }) => message).values())
@@ -54,8 +54,8 @@ export async function groupCopies<T>(
   return [...new Set(groups.values())].filter((group) => group.length > 1)
 }
 
-async function loadCopy(title: ReviewLine, slos: readonly SloRow[], context: Context): Promise<Review | undefined> {
-  const { workspace, place, incident: number, review } = title
+async function loadCopy(line: ReviewLine, slos: readonly SloRow[], context: Context): Promise<Review | undefined> {
+  const { workspace, place, incident: number, review } = line
   if (number === null) {
     const outage = (await loadUnloggedHistory(context)).find((each) => each.toldIn === place && each.review === review)
     return outage && !outage.isDismissed ? loadListed(outage, context) : undefined
@@ -90,17 +90,18 @@ export async function withCopies(review: Review, context: Context): Promise<Revi
   const team = review.slo?.place
   if (team === undefined || team === here) return review
   const slos = await loadSlos(context)
-  const titles = await loadTitles(slos, context)
+  const lines = await loadWatchedLines(slos, context)
   const keys = [
     `${team} ${review.key.review}`,
     ...incidentKeys(review).map(({ place, number }) => `${place} ${number}`),
   ]
-  const messages = new Set(titles.filter((title) => keys.includes(keyOfTitle(title))).flatMap(messagesOf))
-  const others = titles.filter((title) => title.place !== team && messagesOf(title).some((each) => messages.has(each)))
+  const messages = new Set(lines.filter((line) => keys.includes(keyOfReview(line))).flatMap(messagesOf))
+  const alike = lines.filter((line) => line.place !== team && messagesOf(line).some((each) => messages.has(each)))
+  const others = [...new Map(alike.map((line) => [keyOfReview(line), line])).values()]
   if (others.length === 0 || others.some(({ place }) => place === here)) return review
   const isAtOnce = (copy: Review): boolean =>
     copy.incidents.some((one) => review.incidents.some((other) => sharesTimeWith(one, other)))
-  const copies = await Promise.all(others.map((title) => loadCopy(title, slos, context)))
+  const copies = await Promise.all(others.map((line) => loadCopy(line, slos, context)))
   return joined(
     review,
     copies.filter((copy): copy is Review => copy !== undefined && isAtOnce(copy)),

@@ -292,14 +292,24 @@ export async function findLapsedQuestion(
 /**
  * Only the outages, as lists and searches show them.
  * @param hasElsewhere adds those that other channels have on this channel's SLOs
+ * @param alsoOn adds the figures that other channels have on these SLOs, where they may be seen
  */
-export async function loadUnloggedOutages(context: Context, hasElsewhere = false): Promise<UnloggedOutage[]> {
+export async function loadUnloggedOutages(
+  context: Context,
+  hasElsewhere = false,
+  alsoOn: readonly SloRow[] = [],
+): Promise<UnloggedOutage[]> {
   const { asker, thread, isInWords } = context
   return (await loadChannelList(context)).filter((each) => {
     const { kind, review, slo, isJoined, isElsewhere } = each
     if (isJoined || each.unread || !(hasReview(each) || each.label || kind === 'guess' || kind === 'unread'))
       return false
-    if (isElsewhere) return isSharedReview(each) || (hasElsewhere && slo?.place === placeOf(asker))
+    if (isElsewhere)
+      return (
+        isSharedReview(each) ||
+        (hasElsewhere && slo?.place === placeOf(asker)) ||
+        alsoOn.some(({ id }) => id === slo?.id)
+      )
     if (asker.direct && !hasElsewhere && review === thread.subject?.review) return false
     // A thread's own answers come from reading it.
     return !(isInWords && kind !== 'review' && kind !== 'sum' && each.thread === asker.conversation?.id)
