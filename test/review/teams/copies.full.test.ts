@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { buttonsOf } from '../../../src/replies/layout.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
-import { wrote } from '../../support/model.ts'
+import { calls, wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
 import { ENGINES } from '../../support/stores.ts'
 import { textOf } from '../watch/team.ts'
@@ -287,6 +287,15 @@ describe('a watched channel', () => {
     expect(await company.ask('red', '/slo watch #incidents')).not.toMatch(/own review/)
     expect(await company.ask('green', '/slo watch #incidents')).toMatch(/each team gets its own review.*teams\.md/)
   })
+})
+
+test("a model's call to share gets one question, which says what that shows", async () => {
+  const company = await openCompany()
+  company.team.model.says(calls('slo share what=reviews'))
+  const asked = await company.say('green', 'fine, let the other teams see our reviews')
+  expect(plainReply(asked)).toMatch(/titles, causes, timelines and actions/)
+
+  expect((await company.press(asked, /^Yes/)).answer).toEqual({ type: 'sharing', on: true })
 })
 
 test("the writing model gets shared reviews, and is told whose it doesn't get", async () => {

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { seesChannel } from '../../../access/checks.ts'
 import { sloCall } from '../../../declarations/call.ts'
+import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal } from '../../../declarations/refusal.ts'
@@ -69,11 +70,11 @@ async function statusReply(team: Team): Promise<Reply> {
 }
 
 /** Says what sharing shows, and offers to share the SLOs that aren't yet. */
-async function askToShare(team: Team): Promise<Refusal> {
+async function planSharing(team: Team): Promise<Required<Pick<Effect, 'question' | 'call' | 'others'>>> {
   await checkMayShare(team)
   const { shared = [], kept = [] } = Object.groupBy(await ownSlos(team), (slo) => (slo.shared ? 'shared' : 'kept'))
   if (!shared[0] && !kept[0])
-    return new Refusal('no-slo', 'This channel has no SLO whose reviews I could share.', SET_EXAMPLE)
+    throw new Refusal('no-slo', 'This channel has no SLO whose reviews I could share.', SET_EXAMPLE)
   const names = (slos: typeof shared): string => listText(slos.map(({ name }) => name))
   const withKept = sloCall('share-reviews', { slos: kept.map(({ id }) => id).join('\n') })
   const sentences = compact([
@@ -85,7 +86,7 @@ async function askToShare(team: Team): Promise<Refusal> {
     (await loadSources(team))[0] && "The other channels that I've watched for you get a notice first.",
   ])
   const others = shared[0] && kept[0] ? [{ label: 'Share all SLOs too', call: withKept }] : []
-  return confirmation(sentences.join(' '), shared[0] ? sloCall('share-reviews') : withKept, others)
+  return { question: sentences.join(' '), call: shared[0] ? sloCall('share-reviews') : withKept, others }
 }
 
 /** The other channels that the team watches, has lines from, or is reading the past of. */
@@ -178,9 +179,14 @@ export const shareSubcommand = subcommand({
     ),
   },
   example: EXAMPLE,
+  async effect({ what }, context): Promise<Effect | undefined> {
+    if (what === 'reviews') return planSharing(await openTeam(context))
+    return what && { question: "Should I stop sharing this channel's reviews?" }
+  },
   async run({ what }, context): Promise<Reply> {
     const team = await openTeam(context)
-    if (what === 'reviews') throw await askToShare(team)
-    return what === 'off' ? stopSharing(team) : statusReply(team)
+    if (what !== 'reviews') return what === 'off' ? stopSharing(team) : statusReply(team)
+    const { question, call, others } = await planSharing(team)
+    throw confirmation(question, call, others)
   },
 })
