@@ -73,7 +73,7 @@ export interface ChannelSource {
   threadBelow?(reference: string): string
 }
 
-const MOST_ASKED_ALONE = 3
+export const MOST_ASKED_ALONE = 3
 
 /**
  * What these channels are like now. One is left out if the platform doesn't say. A request for each of many would overrun a rate limit,

@@ -299,23 +299,24 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     }
   })
 
-  test('a reading of 8 channels describes each once, and again only before it saves a finding', async () => {
+  test('a reading of 8 channels describes three and lists the rest, and again only before it saves a finding', async () => {
     await using team = await openTeam(platform)
     const channels: string[] = []
     for (let nth = 0; nth < 8; nth++) channels.push(await team.changes.add(`ops-${nth}`))
     for (const nth of channels.keys()) await team.type(`/slo watch #ops-${nth}`)
     await team.tickAt('05-03 14:00')
-    const described = vi.spyOn(team.source, 'describe')
+    const [described, listed] = [vi.spyOn(team.source, 'describe'), vi.spyOn(team.source, 'describeAll')]
+    const requests = () => [described.mock.calls.length, listed.mock.calls.length]
 
     for (const channel of channels) await team.changes.sayIn(channel, 'hm')
     await team.tickAt('05-03 14:20')
-    expect(described).toHaveBeenCalledTimes(9)
+    expect(requests()).toEqual([3, 1])
 
-    described.mockClear()
+    for (const spy of [described, listed]) spy.mockClear()
     team.model.reads(FOUND)
     for (const channel of channels) await team.changes.sayIn(channel, DOWN)
     await team.tickAt('05-03 14:40')
-    expect(described).toHaveBeenCalledTimes(18)
+    expect(requests()).toEqual([6, 2])
   })
 })
 

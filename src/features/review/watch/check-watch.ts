@@ -2,6 +2,7 @@
 
 import { OPEN } from '../../../access/rules.ts'
 import type { WatchedChannel } from '../../../declarations/watching.ts'
+import { MOST_ASKED_ALONE } from '../../../declarations/watching.ts'
 import type { EndReason, WatchRow } from '../../../store/schema.ts'
 import { fitsPattern, isPattern, ownSlos, type Team } from './channels.ts'
 import { endWatch } from './end-watch.ts'
@@ -13,8 +14,6 @@ function memoize<T>(load: (key: string) => T): (key: string) => T {
     return loaded.get(key) as T
   }
 }
-
-const MOST_ASKED_ALONE = 3
 
 /** A request for each of many channels would overrun a rate limit, so all but the first few come from the platform's list, if it has them. */
 function createDescribe({ workspace, channels }: Team): (place: string) => Promise<WatchedChannel | undefined> {
