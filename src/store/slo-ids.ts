@@ -132,6 +132,7 @@ export function outagesWithIds(
     rowsOf,
     find: async (key) => (await rowsOf(key))[0],
     toRemind: async (now) => inOwnChannels(await outages.toRemind(now), ofOutage, namesIn),
+    leftRunning: async (before, limit) => inOwnChannels(await outages.leftRunning(before, limit), ofOutage, namesIn),
     put: async (row) => outages.put({ ...row, subject: await withIdsIn(row, row.subject, namesIn) }),
     async amend(row, to) {
       const stored = await outages.find({ workspace: row.workspace, place: row.place, review: row.review })
