@@ -67,14 +67,14 @@ test.each([
   ['incidents', 't1', true],
   ['incidents', 't2', true],
   ['team', 't2', false],
-])("a postmortem in #%s (%s) says if the team's channel has more lines", async (place, thread, hasMore) => {
+])("a postmortem in #%s (%s) says if it can't see the team's review", async (place, thread, hasMore) => {
   const team = await withOutage({ place: 'incidents', thread: 't1' })
   team.model.says(calls(DRAFT), wrote('Here it is.'))
   const drafted = await team.ask('tell us about that outage please', { place, thread })
   await team.press(team.cards()[0]?.reply, /^Log/)
   const logged = await team.ask('/slo postmortem incident=1 name=checkout', { place })
 
-  expect([drafted, logged].map((each) => each.includes('Ask there for the whole postmortem'))).toEqual([
+  expect([drafted, logged].map((each) => each.includes("I can't see the reviews of checkout from here"))).toEqual([
     hasMore,
     hasMore,
   ])
