@@ -151,7 +151,7 @@ share-reviews:
   title: Share reviews with other teams
   answer: >-
     `/slo share reviews` lets the whole workspace read the causes, timelines and actions of this channel's shared SLOs, and `/slo share off` ends that.
-    A channel without SLOs then lists them all, and any other can add `teams=all`.
+    A channel without SLOs then lists them all, and any other can type `/slo actions teams=all`.
   asked: [how do we see the actions of all teams, how do I share all our reviews, can leads see overdue actions across teams,
     how do we set you up for several teams, why can't I see the other team's actions, how do I get a report for the whole company,
     how do I stop sharing our reviews]

@@ -24,7 +24,7 @@ const NEEDS_SETUP: Readonly<Record<string, RegExp>> = {
   prometheus: /Prometheus|Which series|isn't connected/,
   'catch-up': /transcript/,
   watch: /NINES_READ_THREADS=watch/,
-  'share-reviews': /Only a channel can share/,
+  share: /Only a channel can share/,
 }
 
 test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))('every line of $id works', async (entry) => {
@@ -34,7 +34,7 @@ test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))('every line 
   if (entry.id === 'finish') await chat.say('^checkout was down yesterday from 03:00 to 03:10')
   for (const [seconds, line] of chatLinesOf(entry).entries()) {
     const { answer, text } = await chat.say(line, { now: FRIDAY.now.add({ seconds }) })
-    const setup = NEEDS_SETUP[line.startsWith('/slo watch') ? 'watch' : entry.id]
+    const setup = NEEDS_SETUP[/^\/slo (watch|share)/.exec(line)?.[1] ?? entry.id]
     if (setup) expect(text, line).toMatch(setup)
     else if (answer.code !== 'confirm')
       expect(answer.type, `${line}: ${text}`).not.toMatch(/^(refusal|quiet|cannot|unknown|bug)$/)

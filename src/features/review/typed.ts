@@ -105,6 +105,7 @@ const READERS: Readers = {
   },
   'my-actions': () => sloCall('my-actions'),
   reminders: ({ text }) => sloCall('reminders', { turn: text }),
+  share: ({ text }) => sloCall('share', { what: text }),
   watch(all) {
     const [turn, { text }] = takeWord(all, TURNS)
     const [channel = '', ...since] = ` ${text}`.split(' since ')

@@ -7,7 +7,7 @@ export const MOST_HOLIDAYS = 100
 /** Longer text is refused unread. */
 const LONGEST_LIST = 30 * MOST_HOLIDAYS
 
-export const HOLIDAYS_EXAMPLE = '/slo set portal 99.5 holidays="2027-05-06, 2027-05-17"'
+export const HOLIDAYS_EXAMPLE = '/slo set portal 99.5 holidays="2027-05-06, 2027-05-17" zone=UTC'
 
 const tooMany = (): Refusal => new Refusal('over-limit', `A list can have up to ${MOST_HOLIDAYS} holidays.`)
 

@@ -18,7 +18,7 @@ export const MOST_SPANS = 20
 /** Longer text is refused unread. */
 const LONGEST_LIST = 60 * MOST_SPANS
 
-export const HOURS_EXAMPLE = '/slo set portal 99.5 hours="Mon-Fri 08:00-18:00"'
+export const HOURS_EXAMPLE = '/slo set portal 99.5 hours="Mon-Fri 08:00-18:00" zone=UTC'
 
 const USUAL_HOURS = 'Mon-Fri 09:00-17:00'
 

@@ -18,7 +18,7 @@ import { loadPostedSlos } from '../../slo/weekly.ts'
 import { oneOf } from '../record/options.ts'
 
 const KIND = 'slo-monthly'
-const EXAMPLE = '/slo monthly on'
+const EXAMPLE = '/slo monthly turn=on'
 const TIME = '09:00'
 
 /** @param render answers a call for a whole channel, or resolves to undefined if another company mustn't see the answer */

@@ -51,7 +51,8 @@ async function termFields(
 ): Promise<Reply['answer'] | undefined> {
   const [query = ''] = searchesIn(term)
   const found = context.library.look(query)
-  const entry = cited ?? (found.type === 'entry' ? found.entry : undefined)
+  const named = context.library.entry(context.library.namesIn(query)[0]?.id ?? '')
+  const entry = cited ?? (found.type === 'entry' ? found.entry : named)
   const call = found.type === 'pair' ? pairCall(...found.pair) : entry && showCall(entry, 'card')
   return call && (await delegateTo(call, context)).answer
 }
