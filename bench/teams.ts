@@ -14,7 +14,7 @@ import { median, type Row, table } from './rows.ts'
 const TEAMS = Array.from({ length: 30 }, (_, at) => `team${at}`)
 const INCIDENTS_OF_SLO = 50
 const WARM_UP = 15
-const RUNS = 41
+const RUNS = 81
 const NOW = Date.parse('2027-05-20T17:00Z')
 const OWN = ['/slo deploy', '/slo incidents', '/slo actions', '/slo report last month']
 const ACROSS = ['/slo incidents', '/slo actions', '/slo report last month', '/slo similar certificate expired']

@@ -41,7 +41,9 @@ export async function loadOtherSlos(
   context: Context,
 ): Promise<Map<ReviewLine, string>> {
   const places = new Set(actions.map(({ incidentPlace }) => incidentPlace))
-  const slos = (await loadSlos(context)).filter(({ place }) => place !== placeOf(context.asker) && places.has(place))
+  for (const own of [null, placeOf(context.asker)]) places.delete(own)
+  if (places.size === 0) return new Map()
+  const slos = (await loadSlos(context)).filter(({ place }) => places.has(place))
   const incidents = await withStore(context, (store) => store.slos.incidentsOn(slos, 0, Number.MAX_SAFE_INTEGER))
   const byId = new Map(slos.map((slo) => [slo.id, slo]))
   const names = new Map(incidents.map(({ slo, number }) => [`${byId.get(slo)?.place} ${number}`, byId.get(slo)?.name]))

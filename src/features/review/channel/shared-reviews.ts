@@ -21,7 +21,8 @@ async function meansOtherTeams(call: Call, context: Context): Promise<boolean> {
   if (meansAllTeams || hasTrait(commands, call, 'findsSimilar') || referredKey(incident)) return true
   const slos = await loadSlos(context)
   const isOfThread = incident !== 'all' && !hasTrait(commands, call, 'ignoresReview')
-  const meant = findName(name ?? ((isOfThread && thread.subject?.slo) || ''), slos)
+  const named = name ?? (isOfThread && thread.subject?.slo)
+  const meant = named && findName(named, slos)
   return meant ? meant.place !== placeOf(asker) : slos.every(({ place }) => place !== placeOf(asker))
 }
 
