@@ -66,7 +66,8 @@ async function storeId(db: Db, { workspace, place, key, id }: Slo): Promise<void
   const here = sql`workspace = ${workspace} and place = ${place}`
   await sql`update slos set id = ${id} where ${here} and key = ${key}`.execute(db)
   if (id === key) return
-  const [from, to] = [key, id].map((value) => `"slo":${JSON.stringify(value)}`)
+  const from = `"slo":${JSON.stringify(key)}`
+  const to = `"slo":${JSON.stringify(id)}`
   await sql`update incidents set history = replace(history, ${from}, ${to}) where ${here}`.execute(db)
   for (const table of ['incidents', 'decisions'])
     await sql`update ${sql.table(table)} set slo = ${id} where ${here} and slo = ${key}`.execute(db)

@@ -107,7 +107,8 @@ async function undone(
 
 /** A button only has a name, which several channels may use by now. Then it means the one whose incident is as the button left it. */
 async function otherChannelsSlo(name: string, numbers: string, revisions: string, context: Context): Promise<SloRow> {
-  const [number, revision] = [Number.parseInt(numbers, 10) | 0, Number.parseInt(revisions, 10)]
+  const number = Number.parseInt(numbers, 10) | 0
+  const revision = Number.parseInt(revisions, 10)
   const fitting: SloRow[] = []
   for (const slo of rivalsFor(name, await loadSlos(context))) {
     const row = await withStore(context, ({ slos }) => slos.incident(slo.workspace, slo.place, number))

@@ -14,7 +14,7 @@ const tooMany = (): Refusal => new Refusal('over-limit', `A list can have up to 
 function readDate(text: string, today: Temporal.PlainDate): Temporal.PlainDate {
   const exact = isoDay(text)
   if (exact) return exact
-  // "Sunday" would be taken for one date, and is more likely meant for every week.
+  // Somebody who writes "Sunday" probably means every Sunday, so a weekday alone isn't read as a date.
   const days =
     /\d/.test(text) || ['today', 'tomorrow'].includes(text.toLowerCase()) ? daysMeant(text, today, 'future') : []
   if (days.length > 1) throw new Refusal('bad-date', whichDay(text, days, today, '').message, HOLIDAYS_EXAMPLE)

@@ -193,7 +193,8 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
   const all: PastIncident[][] = []
   for (const some of isOneTeam ? slos.map((slo) => [slo]) : [slos])
     all.push(...(await loadLogged(some, period, context)))
-  const [unlogged, clock] = [await loadUnloggedHistory(context, undefined, true, slos), await clockOf(context)]
+  const unlogged = await loadUnloggedHistory(context, undefined, true, slos)
+  const clock = await clockOf(context)
   const unconfirmed = slos.flatMap((slo, at) =>
     countedAmong(unlogged, all[at] ?? [], slo, period, clock).map((each) => unconfirmedIncident(each, slo, unlogged)),
   )

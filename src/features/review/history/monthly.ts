@@ -36,7 +36,14 @@ export const monthlyReport = (render: (call: Call, asker: Asker) => Promise<Repl
     const period = first.subtract({ months: 1 }).toPlainYearMonth().toString()
     const report = await render(sloCall('report', { period }), {
       ...INSIDER,
-      ...{ workspace, place, now, hasOutsiders, person: '', name: '', direct: false, manager: false },
+      workspace,
+      place,
+      now,
+      hasOutsiders,
+      person: '',
+      name: '',
+      direct: false,
+      manager: false,
       zone: async () => zone,
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     })

@@ -38,11 +38,12 @@ async function loadSimilar(
   const scope = { slos, except: review, corpus: { indexes: [] } }
   const { incidents } = await searchHistory(cause, scope, context)
   const logged = incidents.map(({ slo, incident, ...found }) => ({
-    ...{
-      name: incidentName({ place: slo.place, number: incident.number }),
-      label: `#${incident.number} on ${slo.name}`,
-    },
-    ...{ startsAt: incident.startsAt, endsAt: incident.endsAt, cause: found.cause ?? incident.note, open: found.open },
+    name: incidentName({ place: slo.place, number: incident.number }),
+    label: `#${incident.number} on ${slo.name}`,
+    startsAt: incident.startsAt,
+    endsAt: incident.endsAt,
+    cause: found.cause ?? incident.note,
+    open: found.open,
   }))
   const unconfirmed = (await searchUnlogged(cause, scope, context)).flatMap(({ outage }): Earlier[] => {
     const { review: name, label, startsAt, incident, isDismissed, isElsewhere } = outage
@@ -50,7 +51,10 @@ async function loadSimilar(
     const lines = outage.lines.filter((line) => isShown(line, context.asker))
     return [
       {
-        ...{ name, label: label ?? 'unconfirmed', startsAt, endsAt: incident ? incident.endsAt : startsAt },
+        name,
+        label: label ?? 'unconfirmed',
+        startsAt,
+        endsAt: incident ? incident.endsAt : startsAt,
         cause: lines.find(({ kind }) => CAUSES.includes(kind))?.text ?? incident?.note,
         open: lines.filter(({ kind, done }) => kind === 'action' && !done),
       },
