@@ -31,6 +31,18 @@ export type { Asker, Notation } from './asker.ts'
 /** An asker among members only, in a place where the bot can post. */
 export const INSIDER = { ...AMONG_MEMBERS, cannotPost: false } satisfies Partial<Asker>
 
+/** The asker of what the bot does by itself in a channel, such as a card or a scheduled post. */
+export const nobodyIn = ({ workspace, place }: Pick<Asker, 'workspace' | 'place'>, now: Temporal.Instant): Asker => ({
+  ...INSIDER,
+  workspace,
+  place,
+  now,
+  person: '',
+  name: '',
+  direct: false,
+  manager: false,
+})
+
 /** What outlives a message. The features implement these, and src/cli/open.ts passes them in. */
 export interface Services {
   /** The database. */

@@ -9,7 +9,7 @@ import { seesWorkspace } from '../../access/checks.ts'
 import { asAskerIn, viewerOf } from '../../access/viewer.ts'
 import { mayHaveOutsiders, type Poster, type PostOutcome } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
-import { type Asker, type Context, INSIDER } from '../../declarations/context.ts'
+import { type Asker, type Context, nobodyIn } from '../../declarations/context.ts'
 import { aside, withParts } from '../../declarations/parts.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Card, type Reply, text } from '../../declarations/reply.ts'
@@ -108,8 +108,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   async function renderCard(row: ReviewCard, now: Temporal.Instant): Promise<Reply | 'later' | undefined> {
     const { workspace, place, room, thread, zone } = row
     const inChannel: Asker = {
-      ...INSIDER,
-      ...{ workspace, place, person: '', name: '', direct: false, manager: false, now },
+      ...nobodyIn({ workspace, place }, now),
       ...(thread !== null && { conversation: { id: thread } }),
       ...(room !== '' && { thread: room }),
       zone: async () => zone,

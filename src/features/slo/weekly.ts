@@ -3,7 +3,7 @@
 import { viewerOf } from '../../access/viewer.ts'
 import { encodePress } from '../../declarations/buttons.ts'
 import { sloCall } from '../../declarations/call.ts'
-import { INSIDER } from '../../declarations/context.ts'
+import { nobodyIn } from '../../declarations/context.ts'
 import { bold, buttons, compact, list, spans, text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
@@ -86,17 +86,7 @@ export const weeklySlos: WeeklyPost = {
     if (slos.some((slo) => slo.place !== place) && (await hasOutsiders()))
       return "I only had other channels' SLOs, and another company may be reading along"
     const at = now.epochMilliseconds
-    const asker = {
-      ...INSIDER,
-      workspace,
-      place,
-      now,
-      hasOutsiders,
-      person: '',
-      name: '',
-      direct: false,
-      manager: false,
-    }
+    const asker = { ...nobodyIn({ workspace, place }, now), hasOutsiders }
     const here = { asker, thread: {}, store: async () => store, channels: poster.channels?.(workspace) }
     // A team's post is about its own SLOs alone.
     const isOfOthers = slos.some((slo) => slo.place !== place)

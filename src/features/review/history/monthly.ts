@@ -1,7 +1,7 @@
 // /slo monthly, and the post that it schedules: last month's report, on the 1st.
 
 import { type Call, sloCall } from '../../../declarations/call.ts'
-import { type Asker, INSIDER } from '../../../declarations/context.ts'
+import { type Asker, nobodyIn } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { code, type Reply, text } from '../../../declarations/reply.ts'
@@ -35,15 +35,8 @@ export const monthlyReport = (render: (call: Call, asker: Asker) => Promise<Repl
     if (waitsUntil > now.epochMilliseconds) return { waitsUntil }
     const period = first.subtract({ months: 1 }).toPlainYearMonth().toString()
     const report = await render(sloCall('report', { period }), {
-      ...INSIDER,
-      workspace,
-      place,
-      now,
+      ...nobodyIn({ workspace, place }, now),
       hasOutsiders,
-      person: '',
-      name: '',
-      direct: false,
-      manager: false,
       zone: async () => zone,
       names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     })

@@ -2,7 +2,7 @@
 
 import type { Event, LogProblem, Poster } from '../../../declarations/adapter.ts'
 import type { Call } from '../../../declarations/call.ts'
-import { type Asker, type Context, INSIDER } from '../../../declarations/context.ts'
+import { type Asker, type Context, nobodyIn } from '../../../declarations/context.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import type { Watcher } from '../../../declarations/watcher.ts'
 import type { TalkEvent } from '../../../declarations/watching.ts'
@@ -58,14 +58,7 @@ export interface RunningWatcher extends Watcher<Context> {
 function teamAsker({ workspace, place }: InPlace, watches: readonly WatchRow[], poster: Poster, now: Ms): Asker {
   const lastOrder = watches.toSorted((a, b) => b.since - a.since).find(({ pattern }) => !pattern)
   return {
-    ...INSIDER,
-    workspace,
-    place,
-    now: Temporal.Instant.fromEpochMilliseconds(now),
-    person: '',
-    name: '',
-    direct: false,
-    manager: false,
+    ...nobodyIn({ workspace, place }, Temporal.Instant.fromEpochMilliseconds(now)),
     isUnasked: true,
     zone: async () => lastOrder?.zone,
     names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
