@@ -7,6 +7,7 @@ import { chartPng } from '../../../src/replies/chart-png.ts'
 import { plainReply } from '../../../src/replies/plain-text.ts'
 import { calls, wrote } from '../../support/model.ts'
 import { finds } from '../../support/readings.ts'
+import { openCompany } from '../teams/company.ts'
 import { labelsOf, openTeam } from '../watch/team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>
@@ -144,5 +145,39 @@ describe('a draft on a period', () => {
     team.model.says(calls('slo write for=investor'), 400)
 
     expect(await team.ask(ORDER, THREAD)).toMatch(/^checkout probably missed.*couldn't get a draft/s)
+  })
+})
+
+describe('a report on several months', () => {
+  async function firstLine(window: string, log: string, period = 'Q2'): Promise<string> {
+    const company = await openCompany({ slos: [] })
+    await company.say('red', `/slo set api 99.9 ${window}`)
+    company.team.setClock('06-20 10:00')
+    await company.say('red/1', log)
+    company.team.setClock('07-02 10:00')
+    const reply = await company.say('red', `/slo report ${period}`)
+    const [line = ''] = plainReply(reply).split('\n')
+    expect(pageOf(reply)).toContain(line.split(' That')[0])
+    return line
+  }
+
+  test.each(['calendar month', '30d'])('names a month that was missed, if the window is %s', async (window) => {
+    expect(await firstLine(window, '/slo log api 60m')).toBe(
+      'api met its target in Q2 2027. Month by month, api missed its target in June 2027.',
+    )
+  })
+
+  test('counts an unconfirmed outage, and does so for a year too', async () => {
+    expect(await firstLine('calendar month', 'api was down today 08:00-09:00', '2027')).toContain(
+      'So far in 2027, api is within budget. Month by month, api missed its target in June 2027.',
+    )
+  })
+
+  test.each([
+    ['every month was met', 'calendar month', '40m'],
+    ['the whole period was missed', 'calendar month', '3h'],
+    ['the window is longer than a month', 'calendar quarter', '60m'],
+  ])('names none if %s', async (_, window, length) => {
+    expect(await firstLine(window, `/slo log api ${length}`)).toMatch(/^api \w+ its target in Q2 2027\.$/)
   })
 })

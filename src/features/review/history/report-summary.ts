@@ -21,6 +21,7 @@ import { lengthRangeText } from '../../slo/size-text.ts'
 import type { PastOutage } from '../record/channel.ts'
 import { areOftenVague, compareSpreads, type PeriodStats, TIMES } from './figures.ts'
 import { countedOnce, type PastIncident } from './load-period.ts'
+import type { MissedMonth } from './missed-months.ts'
 import type { RecurringCause } from './recurring.ts'
 
 export interface ReportMonth {
@@ -49,6 +50,7 @@ export interface ReliabilityReport {
   readonly before: PeriodStats
   /** Empty for a month or a quarter. */
   readonly months: readonly ReportMonth[]
+  readonly missedMonths: readonly MissedMonth[]
   readonly planned: number
   readonly decisions: ReportDecisions
   /** The unconfirmed outages of any period, which open actions may belong to. */
@@ -97,6 +99,17 @@ function resultClause(result: SloResult, names: readonly string[], isSoFar: bool
   return clauses[result]
 }
 
+/** Such as "Month by month, checkout missed its target in March 2027." Empty if no month went worse than the whole. */
+function missedMonthsText({ missedMonths }: ReliabilityReport): string {
+  const clauses = RESULTS.flatMap((result) => {
+    const withResult = missedMonths.filter((each) => each.result === result)
+    return [...Map.groupBy(withResult, ({ name }) => name)].map(
+      ([name, all]) => `${resultClause(result, [name], false)} in ${fewText(all.map(({ month }) => month))}`,
+    )
+  })
+  return clauses[0] ? `Month by month, ${fewText(clauses)}.` : ''
+}
+
 /** Such as "checkout probably missed its target in May 2027, and search met its target." The decisions that changed a result follow. */
 export function headline(report: ReliabilityReport): string {
   const groups = Map.groupBy(report.budgetStatuses, resultOf)
@@ -107,7 +120,8 @@ export function headline(report: ReliabilityReport): string {
   const period = periodName(report.figures)
   const opening = isRunning(report) ? `So far in ${period}, ${first}` : `${first} in ${period}`
   const rest = others.map((clause, at) => (at === others.length - 1 ? `, and ${clause}` : `, ${clause}`))
-  return [`${opening}${rest.join('')}.`, ...report.decisions.admissions.map(({ words }) => words)].join(' ')
+  const admissions = report.decisions.admissions.map(({ words }) => words)
+  return compact([`${opening}${rest.join('')}.`, ...admissions, missedMonthsText(report)]).join(' ')
 }
 
 /** Says once where the figures come from, with a space before it. */

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import type { BudgetStatus } from '../../../declarations/domain/budget.ts'
 import { optional } from '../../../declarations/option.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -39,6 +40,7 @@ import { TEAMS } from '../record/options.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
 import { asLogged, loadHistory, type PastIncident, touches } from './load-period.ts'
+import { findMissedMonths } from './missed-months.ts'
 import { missedTalkText } from './missed-talk.ts'
 import { recurringCauses } from './recurring.ts'
 import { loadReportDecisions } from './report-decisions.ts'
@@ -86,18 +88,22 @@ const EXAMPLE = '/slo report last month'
 const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter', 'this year']
 const MOST_RECURRING = 20
 
-/** The figures of each month of a period that has begun. */
-function monthsOf(period: Period, incidents: readonly PastIncident[], { now, zone }: Clock): ReportMonth[] {
+/** The months of a period that have begun. */
+function monthsIn(period: Period, { now, zone }: Clock): Period[] {
   return Array.from({ length: 12 }, (_, later) => calendarAround(period.from, 'month', zone, -later)).flatMap(
     (month) => {
       if (!month || month.from >= period.to || month.from > now.epochMilliseconds) return []
       const { from, to, name } = month
-      const own: Period = { from, to, name, kind: 'calendar', text: `in ${name}` }
-      const id = calendarName('month', localOf(from, zone).toPlainDate())
-      return { id, figures: periodFigures(incidents.filter(touches(own)), own, now.epochMilliseconds) }
+      return { from, to, name, kind: 'calendar', text: `in ${name}` }
     },
   )
 }
+
+const monthsOf = (period: Period, incidents: readonly PastIncident[], clock: Clock): ReportMonth[] =>
+  monthsIn(period, clock).map((month) => ({
+    id: calendarName('month', localOf(month.from, clock.zone).toPlainDate()),
+    figures: periodFigures(incidents.filter(touches(month)), month, clock.now.epochMilliseconds),
+  }))
 
 /** Returns the report for the text, and the one for the JSON, which only has what's logged. */
 async function gather(name: string | undefined, asked: string, context: Context) {
@@ -128,14 +134,18 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const earlier = periodBefore(period, zone)
   const id = calendarName(unit, localOf(period.from, zone).toPlainDate())
   // A calendar SLO's month begins at midnight in the SLO's time zone, whatever the asker's zone is.
-  const periodInSloZone = async (slo: SloRow) =>
-    isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
+  const zoneOf = (slo: SloRow): string => (isCalendar(slo.window) ? slo.zone : zone)
   const pending = await loadPendingImpacts(context)
+  const loadStatus = async (slo: SloRow, asked: Period): Promise<BudgetStatus> =>
+    likelyStatus(await loadBudgetStatusForPeriod(slo, context, clock, asked), pending)
   const budgetStatuses = await Promise.all(
     slos.map(async (slo) => {
-      const status = await loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo))
-      return withWindowsTraffic(likelyStatus(status, pending), context)
+      const own = zoneOf(slo) === zone ? period : await readPeriod(id, context, slo.zone)
+      return withWindowsTraffic(await loadStatus(slo, own), context)
     }),
+  )
+  const missedMonths = await findMissedMonths(unit === 'month' ? [] : budgetStatuses, ({ slo, period: whole }) =>
+    Promise.all(monthsIn(whole, { now: clock.now, zone: zoneOf(slo) }).map((month) => loadStatus(slo, month))),
   )
   const all = await loadHistory(slos, period, context)
   const allBefore = await loadHistory(slos, earlier, context)
@@ -150,6 +160,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
       unit,
       clock,
       decisions,
+      missedMonths,
       budgetStatuses: inOrderOfResults(worstFirst(budgetStatuses)),
       incidents,
       figures,
