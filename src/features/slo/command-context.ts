@@ -77,6 +77,12 @@ export async function slosMeant(name: string | undefined, context: Context): Pro
   return meant
 }
 
+/** The SLO that is named, or else the usual ones. Unlike `slosMeant`, it finds none where that would refuse. */
+export async function findSlosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
+  const slos = await loadSlos(context)
+  return name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
+}
+
 /** The SLO that is named, or the only one. */
 export const sloMeant = async (name: string | undefined, context: Context): Promise<SloRow> =>
   chooseSlo(undefined, await slosMeant(name, context))

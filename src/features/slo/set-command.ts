@@ -81,7 +81,7 @@ async function proposedObjective(
   const saved = await savedHere(name, context)
   const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
   const objective = { name, target: targetToPercent(goal), window }
-  const isKept = saved && hours && promiseText(saved) === promiseText(objective)
+  const isKept = saved && (hours || raw.shared) && promiseText(saved) === promiseText(objective)
   const replaced = saved && !isKept ? ` That replaces ${promiseText(saved)}.` : ''
   const since = await firstDayText(raw.from, context)
   return {
@@ -156,6 +156,15 @@ async function savedHeadline({ row, before }: Saved, hours: string, context: Con
   )
 }
 
+function sharingText(shared: SloRow['shared'] | undefined, saved: SloRow | undefined): string {
+  if (shared === undefined) return ''
+  if (!shared) return " Other channels won't see it."
+  if (shared === OPEN) return ' Other channels will see it, and can log on it.'
+  return saved?.shared === OPEN
+    ? " Other channels will still see it, but they can't log on it any more."
+    : ' Other channels will see it.'
+}
+
 function checkLeavesBudget(goal: Target): void {
   const message = '100% leaves no error budget to keep track of. Which target do you mean?'
   if (targetToPercent(goal) === '100')
@@ -191,9 +200,8 @@ export const set = subcommand({
       raw,
       hours,
     )
-    const sharing = shared === undefined ? '' : ` Other channels ${shared ? 'will' : "won't"} see it.`
     return {
-      question: question + sharing,
+      question: question + sharingText(shared, await savedHere(readName(name), context)),
       ...((raw.from !== undefined || traffic !== undefined || shared === OPEN || hours !== '') && { isSummary: true }),
     }
   },

@@ -30,6 +30,7 @@ import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { editValues, logCall, onlyOnce } from './calls.ts'
 import { firstDayIn } from './later-target.ts'
 import { noteUnlessCorrection } from './note-or-correction.ts'
+import { incidentNumber } from './options.ts'
 
 export interface Words extends UnnamedWords {
   readonly slos: readonly SloName[]
@@ -169,8 +170,17 @@ function onlyName({ text, isTail, slos }: Words): { readonly name: string } {
   return { name: unquote(text) }
 }
 
+/** Reads "3 checkout" and "U2 on search", which is how lists name another team's incidents. */
+function nameLast(words: Words): NameAndRest | undefined {
+  const [first = '', ...others] = words.text.split(/\s+/)
+  const name = takeWord({ ...words, text: others.join(' ') }, ['on', 'of'])[1].text
+  const isIncident = incidentNumber.leading?.(first)?.text === first && !findName(first, words.slos)
+  const isWholeName = findName(words.text, words.slos) !== undefined
+  return isIncident && !isWholeName && !words.given.name && findName(name, words.slos) ? [name, first] : undefined
+}
+
 export function whichIncident(words: Words): { readonly name?: string; readonly incident?: string } {
-  const [name, incident] = nameFirst(words)
+  const [name, incident] = nameLast(words) ?? nameFirst(words)
   const namesIncident = (): boolean => /^(?:last$|[#u]?\d)/i.test(incident) || valuesIn(incident).some(namesDay)
   if (words.isTail && incident !== '' && !namesIncident()) throw noPlaceFor(words.text)
   return defined({ name, incident })

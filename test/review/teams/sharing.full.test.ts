@@ -307,3 +307,62 @@ describe('an SLO', () => {
     expect(await (await withReviews()).ask('green', '/slo forget search')).toMatch(/1 open action.*quokka/)
   })
 })
+
+test.each(['/slo review search', '/slo postmortem search', '/slo postmortem search today', '/slo review search last'])(
+  "%s names another team's unconfirmed outage, whose review it can't read",
+  async (words) => {
+    const company = await openCompany()
+    await company.say('green/1', 'search was down today 10:00-10:30')
+    await write(company, 'green/1', 'plover')
+
+    const text = await company.ask('red', words)
+
+    expect(text).toContain(
+      "is unconfirmed (U1, search, 30 minutes, today 10:00 UTC). I can't see the reviews of search",
+    )
+    expect(text).not.toMatch(OF_SEARCH)
+  },
+)
+
+test.each(['review 1 search', 'review #1 on search', 'postmortem 1 search', 'postmortem U1 login'])(
+  'an incident may come before its SLO, as in /slo %s',
+  async (words) => {
+    const company = await withReviews()
+    await company.say('blue/2', 'login was down today 10:00-10:30')
+    await write(company, 'blue/2', 'plover')
+    await company.share('red', 'green', 'blue')
+
+    expect(JSON.stringify(await company.say('leads', `/slo ${words}`))).toContain('plover')
+  },
+)
+
+test('sharing an open SLO says that others can no longer log on it', async () => {
+  const company = await openCompany()
+
+  const text = await company.ask('red', '/slo share checkout')
+
+  expect(text).toContain("Other channels will still see it, but they can't log on it any more.")
+  expect(text).not.toContain('That replaces')
+})
+
+test.each([
+  ['red', 'green', 'how long since the last search incident?'],
+  ['leads', 'green', 'days since the last incident?'],
+  ['green', 'third', 'days since the last incident?'],
+])('in %s, the days since the last incident count an outage that was told in %s', async (place, toldIn, words) => {
+  const company = await withReviews()
+  await company.say(`${toldIn}/2`, 'search was down today 10:00-10:30')
+  await write(company, `${toldIn}/2`, 'plover')
+
+  const reply = await company.say(place, words)
+
+  expect(plainReply(reply)).toMatch(/^Less than a day since the last incident\./)
+  expect(JSON.stringify(reply)).not.toMatch(OF_SEARCH)
+})
+
+test("a typed command still means another team's logged incident, beside an unconfirmed one", async () => {
+  const company = await withReviews()
+  await company.say('green/2', 'search was down today 10:00-10:30')
+
+  expect(await company.ask('red', '/slo review search')).toContain('On 6 May 2027')
+})

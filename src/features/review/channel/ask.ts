@@ -11,13 +11,21 @@ import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { type Period, readPeriod } from '../../../values/period.ts'
-import { findName, placeOf } from '../../../values/slo-names.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { valuesIn } from '../../../values/values.ts'
-import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { findSlosMeant, loadSlos } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { exclusiveEnd } from '../../slo/ledger.ts'
-import { hasReview, isInPeriod, numberedOutageText, outageText, type UnloggedOutage } from '../../slo/pending/impact.ts'
+import {
+  hasReview,
+  isInPeriod,
+  isOnSlo,
+  numberedOutageText,
+  outageText,
+  type UnloggedOutage,
+} from '../../slo/pending/impact.ts'
+import { unseenAmong, unseenText } from '../../slo/sharing.ts'
 import { isEndless } from '../../slo/size.ts'
 import { withConditions } from '../offers/conditions.ts'
 import {
@@ -48,13 +56,14 @@ const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>
 const coversCopies = ({ form, raw }: Call): boolean =>
   raw.name === undefined && (form === 'postmortem' || (form === 'write' && raw.for === 'postmortem'))
 
+const isDay = (incident: string): boolean => valuesIn(incident).some(({ kind }) => kind === 'day' || kind === 'period')
+
 /** The logged and the unlogged incidents that a call may mean, each as that call. The latest comes first. */
 export async function loadChoices(call: Call, period: Period | undefined, context: Context) {
   const { name } = call.raw
   // A thread that was only overheard has nothing stored to answer from.
   const history = (await loadUnloggedHistory(context, name)).filter(hasReview)
-  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
-  const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
+  const [meant, clock] = await Promise.all([findSlosMeant(name, context), clockOf(context)])
   const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1
   const isNeeded = history[0] || call.raw.incident === 'last' || (period && coversCopies(call))
   const incidents = isNeeded ? await loadUnplannedIncidents(meant, period?.from ?? 0, until, context) : []
@@ -99,6 +108,24 @@ async function impliedByThread(call: Call, context: Context): Promise<string | u
   return found && !other ? referenceTo(found) : undefined
 }
 
+/** Names another team's unconfirmed outage where a question has found no incident, since "none" would be false. */
+export const namingUnseenOutage =
+  (call: Call, context: Context) =>
+  async (error: unknown): Promise<never> => {
+    const { name, incident = 'last' } = call.raw
+    const isMissing = error instanceof Refusal && error.code === 'no-incident' && asksAboutReview(call)
+    if (!isMissing || !(incident === 'last' || isDay(incident))) throw error
+    const unseen = unseenAmong(await findSlosMeant(name, context), context)
+    const clock = await clockOf(context)
+    const period = isDay(incident) ? await readPeriod(incident, context, clock.zone) : undefined
+    const history = unseen[0] ? await loadUnloggedHistory(context, name, false, unseen) : []
+    const fitting = history.filter((each) => !each.isDismissed && (!period || isInPeriod(each, period)))
+    const latest = fitting.find((each) => unseen.some((slo) => isOnSlo(each, slo)))
+    if (!latest) throw error
+    const lead = `The latest outage that fits is unconfirmed (${numberedOutageText(latest, clock)}).`
+    throw new Refusal('no-incident', `${lead} ${await unseenText('reviews', unseen, context)}`, '/slo incidents')
+  }
+
 /**
  * Puts the incident that a day or "last" means into a call, going by the channel's whole history. Throws a Refusal that asks which if
  * several fit. A typed command keeps meaning a logged incident if there is one.
@@ -115,7 +142,7 @@ export async function withMeantIncident(call: Call, context: Context): Promise<C
     // A direct chat has left its earlier reviews on purpose.
     if (asker.direct || !needsIncident(call, context) || thread.waiting?.[0]?.proposal) return call
   }
-  const isDated = incident !== undefined && valuesIn(incident).some(({ kind }) => kind === 'day' || kind === 'period')
+  const isDated = incident !== undefined && isDay(incident)
   if (!isDated && incident !== undefined && incident !== 'last') return call
   const period = isDated ? await readPeriod(incident, context, (await clockOf(context)).zone) : undefined
   const all = await loadChoices(call, period, context)

@@ -24,7 +24,7 @@ import { threadReview } from '../record/load.ts'
 import { withNumberResolved } from '../record/resolve-number.ts'
 import { hasOutage, loggedIncidents } from '../record/review.ts'
 import { addsMessage, findWatchedHere } from './added-message.ts'
-import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
+import { askElsewhere, asksAboutReview, namingUnseenOutage, withMeantIncident } from './ask.ts'
 import { isVerdict, withPendingShown } from './budgets.ts'
 import { followCall } from './follow-call.ts'
 import { runJudged } from './judged-change.ts'
@@ -121,7 +121,7 @@ async function runInChannel(subcommand: Subcommand, given: Call, asked: Context)
 
 async function runOnReview(call: Call, context: Context, run: Run): Promise<Reply> {
   const key = referredKey(call.raw.incident)
-  if (key === undefined) return run(call, context)
+  if (key === undefined) return run(call, context).catch(namingUnseenOutage(call, context))
   if (key === context.thread.subject?.review) return run(withArguments(call, { incident: '' }), context)
   const listed = await findListed(key, context).catch(async (error: unknown) => {
     if (error instanceof Refusal && !asksAboutReview(call)) await checkNotSharedReview(key, context)

@@ -11,7 +11,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { NOT_REMEMBERED, sourceText } from '../../documents/document.ts'
 import { answerButton } from '../../documents/show.ts'
-import { loadSlos, slosMeant } from '../../slo/command-context.ts'
+import { findSlosMeant, loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { sloName } from '../../slo/options.ts'
 import { loadUnloggedHistory, type PastOutage, pastOutageLine } from '../record/channel.ts'
@@ -40,7 +40,8 @@ export const sinceLast = subcommand({
     const today = dayOf(now, clock.zone)
     const written =
       name === undefined ? (await loadPostmortems(context)).dated.find(({ date }) => date <= today) : undefined
-    const unlogged = (await loadUnloggedHistory(context, name)).find(({ isDismissed }) => !isDismissed)
+    const history = await loadUnloggedHistory(context, name, false, await findSlosMeant(name, context))
+    const unlogged = history.find(({ isDismissed }) => !isDismissed)
     const slos = (written ?? unlogged) && (await loadSlos(context)).length === 0 ? [] : await slosMeant(name, context)
     const all = await loadUnplannedIncidents(slos, 0, now + 1, context)
     const last = all.toSorted((a, b) => (a.incident.endsAt ?? now) - (b.incident.endsAt ?? now)).at(-1)

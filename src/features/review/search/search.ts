@@ -107,7 +107,8 @@ async function previousIncidentText(
   const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : compact([review.slo])
   const until = incident?.startsAt ?? clock.now.epochMilliseconds
   const last = (await loadUnplannedIncidents(affected[0] ? affected : slos, 0, until, context)).at(-1)
-  const unlogged = (await loadUnloggedHistory(context, affected[1] ? undefined : affected[0]?.name)).find(
+  const history = await loadUnloggedHistory(context, affected[1] ? undefined : affected[0]?.name, false, affected)
+  const unlogged = history.find(
     (each) => each.review !== review.key.review && !each.isDismissed && each.startsAt < until,
   )
   const lead =

@@ -15,13 +15,10 @@ export function withModelHint(reply: Reply, { model, thread }: Context): Reply {
   return withParts({ ...reply, thread: { ...reply.thread, knowsOfModel: true } }, hint)
 }
 
-/**
- * Explains why a review shows no lines when its SLO belongs to another channel, which keeps its lines to itself.
- * Returns '' in any other case.
- */
+/** For a review that shows no lines and whose SLO belongs to another channel, which may keep some to itself. Otherwise ''. */
 export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
   slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
-    ? `The lines of its review stay with the channel of ${slo.name}.`
+    ? `I can't see any lines of its review from here, so ask in the channel of ${slo.name}.`
     : ''
 
 /** Says which of a review's services may have a review in their own channel that can't be read here. Empty if none may. */
