@@ -128,16 +128,16 @@ export function outagesWithIds(
   const { namesIn } = slos
   const rowsOf: typeof outages.rowsOf = async (key) => inOwnChannels(await outages.rowsOf(key), ofOutage, namesIn)
   return {
-    // No caller reads an SLO's name from these. They're listed, so that the compiler asks about any new method.
+    // These have no JSON that names an SLO. They're listed, so that the compiler asks about any new method.
     keyFor: outages.keyFor,
     findNumber: outages.findNumber,
     moveReminder: outages.moveReminder,
     remove: outages.remove,
     count: outages.count,
-    lines: outages.lines,
     keptBetween: outages.keptBetween,
     deleteEmpty: outages.deleteEmpty,
     rowsOf,
+    lines: async (audience, keys) => linesWithNames(await outages.lines(audience, keys), namesIn),
     find: async (key) => (await rowsOf(key))[0],
     toRemind: async (now) => inOwnChannels(await outages.toRemind(now), ofOutage, namesIn),
     leftRunning: async (before, limit) => inOwnChannels(await outages.leftRunning(before, limit), ofOutage, namesIn),
