@@ -62,7 +62,15 @@ test.each([
 test.each([
   ['/concept sli vs slo vs sla vs error budget vs rto', "I've left out RTO"],
   ['compare sli, slo, sla and frobnitz', 'I ignored frobnitz'],
+  ['compare sli, slo and frobnitz', 'I ignored frobnitz'],
+  ['difference between sli, frobnitz and slo', 'I ignored frobnitz'],
+  ['/concept frobnitz vs sli vs slo', 'I ignored frobnitz'],
   ['raft vs paxos vs 2pc in kubernetes', 'I ignored kubernetes'],
 ])('a comparison says what it leaves out: %s', async (say, said) => {
   expect(plainReply((await bot.answer({ say }, asker())).reply)).toContain(said)
+})
+
+test('a word after a pair is no third term', async () => {
+  const reply = async (say: string) => plainReply((await bot.answer({ say }, asker())).reply)
+  expect(await reply('/concept sli vs slo, succinctly')).toBe(await reply('/concept sli vs slo'))
 })

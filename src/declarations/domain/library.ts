@@ -53,7 +53,7 @@ export type LookupResult =
       readonly neighbour?: string
     }
   | { readonly type: 'pair'; readonly pair: readonly [Entry, Entry] }
-  /** A comparison of three or more. `ignored` has the words beside their names, such as a product. */
+  /** A comparison of three or more terms. `ignored` has the other words, such as an unknown term or a product. */
   | { readonly type: 'several'; readonly entries: readonly Entry[]; readonly ignored: string }
   /** A comparison of which one side is not in the library. */
   | { readonly type: 'half'; readonly known: Entry; readonly matched: Matched; readonly unknown: string }

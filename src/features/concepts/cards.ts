@@ -209,7 +209,7 @@ export function comparisonPage(pair: readonly [Entry, Entry], context: Context):
 /** More terms than this don't fit into a few lines. */
 export const MOST_COMPARED = 4
 
-/** Three or four entries, each with its definition. What is left out is said first. */
+/** Up to four entries, each with its definition. What is left out is said first. */
 export function severalPage(entries: readonly Entry[], ignored: string, context: Context): Block[] {
   const shown = entries.slice(0, MOST_COMPARED)
   const others = entries.slice(MOST_COMPARED).map(({ title }) => title)

@@ -107,14 +107,18 @@ function listItems(list: string, isCompared: boolean): string[][] {
   return isCompared ? words(list).flatMap((word) => (isSubject(word) ? [[word]] : [])) : []
 }
 
-/** A list of three or more names. In a comparison, a few words may come before the first and after the last. */
+/** Whether a list was complete before its last comma, as in "Raft or Paxos, briefly". */
+const hasAfterthought = (list: string): boolean => list.slice(0, list.lastIndexOf(',') + 1).split(BETWEEN).length > 1
+
+/** A list of three or more terms, of which one may be unknown. In a comparison, a few words may come before the first and after the last. */
 function lookUpSeveral(
   text: string,
   bare: string,
   names: Names,
 ): Extract<LookupResult, { type: 'several' }> | undefined {
   const isCompared = compares(text) || words(text).includes('apart')
-  const [first = [], ...middle] = listItems(comparedText(bare), isCompared)
+  const list = comparedText(bare)
+  const [first = [], ...middle] = listItems(list, isCompared)
   const last = middle.pop() ?? []
   if (middle.length === 0) return undefined
   const nameIn = (some: readonly string[]): Entry | undefined => names.exact(some.join(' '))?.entry
@@ -124,7 +128,10 @@ function lookUpSeveral(
   const entries = [...new Set(items.flatMap((item) => nameIn(item) ?? []))]
   const unknown = items.filter((item) => !nameIn(item)).flat()
   const beside = [...first.slice(0, from), ...unknown, ...last.slice(to)].filter(isSubject)
-  if (entries.length < 3 || beside.length > (isCompared ? MOST_BESIDE_LIST : 0)) return undefined
+  const isUnknownTerm = (item: readonly string[]): boolean => item.length === 1 && item[0] === beside[0]
+  const unknownTerms = [first, ...middle, ...(hasAfterthought(list) ? [] : [last])].filter(isUnknownTerm)
+  if (entries.length < 2 || entries.length + unknownTerms.length < 3) return undefined
+  if (beside.length > (isCompared ? MOST_BESIDE_LIST : 0)) return undefined
   return { type: 'several', entries, ignored: beside.join(' ') }
 }
 
