@@ -366,3 +366,12 @@ test("a typed command still means another team's logged incident, beside an unco
 
   expect(await company.ask('red', '/slo review search')).toContain('On 6 May 2027')
 })
+
+test("a search without words or an outage doesn't ask for a cause, which would begin a review", async () => {
+  const company = await withReviews()
+
+  const text = await company.ask('leads', 'has this happened before?')
+
+  expect(text).toMatch(/^What should I look for\?.*\/slo similar/)
+  expect(text).not.toContain('cause: ')
+})

@@ -111,8 +111,11 @@ async function previousIncidentText(
   const unlogged = history.find(
     (each) => each.review !== review.key.review && !each.isDismissed && each.startsAt < until,
   )
+  // Outside a review, a cause would begin one, and hold deploys.
   const lead =
-    "I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was"
+    (incident ?? review.lines[0])
+      ? "I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was"
+      : 'What should I look for? Give me a cause or a symptom, as in /slo similar split brain. The last incident was'
   if (unlogged && unlogged.startsAt > (last?.incident.startsAt ?? 0))
     return `${lead} ${withStop(uncapitalized(pastOutageLine(unlogged, clock)))}`
   if (!last)
