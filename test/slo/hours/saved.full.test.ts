@@ -36,6 +36,14 @@ async function open(options = OFFICE, slo = '99.5 calendar month') {
 const firstLine = (reply: Reply): string => plainReply(reply).split('\n')[0] ?? ''
 
 describe('setting a schedule', () => {
+  test('names the holidays that a new list removes', async () => {
+    const team = await open(`${OFFICE} holidays="2027-05-06, 2027-05-31"`)
+
+    const receipt = await team.send('/slo set checkout holidays=2027-12-24')
+
+    expect(plainReply(receipt)).toContain('That removes the holiday on 31 May.')
+  })
+
   test('names the zone, the budget and the costs that change, and From today spares those', async () => {
     const team = await open('')
     await team.send('/slo log checkout 2027-05-04 17:45-19:00')
@@ -300,6 +308,27 @@ describe('a report', () => {
       /only made it because @\S+ changed its hours on 21 May/,
     )
     expect(firstLine(await team.send('/slo report checkout May', { place: 'random' }))).toContain('because somebody')
+  })
+
+  test.each(['From today', 'Undo'])('blames nobody for longer hours that %s has taken back', async (label) => {
+    const team = await open()
+    await team.send('/slo log checkout 2027-05-04 17:45-20:00')
+    team.setClock('05-21 12:00')
+    await team.press(await team.send('/slo set checkout hours="Mon-Fri 08:00-20:00"'), label)
+    team.setClock('06-02 12:00')
+
+    expect(firstLine(await team.send('/slo report May'))).toBe('checkout met its target in May 2027.')
+  })
+
+  test('says so if the hours that an outage was logged under were changed back', async () => {
+    const team = await open()
+    await team.send('/slo log checkout 2027-05-03 10:00-10:01')
+    await team.send('/slo set checkout hours="Mon-Fri 08:00-20:00"')
+    await team.send('/slo log checkout 2027-05-04 17:45-20:00')
+    team.setClock('05-21 12:00')
+    await team.send(`/slo set checkout ${OFFICE}`)
+
+    expect(firstLine(await team.send('/slo report May'))).toContain('changed its hours on 21 May')
   })
 
   test('blames nobody if the old hours would have given the same result', async () => {

@@ -7,6 +7,7 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import type { SloFigures } from '../../../store/audit-ledger.ts'
 import type { DecisionRow } from '../../../store/schema.ts'
 import { allTimeIn, parseSchedule, spliced } from '../../../values/hours/schedule.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import { assessmentOf } from '../../slo/pending/verdict.ts'
 import { resultOf, type SloResult } from '../../slo/result.ts'
 import { type Restored, statusWith } from './report-given-back.ts'
@@ -27,6 +28,20 @@ function scheduleBefore({ act, details }: DecisionRow, zone: string): Schedule |
 }
 
 /**
+ * Whether an outage became known under the schedule between two changes. If not, the result owes nothing to replacing it, as when
+ * somebody takes a change back. Prometheus knows of an outage at once, so there any schedule counts that has stood for over an hour.
+ */
+function mayHaveSeenOutage(
+  since: DecisionRow | undefined,
+  until: DecisionRow,
+  entries: readonly DecisionRow[],
+  isMeasured: boolean,
+): boolean {
+  if (isMeasured) return !since || until.at - since.at > HOUR_MS
+  return entries.some(({ id, act }) => (act === 'log' || act === 'report') && id > (since?.id ?? 0) && id < until.id)
+}
+
+/**
  * Undefined unless the result would be another both without the change, and if it had only applied from when it was made.
  * @param entries of this SLO, in order
  */
@@ -38,12 +53,13 @@ export function findLateHours(
 ): LateHours | undefined {
   const { slo, period, measured } = status
   const inPeriod = entries.filter(({ at }) => period.from <= at && at < period.to)
-  // Prometheus knows of an outage at once.
-  const firstKnown = measured ? 0 : (inPeriod.find(({ act }) => act === 'log' || act === 'report')?.id ?? Infinity)
-  const changes = inPeriod.flatMap((entry) => {
-    const old = entry.id > firstKnown && scheduleBefore(entry, slo.zone)
+  const all = inPeriod.flatMap((entry) => {
+    const old = scheduleBefore(entry, slo.zone)
     return old ? { entry, old } : []
   })
+  const changes = all.filter(({ entry }, at) =>
+    mayHaveSeenOutage(all[at - 1]?.entry, entry, inPeriod, Boolean(measured)),
+  )
   if (changes.length === 0) return undefined
 
   const result = resultOf(status)

@@ -22,7 +22,7 @@ import { loadPendingImpacts } from '../pending/load.ts'
 import { restsOnChat } from '../seen.ts'
 import type { Saved } from '../set.ts'
 import { placed } from './placing.ts'
-import { scheduleText } from './text.ts'
+import { holidaysText, scheduleText } from './text.ts'
 
 const windowAt = (slo: SloRow, at: Ms, under = slo): Period => ({
   ...periodAt(slo, Temporal.Instant.fromEpochMilliseconds(at)),
@@ -79,6 +79,12 @@ function pastHolidayText(was: Period, is: Period): string {
   return isPast ? ' Periods that are over keep their figures.' : ''
 }
 
+/** A new list replaces the last one, which somebody who only meant to add a day has to see. */
+function droppedHolidaysText(was: Period, is: Period): string {
+  const dropped = was.schedule?.holidays.filter((day) => !is.schedule?.holidays.includes(day)) ?? []
+  return dropped.length > 0 ? ` That removes ${holidaysText(dropped)}.` : ''
+}
+
 export async function scheduleReceipt({ row, before }: Saved, context: Context): Promise<ScheduleReceipt> {
   const clock: Clock = await clockOf(context)
   const now = clock.now.epochMilliseconds
@@ -95,6 +101,7 @@ export async function scheduleReceipt({ row, before }: Saved, context: Context):
   return {
     words: compact([
       counts,
+      droppedHolidaysText(was, is),
       pastHolidayText(was, is),
       all.length > 0 && `\nThat changes the cost of ${listText(named)}.`,
     ]).join(''),
