@@ -184,7 +184,11 @@ export const set = subcommand({
     shared: { ...optional(sharing, 'Let other channels read it, or log on it too'), needsPress: true },
     traffic: optional(usualTraffic, 'To count events: 2M a day'),
     from: optional(firstDay, 'The day on which a change begins'),
-    ...SCHEDULE_OPTIONS,
+    // No guard can tell whether a model has read the days, the rhythm and the zone rightly.
+    hours: { ...SCHEDULE_OPTIONS.hours, needsPress: true },
+    maintenance: { ...SCHEDULE_OPTIONS.maintenance, needsPress: true },
+    holidays: { ...SCHEDULE_OPTIONS.holidays, needsPress: true },
+    zone: { ...SCHEDULE_OPTIONS.zone, needsPress: true },
     new: { ...optional(yesOrNo, 'Whether a former name is for a new SLO'), needsPress: true },
   },
   example: SET_EXAMPLE,

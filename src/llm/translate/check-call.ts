@@ -110,7 +110,8 @@ export async function checkCall(
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
   if (!subcommand) return { fault: "there's no such call" }
   const { call, faults, readings, doubts } = check(proposal, subcommand, translationContext.sources)
-  if (doubts.length > 0 && isInvented(proposal, subcommand, translationContext.sources)) return { fault: INVENTED }
+  const isUnchecked = doubts.length > 0 || Object.keys(call.raw).some((name) => subcommand.options[name]?.needsPress)
+  if (isUnchecked && isInvented(proposal, subcommand, translationContext.sources)) return { fault: INVENTED }
   const fault = Object.values(faults).join('. ')
   const isGuarded = needsPress(proposal, subcommand, mayBeSteered(proposal, earlier, translationContext))
   // A call that needs confirming has to be complete, because the answer to a question back would be written without a

@@ -8,6 +8,7 @@ import { UNSAID } from '../../declarations/subcommand.ts'
 import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { distance } from '../../format/distance.ts'
 import { withoutMentions } from '../../format/mentions.ts'
+import { businessHoursIn } from '../../values/business-hours.ts'
 import { dueDayIn } from '../../values/due-day.ts'
 import { placeValues } from '../../values/outage/place.ts'
 import { stemsIn } from '../../values/review/quoting.ts'
@@ -16,6 +17,7 @@ import { blankOut, isShare, isTimed, valuesIn, withoutDenied } from '../../value
 import { checkText } from './kept-text.ts'
 import { type Figure, findFigures, findZoneNames, isImplied, matchesMessageFigure } from './numbers.ts'
 import { resolveOffsets, resolveRests, withOffsetsApart } from './offsets.ts'
+import { callName } from './proposals.ts'
 import { findQuote, isFarDay, isForeignDay, mayMean, readingText } from './quotes.ts'
 import {
   type CheckedValue,
@@ -156,6 +158,8 @@ function checkValue(name: string, proposal: ModelCall, subcommand: Subcommand, s
   const words = findFreeWords(withOffsetsApart(value), option, subcommand).filter((each) => !isKnownWord(each, sources))
   const word = words.find((each) => !sources.inMessages.words.has(each))
   if (word) return { fault: `${name} has "${word}", which isn't in the message or the state` }
+  // The question shows such a value whole. Figure by figure, "Sat 09:00-13:00" would be worded as one date.
+  if (option.needsPress) return { value }
   const success = mistakenSuccessRate(value, sources.message)
   if (success && SHARE_OPTIONS.includes(name))
     return { fault: `${name} has ${success}, which is the share that worked. Write 100%-${success}` }
@@ -202,6 +206,14 @@ export interface Verdict {
   readonly doubts: readonly string[]
 }
 
+/** A doubt if the message limits an SLO to a part of the week, and the call would save it without that. */
+function droppedHours(proposal: ModelCall, message: string): string[] {
+  const { hours, maintenance, holidays, window = '' } = proposal.raw
+  if (callName(proposal) !== 'slo set' || hours || maintenance || holidays || businessHoursIn(window)) return []
+  const found = businessHoursIn(message)
+  return found ? [`I can't tell how ${quoted(found.words)} fits in.`] : []
+}
+
 export function check(proposal: ModelCall, subcommand: Subcommand, sources: Sources): Verdict {
   const all = Object.keys(proposal.raw).map((name) => ({ name, ...checkValue(name, proposal, subcommand, sources) }))
   const passed = all.filter((each) => 'value' in each)
@@ -214,7 +226,7 @@ export function check(proposal: ModelCall, subcommand: Subcommand, sources: Sour
     call: { command: proposal.command, form: proposal.form, raw: Object.fromEntries([...raw, ...wording]) },
     faults: Object.fromEntries(all.flatMap((each) => ('fault' in each ? [[each.name, each.fault]] : []))),
     readings: passed.flatMap(({ reading }) => reading || []),
-    doubts: passed.flatMap(({ doubt }) => doubt ?? []),
+    doubts: [...passed.flatMap(({ doubt }) => doubt ?? []), ...droppedHours(proposal, sources.message)],
   }
 }
 

@@ -160,10 +160,34 @@ describe('setting a schedule', () => {
     const team = await open()
     team.model.says(calls('slo set name=checkout maintenance="Wed 12:00-13:00"<Wednesday from noon to 1pm>'))
     const asked = await team.send('we patch checkout each Wednesday from noon to 1pm, leave that out', { thread: 't' })
-    if (labelsOf(asked).includes('Yes')) await team.press(asked, 'Yes', { thread: 't' })
+    await team.press(asked, 'Yes', { thread: 't' })
 
     expect(await team.minutes()).toEqual([61.8, 0])
     expect(team.sent()).toContain('hours="Mon-Fri 08:00-18:00"')
+  })
+
+  test.each([
+    ['we only promise checkout on weekdays from 8 to 6', 'hours="Mon-Sat 08:00-20:00"<weekdays from 8 to 6>'],
+    ['we patch checkout on the first Monday of each month 09:00-11:00', 'maintenance="Mon 09:00-11:00"'],
+    ['checkout is only open Saturdays 9-13', 'hours="Sat 09:00-13:00"<Saturdays 9-13>'],
+    ['we ship checkout on 2027-05-27', 'holidays=2027-05-27'],
+    ['our checkout team is in Asia/Tokyo', 'zone=Asia/Tokyo'],
+  ])("a model's reading of “%s” waits for a yes", async (message, options) => {
+    const team = await open()
+    team.model.says(calls(`slo set name=checkout ${options}`))
+    const asked = await team.send(message, { thread: 't' })
+
+    expect(labelsOf(asked)).toContain('Yes')
+    expect(plainReply(asked)).not.toMatch(/I took|I'm not sure/)
+    expect(await team.minutes()).toEqual([63, 0])
+  })
+
+  test.each(['weekdays 7 to 19', 'business hours only'])('a model that drops “%s” saves nothing', async (limit) => {
+    const team = await open()
+    team.model.says(calls('slo set name=wiki target=99 window=30d'))
+
+    expect(await team.ask(`wiki is 99% over 30 days, ${limit}`, { thread: 't' })).toContain(`“${limit}” fits in`)
+    expect(await team.ask('/slo')).not.toContain('wiki')
   })
 })
 
