@@ -100,14 +100,16 @@ export function incidentWithCostToJson(
 
 /**
  * What an incident cost, as a share of the budget of the window that it ended in. Undefined for a measured SLO, whose budget doesn't
- * go by what was logged.
+ * go by what was logged, and for a window without counted time.
  */
 export function budgetShare(incident: Incident, slo: SloRow, now: Ms): number | undefined {
   if (slo.indicator) return undefined
   const window = windowOf(slo, incident, now)
+  const whole = countedSeconds(window)
+  if (sign(whole) === 0) return undefined
   const { target } = objectiveUntil(slo, window.to, now)
   const spent = spentAlone(incident, { ...window, from: incident.startsAt }, now, periodTraffic(slo, window, now))
-  const { budget } = budgetBalance(target, countedSeconds(window), spent)
+  const { budget } = budgetBalance(target, whole, spent)
   return sign(budget) === 0 ? undefined : toNumber(div(spent, budget))
 }
 

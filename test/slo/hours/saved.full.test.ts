@@ -204,6 +204,12 @@ describe('an outage', () => {
     })
   })
 
+  test('is still listed if no time of its window counts', async () => {
+    const team = await open(`${OFFICE} holidays="10 May to 14 May"`, '99.5 calendar week')
+    await team.send('/slo log checkout 2027-05-11 10:00-11:00')
+    expect(await team.json('/slo incidents period=30d')).toMatchObject({ incidents: [{ seconds: 3600 }] })
+  })
+
   test('counts in full without a time of day, and says so', async () => {
     const team = await open()
     expect(await team.ask('/slo log checkout 2027-05-08 20m')).toContain('counted in full')
