@@ -53,9 +53,9 @@ test("it comes on the 1st at 09:00 on the asker's clock, in winter and summer, u
   expect(await reportsAt('2027-05-01T07:00')).toEqual([])
 })
 
-test('it waits until the month of a calendar SLO further west has ended', async () => {
+test.each(['calendar month', '30d hours="Mon-Fri 9-17"'])('it waits for the month of %s further west', async (slo) => {
   const { say, reportsAt } = await openTeam()
-  await say('/slo set web 99.9 calendar month', 'America/Los_Angeles')
+  await say(`/slo set web 99.9 ${slo}`, 'America/Los_Angeles')
   await say('/slo monthly on', 'Asia/Tokyo')
   expect(await reportsAt('2026-12-01T00:00', '2026-12-01T00:20', '2026-12-01T07:59')).toEqual([])
   expect(await reportsAt('2026-12-01T08:00', '2026-12-01T08:20')).toEqual(['2026-11'])

@@ -25,6 +25,7 @@ import { lengthText } from '../../values/time.ts'
 import { TRAFFIC_ANNOTATION } from '../../values/traffic.ts'
 import { chooseSlo, slosMeant, withStore } from './command-context.ts'
 import { type Cells, writeCsv } from './csv.ts'
+import { keepsZone } from './hours/change.ts'
 import { allHoursText } from './hours/text.ts'
 import { incidentToOutages, isoText } from './incident-time.ts'
 import { incidentLength, isCalendar, meanShare, targetAsRatio, windowDays } from './ledger.ts'
@@ -190,7 +191,7 @@ const PAGE = 2800
 /** The incidents of these SLOs that touch the period, or all of them, the latest first. */
 async function incidentCells(slos: readonly SloRow[], period: string, context: Context): Promise<readonly Cells[]> {
   const [first] = slos
-  const zone = first && isCalendar(first.window) ? first.zone : (await clockOf(context)).zone
+  const zone = first && keepsZone(first) ? first.zone : (await clockOf(context)).zone
   const { from, to } = isAllTime(period)
     ? { from: 0, to: Number.MAX_SAFE_INTEGER }
     : await readPeriod(period, context, zone)

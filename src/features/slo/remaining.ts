@@ -32,9 +32,10 @@ import { loadBudgetStatusForPeriod, requireData } from './budget-status.ts'
 import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-context.ts'
 import { statusWithIncidents } from './cost.ts'
 import { asTotal, shownCase } from './estimate-text.ts'
+import { keepsZone } from './hours/change.ts'
 import { threadAboutSlo } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
-import { type BudgetStatus, hasBegun, isCalendar, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
+import { type BudgetStatus, hasBegun, isUntracked, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, impactText } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
@@ -75,9 +76,9 @@ export const slosAnswer = z.strictObject({
   ),
 })
 
-/** Reads the period that was asked for, in a calendar SLO's own zone. */
+/** Reads the period that was asked for, in the SLO's own zone if it keeps one. */
 async function readOver(slo: SloRow, over: string, context: Context): Promise<Period> {
-  const period = await readPeriod(over, context, isCalendar(slo.window) ? slo.zone : (await clockOf(context)).zone)
+  const period = await readPeriod(over, context, keepsZone(slo) ? slo.zone : (await clockOf(context)).zone)
   if (period.from !== 0) return period
   throw new Refusal('bad-window', 'A budget needs a window. Which one?', '/slo', ['30d', 'this year'], 'period')
 }
@@ -231,7 +232,7 @@ const BEFORE = 'before'
 /** The periods of a comparison. If only a past month is named, it's compared with this month, and not with the SLO's window. */
 async function loadCompared(slo: SloRow, over: string | undefined, versus: string, context: Context) {
   const clock = await clockOf(context)
-  const zone = isCalendar(slo.window) ? slo.zone : clock.zone
+  const zone = keepsZone(slo) ? slo.zone : clock.zone
   const named = versus.toLowerCase() === BEFORE ? undefined : await readOver(slo, versus, context)
   const unit = named && calendarUnit(named, zone)
   const isRolling = named?.kind === 'rolling'

@@ -275,6 +275,16 @@ describe('other figures go by counted time', () => {
     expect(await team.ask('/slo forecast checkout')).toContain('at this pace it uses 47 minutes')
   })
 
+  test("a month is the one in the hours' zone, whoever asks", async () => {
+    const team = await open(`${OFFICE} zone=America/Los_Angeles`, '99.5 30d')
+    team.setClock('06-02 12:00')
+    await team.send('/slo log checkout 2027-06-01 00:10-00:40 UTC')
+
+    expect(await team.minutes('May')).toEqual([63, 30])
+    expect(await team.json('/slo incidents period=May')).toMatchObject({ totalSeconds: 1800 })
+    expect(await team.ask('/slo export csv period=May')).toContain('2027-06-01T00:10')
+  })
+
   test('when a running outage uses up the budget', async () => {
     const team = await open()
     team.setClock('05-21 17:40')

@@ -16,6 +16,7 @@ import { isUpperBound } from '../../slo/assumptions.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { type Cost, incidentCosts, type OtherObjective, overAt, statusWithIncidents } from '../../slo/cost.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
+import { keepsZone } from '../../slo/hours/change.ts'
 import { incidentsOfOutages, isoText } from '../../slo/incident-time.ts'
 import {
   type BudgetStatus,
@@ -102,7 +103,7 @@ async function objectiveAsked(
 ): Promise<OtherObjective> {
   const window = period ?? slo.window
   if (isCalendar(window) || /^\d+d$/.test(window)) return { target, window: period }
-  const zone = isCalendar(slo.window) ? slo.zone : review.clock.zone
+  const zone = keepsZone(slo) ? slo.zone : review.clock.zone
   const fixed = await readPeriod(window, context, zone)
   // A thread stores "per calendar month" as the month in which it was said, and the outage may be in another.
   const unit = period === undefined && reachesOutside(review, fixed) ? calendarUnit(fixed, zone) : undefined

@@ -13,6 +13,7 @@ import { periodBefore } from '../../../values/period-before.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { slosMeant } from '../../slo/command-context.ts'
+import { keepsZone } from '../../slo/hours/change.ts'
 import {
   hasHadSchedule,
   incidentLength,
@@ -97,7 +98,8 @@ export async function loadListings(args: Args<typeof OPTIONS>, unlogged: readonl
   // A missing review or a running incident may be older than the SLO's window, so those filters look at all time.
   const periodName =
     asked ?? ((filter.missing || filter.running === 'yes') && compare !== 'yes' ? 'all' : windowAsTyped({ window }))
-  const zone = isCalendar(window) && !/day|night/i.test(periodName) ? first.zone : clock.zone
+  const hasZone = isCalendar(window) || slos.every((slo) => keepsZone(slo) && slo.zone === first.zone)
+  const zone = hasZone && !/day|night/i.test(periodName) ? first.zone : clock.zone
   const period = await readPeriod(periodName, context, zone)
   const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
   const passing = (incidents: readonly PastIncident[]) => incidents.filter((each) => passes(each, filter))

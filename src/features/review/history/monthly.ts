@@ -13,7 +13,7 @@ import type { ScheduledPost } from '../../../schedule/send-posts.ts'
 import { scheduleAnswer, scheduleAnswerOf } from '../../../schedule/weekly.ts'
 import type { Ms, WeeklyRow } from '../../../store/schema.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import { isCalendar } from '../../slo/ledger.ts'
+import { keepsZone } from '../../slo/hours/change.ts'
 import { loadPostedSlos } from '../../slo/weekly.ts'
 import { oneOf } from '../record/options.ts'
 
@@ -29,8 +29,8 @@ export const monthlyReport = (render: (call: Call, asker: Asker) => Promise<Repl
     const slos = await loadPostedSlos(store, { workspace, place }, now)
     if (slos.length === 0) return 'there was no SLO here'
     const first = Temporal.PlainDate.from(date)
-    // A calendar SLO's month ends at midnight in its own zone, which may be far to the west.
-    const ends = slos.filter(({ window }) => isCalendar(window)).map((slo) => first.toZonedDateTime(slo.zone))
+    // An SLO's month ends at midnight in its own zone, which may be far to the west.
+    const ends = slos.filter(keepsZone).map((slo) => first.toZonedDateTime(slo.zone))
     const waitsUntil = Math.max(...ends.map(({ epochMilliseconds }) => epochMilliseconds))
     if (waitsUntil > now.epochMilliseconds) return { waitsUntil }
     const period = first.subtract({ months: 1 }).toPlainYearMonth().toString()
