@@ -22,6 +22,22 @@ describe.skipIf(!hasPrometheus)('a measured SLO with a schedule', () => {
     expect(await team.page('/slo report')).toContain('daily 09:15-19:15')
   })
 
+  test.each([
+    ['daily 09:05-19:05', 240],
+    ['daily 10:00-20:00', 0],
+  ])('a gauge that is down from 09:02 to 09:09 spends its part of %s', async (hours, seconds) => {
+    const team = await openMeasuredTeam(server, 'probe', `99 3d hours="${hours}"`)
+    team.setClock('05-03 21:00')
+    const { answer } = await team.send('/slo checkout')
+    expect(answer).toMatchObject({ budgetSeconds: 1080, spentSeconds: expect.closeTo(seconds, -2) })
+  })
+
+  test("doesn't blame Prometheus before a month's first counted minute", async () => {
+    const team = await openMeasuredTeam(server, 'probe', '99 calendar month hours="Mon-Fri 08:00-18:00"')
+    team.setClock('05-02 12:00')
+    expect(await team.ask('/slo checkout')).toContain('No time has counted yet in May 2027')
+  })
+
   test('a gap in maintenance costs nothing, and nobody is asked to log it', async () => {
     const team = await openMeasuredTeam(server, 'dies', '99 3d maintenance="Mon 09:00-10:00"')
     team.setClock('05-03 20:00')

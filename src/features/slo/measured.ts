@@ -128,6 +128,8 @@ export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, suppose
   const { slo, target, period } = of
   const { steps, indicator } = reading
   const elapsed = elapsedSpan(of)
+  if (period.schedule && elapsedLength(of) === 0)
+    throw new NoData(`No time has counted yet ${period.text}, so there's nothing to measure.`)
   const inHours = inCountedTime(steps, period)
   if (steps.length > 0 && inHours.length === 0)
     throw new NoData(`Prometheus has no data in the hours that count for ${slo.name} ${period.text}.`)
