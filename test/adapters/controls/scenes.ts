@@ -242,6 +242,14 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     },
     shows: ['search'],
   },
+  'the question whether a line is for the review that was shown': {
+    async play(door, label) {
+      await door.ask('team', '/slo tell when=11:00-12:00 share=40%', await door.say('team', 'good morning'))
+      await door.command('/slo log name:checkout when:09:00-09:05')
+      return inThread('/slo review U1', '/slo note lesson: watch the pool')(door, label)
+    },
+    shows: ['The one above'],
+  },
   help: {
     play: (door) => door.command('/nines help'),
     shows: ['Start a review'],
