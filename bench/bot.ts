@@ -32,6 +32,7 @@ export async function openBot(more: Partial<Parameters<typeof createBot>[0]> = {
   return createBot({
     commands,
     library: () => library,
+    onEvent: ({ outcome, error }) => outcome === 'bug' && console.error(error),
     ...openParts({ library: () => library, content: CONTENT, store: IN_MEMORY }),
     ...more,
   })
