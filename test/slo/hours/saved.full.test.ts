@@ -371,6 +371,15 @@ describe('a report', () => {
     expect(firstLine(await team.send('/slo report May'))).toContain('changed its hours on 21 May')
   })
 
+  test("ends a rolling SLO's month in the zone of its hours", async () => {
+    const team = await open(`${OFFICE} zone=America/Los_Angeles`, '99.5 30d')
+    team.setClock('06-02 12:00')
+    // That's the last hour of 31 May's service hours.
+    await team.send('/slo log checkout 2027-06-01 00:00-01:00 UTC')
+
+    expect((await team.send('/slo report May')).answer).toMatchObject({ slos: [{ spentSeconds: 3600 }] })
+  })
+
   test('blames nobody if the old hours would have given the same result', async () => {
     const team = await open('')
     await team.send('/slo log checkout 2027-05-08 10:00-13:30')

@@ -89,7 +89,7 @@ function budgetBlocks(report: ReliabilityReport): Maybe<Block>[] {
       text(`Each budget is for ${periodName(figures)}, so it may differ from the one over the SLO's own window.`),
     elsewhere.length > 0 &&
       text(
-        `A calendar SLO goes by its own time zone: ${listText(elsewhere.map(({ slo }) => `${slo.name} by ${zoneLabel(slo.zone)}`))}.`,
+        `An SLO with a calendar window or with hours goes by its own time zone: ${listText(elsewhere.map(({ slo }) => `${slo.name} by ${zoneLabel(slo.zone)}`))}.`,
       ),
     untracked.length > 0 &&
       text(`Nothing is logged for ${listText(untracked.map(({ slo }) => slo.name))}, which you only saved later.`),

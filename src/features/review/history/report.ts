@@ -22,8 +22,9 @@ import { periodBefore } from '../../../values/period-before.ts'
 import { localOf } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod, withWindowsTraffic } from '../../slo/budget-status.ts'
 import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
+import { keepsZone } from '../../slo/hours/change.ts'
 import { isoText } from '../../slo/incident-time.ts'
-import { isCalendar, isLogged, targetAsRatio } from '../../slo/ledger.ts'
+import { isLogged, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
 import { overviewBlocks } from '../../slo/overview.ts'
 import { likelyStatus, loadPendingImpacts } from '../../slo/pending/load.ts'
@@ -110,9 +111,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const slos = await slosMeant(name, context)
   const askerClock = await clockOf(context)
   const first = slos[0] as SloRow
-  const zone = slos.every(({ window, zone }) => isCalendar(window) && zone === first.zone)
-    ? first.zone
-    : askerClock.zone
+  const zone = slos.every((slo) => keepsZone(slo) && slo.zone === first.zone) ? first.zone : askerClock.zone
   const clock = zone === askerClock.zone ? askerClock : { now: askerClock.now, zone }
   const now = clock.now.epochMilliseconds
   const period = await readPeriod(
@@ -133,8 +132,8 @@ async function gather(name: string | undefined, asked: string, context: Context)
     throw new Refusal('bad-window', "That hasn't begun yet. Which period do you mean?", EXAMPLE, LIKELY, 'period')
   const earlier = periodBefore(period, zone)
   const id = calendarName(unit, localOf(period.from, zone).toPlainDate())
-  // A calendar SLO's month begins at midnight in the SLO's time zone, whatever the asker's zone is.
-  const zoneOf = (slo: SloRow): string => (isCalendar(slo.window) ? slo.zone : zone)
+  // The month of an SLO with a calendar window or with hours begins at midnight in its own zone, whatever the asker's zone is.
+  const zoneOf = (slo: SloRow): string => (keepsZone(slo) ? slo.zone : zone)
   const pending = await loadPendingImpacts(context)
   const loadStatus = async (slo: SloRow, asked: Period): Promise<BudgetStatus> =>
     likelyStatus(await loadBudgetStatusForPeriod(slo, context, clock, asked), pending)
