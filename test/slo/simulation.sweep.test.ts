@@ -119,7 +119,9 @@ const STEPS: Record<string, (world: World, dice: Dice, outage: Outage) => Promis
   },
   async 'correct its end'(world, dice, outage) {
     const last = outage.phases.at(-1) as Stretch
-    outage.phases = outage.phases.with(-1, { ...last, to: last.from + dice.between(1, 200) })
+    // Time that planned work gains becomes an incident of its own, which the reference doesn't know.
+    const longest = outage.planned ? last.to - last.from : 200
+    outage.phases = outage.phases.with(-1, { ...last, to: last.from + dice.between(1, longest) })
     await world.say(`edit ${outage.id} end="${utc(endOf(outage))}"`)
   },
   async 'correct its count'(world, dice, outage) {
