@@ -127,6 +127,38 @@ describe('the card', () => {
   })
 })
 
+describe('a new outage with only a day', () => {
+  const KNOWN = { phases: '05:00..08:45-10m..90m 1%..20%', title: 'Some 503s', from: '503s' }
+  const OTHER = { id: 'o7', phases: '-? ?', title: 'Orders not settled', from: 'recon' }
+
+  test("doesn't replace one of that day that has a length", async () => {
+    const team = await openTeam()
+    await team.say('05-03 09:34', 'the batch threw some 503s first thing', HOME)
+    team.model.reads(finds({ day: '2027-05-03', outages: [KNOWN] }))
+    const [card] = await team.tickAt('05-03 10:00', '05-03 10:31')
+    await team.say('05-04 08:21', "recon has yesterday's orders as not settled", { thread: 't2' })
+    team.model.reads(finds({ day: '2027-05-03', outages: [OTHER] }))
+    await team.tickAt('05-04 08:40', '05-04 09:15')
+
+    expect(textOf(card)).toContain('Some 503s')
+    expect(team.cards().map(textOf).join()).toContain('Orders not settled')
+    expect(await team.ask('/slo deploy')).toMatch(/^That depends/)
+  })
+
+  test.each([[[KNOWN, OTHER]], [[OTHER, KNOWN]]])("isn't taken for its twin in the same reading", async (outages) => {
+    const team = await openTeam()
+    await team.say('05-03 09:34', 'the batch threw some 503s first thing')
+    await team.say('05-03 09:36', 'and recon has some orders as not settled')
+    team.model.reads(finds({ day: '2027-05-03', outages }))
+    await team.tickAt('05-03 10:00', '05-03 10:31')
+    const cards = team.cards().map(textOf).join()
+
+    expect(cards).toContain('Some 503s')
+    expect(cards).toContain('Orders not settled')
+    expect(await team.ask('/slo deploy')).toMatch(/^That depends/)
+  })
+})
+
 test("a model's guesses only show in the working", async () => {
   const team = await told('12:30..14:10-15:30..16:05 20%..80%', {
     '14:35': 'checkout has been stalling since after lunch',

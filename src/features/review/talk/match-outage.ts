@@ -59,11 +59,9 @@ function mayCorrect({ phases }: Figures, known: Figures): boolean {
   return isInRange || gaps.some((gap) => !(gap > DAY_MS / 2) || gap % DAY_MS === 0)
 }
 
-/** A new finding that only has a day may be of another outage, and mustn't replace one with times. */
-const wouldLoseTimes = (known: RecordOutage, { phases }: Figures): boolean =>
-  known.holder === 'reading' &&
-  known.phases.some(({ from }) => from) &&
-  !phases.some(({ from, seconds }) => from ?? seconds)
+/** A new finding that only has a day may be of another outage, and mustn't replace one with times or a length. */
+const wouldLoseTimes = (known: RecordOutage, finding: Figures): boolean =>
+  known.holder === 'reading' && hasTimes(known) && !hasTimes(finding)
 
 /** Whether a phase with a vague share surely lasted far longer than all that people have set, whose share then says nothing of it. */
 function outlasts({ shares, from, to, lastSign = to ?? 0 }: TalkPhase, set: readonly TalkPhase[]): boolean {

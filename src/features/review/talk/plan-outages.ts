@@ -16,7 +16,7 @@ import {
   type TalkOutage,
   type TalkPhase,
 } from './findings.ts'
-import { areSameOutage, gainedPhases, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
+import { areSameOutage, gainedPhases, hasTimes, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
 import { type Draft, draftOf, edit, emptyPlan, type Plan, type Scope } from './plan.ts'
 import { addOutage, changeOwn } from './plan-own-outage.ts'
 import { offerUpdate } from './plan-update.ts'
@@ -26,11 +26,11 @@ import { isReadLine } from './record.ts'
 /** A relapse that is split off an outage gets that outage's id with this ending. */
 const RELAPSE = '/open'
 
-/** The review of another finding that tells of the same outage, since a model may give one twice. */
+/** The review of another finding that tells of the same outage, since a model may give one twice. A day alone doesn't make it one with times. */
 function homeOfTwin(finding: TalkOutage, { outages }: Findings, { homes }: Plan): Draft | undefined {
   const isItself = (other: TalkOutage): boolean => other === finding || finding.id.startsWith(other.id + RELAPSE)
   const planned = outages.filter((other) => homes.has(other.id) && !other.isWithdrawn && !isItself(other))
-  const twin = planned.find((other) => areSameOutage(other, finding))
+  const twin = planned.find((other) => areSameOutage(other, finding) && hasTimes(other) === hasTimes(finding))
   return twin && homes.get(twin.id)
 }
 
