@@ -21,6 +21,7 @@ import {
 } from '../../math/rational.ts'
 import type { Incident } from '../../store/slos.ts'
 import { estimateText, twoDigits, wholeEstimate } from './pending/estimate.ts'
+import { splitIntoPhases } from './phases.ts'
 import {
   amountRangeText,
   atBound,
@@ -90,8 +91,12 @@ export const isEstimate = ({ hedge }: ShownCase): boolean => hedge === 'an estim
 export const isUnknown = ({ seen, status }: ShownCase): boolean => seen?.isWhole === false && sign(status.spent) === 0
 
 /** Follows a figure that takes an outage for a full one, with a space before it. */
-export const conditionOf = (shown: ShownCase): string =>
-  shown.seen?.isAssumedFull && !isUnknown(shown) ? ' if everything failed' : ''
+export function conditionOf(shown: ShownCase): string {
+  if (!shown.seen?.isAssumedFull || isUnknown(shown)) return ''
+  const phases = shown.status.incidents.filter(({ planned }) => !planned).flatMap(splitIntoPhases)
+  const hasSmallerShare = phases.some(({ share }) => share !== '1/1')
+  return ` if everything failed${hasSmallerShare ? ' in the time without a stated share' : ''}`
+}
 
 /** To one decimal, as in a document, so that what was seen reads alike everywhere and adds up. */
 function seenCount(seconds: Ratio, status: SloStatus): string {

@@ -95,6 +95,12 @@ export function roughCount(value: Ratio): string {
   return sign(value) > 0 && toFixed(value, 1) === '0' ? '0.1' : toFixed(value, 1)
 }
 
+/** As `roughCount`, but rounded down, for a figure after "at least". */
+export function leastCount(value: Ratio): string {
+  const steps = compare(value, ratio(10)) >= 0 ? 1n : 10n
+  return roughCount(ratio(floor(mul(value, ratio(steps))), steps))
+}
+
 /** Such as "10 to 86" or "about 12", with each second as `scale`. */
 function countsText(span: SecondsRange, scale: Ratio, status: SloStatus): string {
   const [least, most] = span

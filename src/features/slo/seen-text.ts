@@ -35,12 +35,13 @@ export function seenShareText({ share }: SeenPhase): string {
   return low === high ? `${low}%` : `${low} to ${high}%`
 }
 
+const isAssumed = ({ share }: SeenPhase, size: Size): boolean => isAssumedFull(size) && share?.[0] === 100
+
 /** Such as "40%", or "100%, then an unknown share". Empty if nobody has stated any. */
 export function statedShareText(size: Size): string {
   const phases = phasesOf(size)
-  const isAssumed = ({ share }: SeenPhase): boolean => isAssumedFull(size) && share?.[0] === 100
-  if (phases.every((each) => !each.share || isAssumed(each))) return ''
-  const all = phases.map((each) => (isAssumed(each) ? 'up to 100%' : seenShareText(each)))
+  if (phases.every((each) => !each.share || isAssumed(each, size))) return ''
+  const all = phases.map((each) => (isAssumed(each, size) ? 'up to 100%' : seenShareText(each)))
   return all.filter((each, at) => each !== all[at - 1]).join(', then ')
 }
 
@@ -56,9 +57,9 @@ export const mayBeEarlier = (size: Pick<Size, 'phases'>): boolean => phasesOf(si
 
 export const EARLIER = 'it may have begun earlier'
 
-/** Prints times of day, and names the day of any that isn't on the day of the time before. */
-function timePrinter(start: Ms, zone: string): (at: Ms) => string {
-  let lastDay = dateText(start, zone)
+/** Prints times of day, and names the day of any that isn't on the day of the time before. Without a start, the first has its day. */
+function timePrinter(start: Ms | undefined, zone: string): (at: Ms) => string {
+  let lastDay = start && dateText(start, zone)
   return (at) => {
     const day = dateText(at, zone)
     const isNewDay = day !== lastDay
@@ -69,6 +70,8 @@ function timePrinter(start: Ms, zone: string): (at: Ms) => string {
 
 function endClause({ overBy }: SeenPhase, { ending }: Size, time: (at: Ms) => string): string {
   if (overBy) return `over by ${time(overBy)}`
+  // The model has seen a sign of its end, such as a fix, but no message has the time.
+  if (ending === 'over') return "its end isn't known"
   return ending === 'running' ? 'not over yet, going by chat' : 'there was no sign of an end'
 }
 
@@ -90,7 +93,7 @@ function spansText(size: Size, time: (at: Ms) => string): string {
   const last = phases.at(-1) as SeenPhase
   const spans = joinedSpans(phases).map((phase) => {
     const { start, end, length, reportedAt } = phase
-    const share = phases.length > 1 && phase.share && !isAssumedFull(size) ? ` at ${seenShareText(phase)}` : ''
+    const share = phases.length > 1 && phase.share && !isAssumed(phase, size) ? ` at ${seenShareText(phase)}` : ''
     if (start && end && length) return `from ${time(start)} to ${time(end)}${share}`
     const sign = start ?? reportedAt
     return sign ? `at ${time(sign)}` : 'later on'
@@ -129,7 +132,10 @@ export function firstSeenAt(size: Size): Ms {
 
 /** Such as "Seen from 14:04 to 14:54 (50 minutes at 40%), and it may have begun earlier." The reader has to know its day. */
 export function seenText(size: Size, zone: string): string {
-  const time = timePrinter(firstSeenAt(size), zone)
+  const seenAt = firstSeenAt(size)
+  // A card has the day on which it probably began, and the first report may be of the next morning.
+  const isLaterDay = dateText(seenAt, zone) !== dateText(size.phases[0]?.from ?? seenAt, zone)
+  const time = timePrinter(isLaterDay ? undefined : seenAt, zone)
   const { start } = phasesOf(size)[0] ?? {}
   if (!start) return reportText(size, time)
   if (!size.phases.every((each) => each.began)) return spansText(size, time)

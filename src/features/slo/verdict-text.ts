@@ -24,7 +24,7 @@ import { hasNewTrouble } from './pending/override-cover.ts'
 import { countingText, reasonText, standingText, withFigures } from './pending/text.ts'
 import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdict } from './pending/verdict.ts'
 import type { Policy } from './policy.ts'
-import { roughAmountText, roughCount, unitOf } from './range.ts'
+import { leastCount, roughAmountText, roughCount, unitOf } from './range.ts'
 import { worstFirst } from './remaining.ts'
 import { isGuessed, seenPhase } from './seen.ts'
 import { firstSeenAt } from './seen-text.ts'
@@ -130,7 +130,7 @@ function leftByChatText({ best, likely, worst, certain, counted }: Assessment): 
   const isOneGuess = likely.incidents.some(({ size }) => size?.phases.some(isBareGuess))
   if (isOneGuess) return `${nameOf(best)} seems to have budget left, going by chat, but ${NO_LENGTH}.`
   const bound = compare(worst.left, best.left) === 0 && !isAssumedFull ? '' : 'at least '
-  const left = roughCount(mul(inWholeEvents(worst.left, best), unitOf(best).perSecond))
+  const left = (bound ? leastCount : roughCount)(mul(inWholeEvents(worst.left, best), unitOf(best).perSecond))
   return `${nameOf(best)} has ${bound}${left} of ${roughAmountText(inWholeEvents(best.budget, best), best)} left ${rest}`
 }
 

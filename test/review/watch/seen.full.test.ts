@@ -87,6 +87,18 @@ describe('the card', () => {
       'Took 60% of the budget (26 of 43.2 minutes) if everything failed. 17.2 minutes left after it.',
     ],
     [
+      'a stated share, and then a phase that only the model calls a full outage',
+      '14:04-14:30 40%; 14:30-14:54 100%',
+      at('40%'),
+      'Seen from 14:04 to 14:30 at 40%, then from 14:30 to 14:54 (50 minutes).\nTook 80% of the budget (34.4 of 43.2 minutes) if everything failed in the time without a stated share.',
+    ],
+    [
+      'a fix that nobody has seen work',
+      '13:10..14:00-14:30..14:40 5%..45%',
+      { '14:04': 'carts are getting lost', '14:30': 'pulled the canary' },
+      "Reported at 14:04, and its end isn't known.",
+    ],
+    [
       'an all-clear that comes hours later',
       '08:00-08:20..21:00 40%',
       { '08:00': '40% of requests fail', '08:20': 'still failing', '21:00': 'that is fine now btw' },
@@ -125,6 +137,27 @@ describe('the card', () => {
   ])('with %s', async (_, phases, talk, words) => {
     expect((await told(phases, talk)).card).toContain(words)
   })
+})
+
+test('a report on the day after the likely start has its own day', async () => {
+  const team = await openTeam()
+  await team.say('05-04 08:14', 'uploads got stuck overnight', HOME)
+  await team.say('05-04 09:20', 'uploads are fine again', HOME)
+  const phases = [
+    { start: '2027-05-03 16:30..2027-05-03 17:00', end: '2027-05-04 08:14..2027-05-04 09:20', share: '?' },
+  ]
+  const outage = { id: 'o1', slo: 'checkout', state: 'real', phases, from: [1, 2] }
+  team.model.reads(JSON.stringify({ about: 'o1', outages: [outage], lines: [] }), '{}')
+  const [card] = await team.tickAt('05-04 10:00', '05-04 10:31')
+
+  expect(textOf(card)).toMatch(/3 May.*\s+Reported at 4 May 08:14, and over by 09:20/)
+})
+
+test.each([
+  ['14:04-14:30 5%..90%', 19],
+  ['14:04-14:54 5%..70.1%', 8.1],
+])('a yes never rounds up the least that is left: %s', async (phases, left) => {
+  expect(await (await told(phases, SEEN)).ask('/slo deploy')).toContain(`has at least ${left} of 43 minutes left`)
 })
 
 describe('a new outage with only a day', () => {
