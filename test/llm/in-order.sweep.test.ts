@@ -10,8 +10,9 @@ const { model, openReview } = await reviewsWithModel()
 const SLOS = ['/slo set api 99.9', '/slo set web 99.5']
 
 async function recordOf(chat: Awaited<ReturnType<typeof openReview>>) {
-  const { incidents, lines, costs } = (await chat.say('/slo review')).answer
-  return { incidents, lines, costs }
+  const { incidents, lines = [], costs } = (await chat.say('/slo review')).answer
+  // A line that waits for a Yes comes after those of other kinds, and only the order within a kind shows.
+  return { incidents, lines: lines.toSorted((a, b) => a.kind.localeCompare(b.kind)), costs }
 }
 
 test('any valid calls leave the record as if they had been typed, at once or after the Yes that names them', async () => {
