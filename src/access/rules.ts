@@ -3,7 +3,7 @@
 // A line stays where it was written: in its channel, direct message or private thread. Sharing an SLO or logging on one shares
 // incidents, never lines, unless its channel shares its reviews too. An unsorted note is private to its thread, even if that is public.
 
-import type { Audience } from '../store/audience.ts'
+import { type Audience, readsAllOf } from '../store/audience.ts'
 import { sourcesOf } from '../store/line-sources.ts'
 import type { DocumentRow, ReviewLine, SloRow } from '../store/schema.ts'
 import type { Viewer } from './viewer.ts'
@@ -17,7 +17,7 @@ export const OPEN = 2
 type Slo = Pick<SloRow, 'place' | 'shared'>
 /** A card and a document have the same readers as a line, but they're never shared with a review. */
 type Line = Pick<ReviewLine, 'place' | 'privateTo' | 'sharedWith'> &
-  Partial<Pick<ReviewLine, 'kind' | 'incidentPlace' | 'reading'>> & { readonly review?: string | null }
+  Partial<Pick<ReviewLine, 'kind' | 'incidentPlace' | 'incident' | 'reading'>> & { readonly review?: string | null }
 
 /** An unconfirmed outage that its whole channel may see. */
 interface Outage {
@@ -48,6 +48,7 @@ export type Thing =
 function isSharedLine({ sharing }: Audience, line: Line): boolean {
   const shared = sharing?.get(line.place)
   if (!shared || line.privateTo || !line.kind || ['unsorted', 'facts'].includes(line.kind)) return false
+  if (shared.only && !shared.only.includes(line.incident ?? 0)) return false
   const isOnOwnSlo = line.incidentPlace ? line.incidentPlace === line.place : shared.unconfirmed.has(line.review ?? '')
   return isOnOwnSlo && !sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))
 }
@@ -74,7 +75,7 @@ function sightOfSlo(viewer: Viewer, { place, shared }: Slo): Sight {
 
 /** Another company gets no outage on another channel's SLO, since it couldn't see that logged. */
 function sightOfOutage(viewer: Viewer, { listedIn, slo, isKnownOutside }: Outage): Sight {
-  if (slo?.place === listedIn && slo.shared > 0 && viewer.sharing?.has(listedIn)) return 'review'
+  if (slo?.place === listedIn && slo.shared > 0 && readsAllOf(listedIn, viewer.sharing)) return 'review'
   if (viewer.isPrivate) return 'nothing'
   const isOutsider = viewer.role === 'outsider'
   if (listedIn === viewer.place) return allIf(!isOutsider || slo === undefined || slo?.place === listedIn)

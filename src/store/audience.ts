@@ -22,21 +22,28 @@ export interface SharedReviews {
   readonly unconfirmed: ReadonlySet<string>
   /** The channels that it has watched whose lines it can't pass on. */
   readonly withheld: readonly string[]
+  /** If it's set, only the reviews of the incidents with these numbers (at least one) are read. */
+  readonly only?: readonly number[]
 }
+
+/** Whether all that a team shares is read, and not just its reviews of outages that also hit the reader's team. */
+export const readsAllOf = (team: string, sharing: Sharing | undefined): boolean =>
+  sharing?.has(team) === true && !sharing.get(team)?.only
 
 /** The `privateTo` of whatever is written there. */
 export const privateTo = ({ thread, isPrivate }: Audience): string | null => (isPrivate && thread) || null
 
 function isSharedBy(
   team: string,
-  { unconfirmed, withheld }: SharedReviews,
+  { unconfirmed, withheld, only }: SharedReviews,
   line: RawBuilder<unknown>,
 ): RawBuilder<boolean> {
   const isUnconfirmed = unconfirmed.size > 0 ? sql`${line}.review in (${sql.join([...unconfirmed])})` : sql`false`
+  const isLogged = only ? sql`${line}.incident in (${sql.join(only)})` : sql`${line}.incident is not null`
   const isNotWithheld = withheld.map(
     (source) => sql`and coalesce(${line}.reading, '') not like ${`%"place":${JSON.stringify(source)}%`}`,
   )
-  return sql`(${line}.place = ${team} and (${line}.incident is not null or ${isUnconfirmed}) ${sql.join(isNotWithheld, sql` `)})`
+  return sql`(${line}.place = ${team} and (${isLogged} or ${isUnconfirmed}) ${sql.join(isNotWithheld, sql` `)})`
 }
 
 function isShared(sharing: Sharing, line: RawBuilder<unknown>): RawBuilder<boolean> {

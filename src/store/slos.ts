@@ -210,6 +210,11 @@ export function storedSlos(db: Db) {
   const byOutage = readOnce(db, ['incidents'], (workspace: string, ...outages: string[]) =>
     incidents.select({ workspace, removed: 0 }).where('outage', 'in', outages),
   )
+  const linkedElsewhere = readOnce(db, ['incidents'], (workspace: string, place: string, ...ids: string[]) => {
+    const outages = sql`select outage from incidents
+      where workspace = ${workspace} and outage is not null and removed = 0 and slo in (${sql.join(ids)})`
+    return incidents.select({ workspace, removed: 0 }).where(sql<boolean>`place <> ${place} and outage in (${outages})`)
+  })
   const touching = (workspace: string, from: Ms, to: Ms, which: RawBuilder<unknown>) => sql<StoredIncident>`
     select number, slo, starts_at as "startsAt", ends_at as "endsAt", clocked, share, share_of as "shareOf", planned, note,
       outage, phases, ${sql.join(DETAILS.map((name) => sql.ref(name)))} from incidents
@@ -282,6 +287,11 @@ export function storedSlos(db: Db) {
     /** The incidents of these outages (at least one), in all channels. */
     async ofOutages(workspace: string, outages: readonly string[]): Promise<IncidentRow[]> {
       return (await byOutage(workspace, ...outages)).map(withParsedPhases)
+    },
+    /** Other channels' incidents that were logged as one outage with an incident of these SLOs, which are all of one channel. */
+    async linkedElsewhere(on: readonly SloRow[]): Promise<IncidentRow[]> {
+      const rows = on[0] ? await linkedElsewhere(on[0].workspace, on[0].place, ...on.map(({ id }) => id)) : []
+      return rows.map(withParsedPhases)
     },
     /** The incident that was logged last, of the SLOs with these ids (at least one). */
     async lastLogged(workspace: string, place: string, ids: readonly string[]): Promise<IncidentRow | undefined> {

@@ -23,6 +23,8 @@ export interface Review extends ReviewFields {
   readonly facts?: readonly ServiceFacts[] | undefined
   /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
+  /** It also hit another team's SLO, and another channel has written lines for it that can't be read here. */
+  readonly isWrittenElsewhere?: boolean | undefined
   /** Its outage is just being reported, so a logged incident at the same time doesn't take its place yet. */
   readonly isReport?: boolean | undefined
   /** Its outages are those of a sum, and have no rows yet. The first edit stores them. */

@@ -7,7 +7,7 @@ import { readingShared, viewerOf } from '../../access/viewer.ts'
 import { compact } from '../../declarations/reply.ts'
 import { describeChannels, isInternalAndPublic } from '../../declarations/watching.ts'
 import { listText } from '../../format/text.ts'
-import type { SharedReviews, Sharing } from '../../store/audience.ts'
+import { readsAllOf, type SharedReviews, type Sharing } from '../../store/audience.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { turnSources } from '../../store/turn-reads.ts'
 import { placeOf } from '../../values/slo-names.ts'
@@ -55,7 +55,9 @@ function digestOf(sharing: Sharing, slos: readonly SloRow[]): string {
 
 /** The context of an answer that only reads, with the reviews that are shared with its readers. */
 export async function withSharedReviews<C extends ListContext>(context: C): Promise<C> {
-  if (context.asker.sharing || context.store.isEmpty?.()) return context
+  const known = context.asker.sharing
+  const isComplete = known && [...known.keys()].every((team) => readsAllOf(team, known))
+  if (isComplete || context.store.isEmpty?.()) return context
   const sharing = await loadSharing(context)
   if (!sharing?.size) return context
   turnSources().shared = digestOf(sharing, await loadSlos(context))
@@ -64,6 +66,24 @@ export async function withSharedReviews<C extends ListContext>(context: C): Prom
 
 export const withoutSharedReviews = <C extends ListContext>(context: C): C =>
   context.asker.sharing ? { ...context, asker: readingShared(context.asker, undefined) } : context
+
+/** The context of a team that reads its own incidents. Of the shared reviews, it only has those of outages that hit that team too. */
+export async function withJointReviews<C extends ListContext>(given: C): Promise<C> {
+  const context = withoutSharedReviews(given)
+  const { asker } = context
+  const { own = [], others = [] } = Object.groupBy(await loadSlos(context), ({ place }) =>
+    place === placeOf(asker) ? 'own' : 'others',
+  )
+  const linked = others[0] ? await withStore(context, ({ slos }) => slos.linkedElsewhere(own)) : []
+  if (linked.length === 0) return context
+  const { sharing } = (await withSharedReviews(context)).asker
+  const joint = new Map<string, SharedReviews>()
+  for (const [team, incidents] of Map.groupBy(linked, ({ place }) => place)) {
+    const shared = sharing?.get(team)
+    if (shared) joint.set(team, { ...shared, unconfirmed: new Set(), only: incidents.map(({ number }) => number) })
+  }
+  return joint.size > 0 ? { ...context, asker: readingShared(asker, joint) } : context
+}
 
 /** Those of these SLOs that belong to another channel, whose reviews can't be read here. */
 export const unseenAmong = (slos: readonly SloRow[], { asker }: Pick<ListContext, 'asker'>): SloRow[] =>

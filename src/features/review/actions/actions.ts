@@ -45,8 +45,9 @@ import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText, oneOf, TEAMS } from '../record/options.ts'
-import { hasOutage, linesOfKind, type Review } from '../record/review.ts'
+import { byService, hasOutage, linesOfKind, type Review } from '../record/review.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
+import { hiddenText } from '../wording/caveats.ts'
 import { exportActions, type Format } from './export.ts'
 import { actionReference, findActions, idOf, noAction, openHere, ownedBy } from './find-action.ts'
 import { loadOrigins, loadOtherSlos } from './origin.ts'
@@ -223,6 +224,7 @@ async function slosOfList(
   name: string | undefined,
   context: Context,
 ): Promise<readonly SloRow[]> {
+  if (review?.isWrittenElsewhere) return compact(byService(review).map(({ slo }) => slo))
   // A review that was written here has its actions here.
   if (review) return review.lines.some(({ place }) => place === placeOf(context.asker)) ? [] : compact([review.slo])
   return (await loadSlos(context)).length > 0 ? slosMeant(name, context) : []
@@ -332,6 +334,7 @@ async function wholeReply(
       await exportActions(all, as, context),
     )
   if (open.length === 0) {
+    if (review?.isWrittenElsewhere && hiddenText(review)) return reply(text(hiddenText(review)))
     const isWhole = review && unseenAmong(slos, context).length === 0
     return reply(
       ...(isWhole ? await noneInReview(all.length > 0, context) : [text(`${noneText(slos, context)} open.`)]),

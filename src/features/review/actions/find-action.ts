@@ -8,7 +8,7 @@ import { confirmation, quoted, Refusal } from '../../../declarations/refusal.ts'
 import { mention, withoutMentions } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { withoutCopies } from '../../../store/action-copies.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
+import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import { isSamePerson } from '../../../values/actions.ts'
 import { NONE } from '../../../values/due-day.ts'
 import { type ActionName, readActionName } from '../../../values/review/action-name.ts'
@@ -45,7 +45,17 @@ export async function openHere(name: string | undefined, context: Context): Prom
   const slos = await slosMeant(name, context)
   const unlogged = (await loadUnloggedHistory(context, name, true)).flatMap(({ slo, lines }) => (slo ? lines : []))
   const logged = await withStore(context, ({ reviews }) => reviews.openActions({ ...audience, slos }))
-  return [...logged, ...new Set(unlogged.filter(({ kind, done }) => kind === 'action' && !done))]
+  const others = [...(await loadJointLines(slos, context)), ...new Set(unlogged)]
+  return [...logged, ...others.filter(({ kind, done }) => kind === 'action' && !done)]
+}
+
+/** The shared lines of outages that hit these SLOs, but are filed under another team's incident. */
+async function loadJointLines(slos: readonly SloRow[], context: Context): Promise<ReviewLine[]> {
+  const audience = viewerOf(context.asker)
+  const linked = audience.sharing ? await withStore(context, (store) => store.slos.linkedElsewhere(slos)) : []
+  const others = (await loadSlos(context)).filter(({ id }) => linked.some(({ slo }) => slo === id))
+  const outages = [...new Set(linked.flatMap(({ outage }) => outage ?? []))]
+  return others[0] ? withStore(context, ({ reviews }) => reviews.ofOutages({ ...audience, slos: others }, outages)) : []
 }
 
 /** A typed name also finds an owner who was mentioned, and a mention finds their typed name. */

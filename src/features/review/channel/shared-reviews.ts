@@ -10,7 +10,7 @@ import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { isSharedReview, referredKey } from '../../slo/pending/impact.ts'
-import { withoutSharedReviews, withSharedReviews } from '../../slo/sharing.ts'
+import { withJointReviews, withoutSharedReviews, withSharedReviews } from '../../slo/sharing.ts'
 import { findActions } from '../actions/find-action.ts'
 import { loadOtherSlos } from '../actions/origin.ts'
 
@@ -33,11 +33,13 @@ export async function runWithSharing(
 ): Promise<Reply> {
   const context = call.raw.teams ? { ...asked, meansAllTeams: true } : asked
   const reads = hasTrait(context.commands, call, 'readsShared') && !context.store.isEmpty?.()
-  if (!reads || !(await meansOtherTeams(call, context))) return run(withoutSharedReviews(context))
-  const reader = await withSharedReviews(context)
+  if (!reads) return run(withoutSharedReviews(context))
+  const isOfOthers = await meansOtherTeams(call, context)
+  const reader = await (isOfOthers ? withSharedReviews(context) : withJointReviews(context))
   const reply = await run(reader)
-  // Sharing may end, so no copy is kept for the language model.
-  return reader.asker.sharing && hasUsedOtherThan(placeOf(asked.asker)) ? { ...reply, hasOtherReviews: true } : reply
+  // Sharing may end, so no copy is kept for the language model. A joint outage's lines can be read without using the other SLO.
+  const mayQuoteOthers = reader.asker.sharing && (!isOfOthers || hasUsedOtherThan(placeOf(asked.asker)))
+  return mayQuoteOthers ? { ...reply, hasOtherReviews: true } : reply
 }
 
 const changeItThere = (slo: string | undefined): Refusal =>

@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { incidentName } from '../../../store/review-cards.ts'
 import type { PastLine } from '../../../store/reviews.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { IncidentRow, Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import type { Period } from '../../../values/period.ts'
@@ -18,6 +18,7 @@ import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { countedAmong } from '../../slo/pending/history.ts'
 import { isOnSlo, isSharedReview, isUpdate, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { figuresKey } from '../../slo/phases.ts'
+import { unseenAmong } from '../../slo/sharing.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { groupCopies, type TeamOutage } from '../record/copies.ts'
@@ -67,6 +68,21 @@ function groupByReview(incidents: readonly Incident[], lines: readonly PastLine[
   }))
 }
 
+/** Tells which of these incidents are another team's, and may have a review that can't be read here. */
+async function loadUnreadCheck(rows: readonly IncidentRow[], slos: readonly SloRow[], context: Context) {
+  const viewer = viewerOf(context.asker)
+  const places = [...new Set(rows.map(({ place }) => place))].filter((place) => place !== viewer.place)
+  const elsewhere = places[0]
+    ? await withStore(context, ({ reviews }) => reviews.reviewedElsewhere(viewer.workspace, places))
+    : []
+  const withHiddenLines = new Set(elsewhere.map(incidentName))
+  const unseen = new Set(unseenAmong(slos, context).map(({ id }) => id))
+  return (row: IncidentRow): boolean =>
+    unseen.has(row.slo) ||
+    viewer.sharing?.get(row.place)?.withheld[0] !== undefined ||
+    withHiddenLines.has(incidentName(row))
+}
+
 /** Gives the incidents of one outage the review that they share, even if only some of its services were asked about. */
 async function withLinkedReviews(all: readonly PastIncident[], context: Context): Promise<PastIncident[]> {
   const { asker } = context
@@ -79,6 +95,7 @@ async function withLinkedReviews(all: readonly PastIncident[], context: Context)
     reviews.ofOutages({ ...viewerOf(asker), slos: readable }, outages),
   )
   const byOutage = Map.groupBy(found, ({ outage }) => outage)
+  const mayHaveUnread = await loadUnreadCheck(rows, readable, context)
   const shared = new Map<unknown, Partial<PastIncident>>()
   for (const [outage, outageRows] of Map.groupBy(rows, (row) => row.outage)) {
     const lines = byOutage.get(outage ?? '') ?? []
@@ -88,7 +105,13 @@ async function withLinkedReviews(all: readonly PastIncident[], context: Context)
       lines,
     )
     const severity = outageRows.find((row) => row.severity)?.severity
-    shared.set(outage, { lines, severity, timeToDetect: timeToDetect(record, record.incidents[0] as ReviewedIncident) })
+    const isHidden = lines.every(({ kind }) => kind === 'title') && outageRows.some(mayHaveUnread)
+    shared.set(outage, {
+      lines,
+      severity,
+      timeToDetect: timeToDetect(record, record.incidents[0] as ReviewedIncident),
+      ...(isHidden && { isHidden }),
+    })
   }
   return all.map((incident) => (incident.outage ? { ...incident, ...shared.get(incident.outage) } : incident))
 }

@@ -259,6 +259,18 @@ async function sloOf(subject: Subject, slos: readonly SloRow[], asker: Asker): P
   return asker.incidentChannel || (beginsAsIncident(name) && !namesWhole(name, slo.name)) ? undefined : slo
 }
 
+/** Whether an outage that hit several teams has lines from another channel that the asker can't read. */
+const isWrittenElsewhere = ({ incidents, lines }: Rows, asker: Asker): boolean =>
+  incidents.some(({ place }) => place !== placeOf(asker)) &&
+  lines.some(
+    (line) =>
+      line.place !== placeOf(asker) &&
+      !line.removed &&
+      !line.privateTo &&
+      !FIELDS.includes(line.kind) &&
+      !isShown(line, asker),
+  )
+
 /** An unconfirmed review's lines are this channel's, or those of the team that still shares it. */
 function placeOfLines({ sharedBy = '', review = '' }: Subject, { asker }: Context): string {
   return asker.sharing?.get(sharedBy)?.unconfirmed.has(review) ? sharedBy : placeOf(asker)
@@ -306,6 +318,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
     ...record,
     key,
     isReport: source.isReport,
+    isWrittenElsewhere: isWrittenElsewhere(rows, asker),
     subject: omitUndefined({ ...subject, ...zones, hasOthers, review: key.review }),
     slo,
     service: slo ? undefined : (subject.service ?? subject.slo ?? (slos.length === 0 ? thread.service : undefined)),

@@ -9,6 +9,7 @@ import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { forgetReads } from '../../../store/turn-reads.ts'
 import { revisedUnlogged, type UnloggedIncident, unloggedWrites } from '../../../values/review/unlogged.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, placeKey, withStore } from '../../slo/command-context.ts'
 import type { LoggedIncident } from '../../slo/edit.ts'
@@ -19,7 +20,7 @@ import { isCopyOf } from '../../slo/same-outage.ts'
 import { findWaitingReport } from './channel.ts'
 import { loadIncidentsBetween, loadReview, readRows, readUnlogged } from './load.ts'
 import { affectedService, hasSeveralServices, incidentKeys, loggedIncidents, type Review } from './review.ts'
-import { asShared, isShareable } from './sharing.ts'
+import { asShared, isShareable, toFileUnder } from './sharing.ts'
 
 export interface LedgerEntry {
   readonly slo: SloRow
@@ -141,7 +142,8 @@ export async function addToLedger(plan: Plan, context: Context): Promise<Logging
       const rows = review ? (await readRows(store, review, slos)).unlogged : []
       const isMoved = (row: UnloggedIncident): boolean => !row.removed && logged.some(({ was }) => was === row.number)
       const next = rows.map((row) => (isMoved(row) ? revisedUnlogged(row, { removed: 1 }) : row))
-      const [{ slo, incident }] = logged as [LedgerEntry]
+      const fitting = plan.sharesWith ? logged : toFileUnder(logged, (each) => each.slo, placeOf(context.asker))
+      const [{ slo, incident }] = fitting as [LedgerEntry]
       const { link, shared } = await sharing(plan, logged, store)
       const writes = {
         logged: added,

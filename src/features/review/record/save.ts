@@ -34,7 +34,7 @@ import {
   unloggedIncidents,
   withNextService,
 } from './review.ts'
-import { asCorrected, isLoggedShared } from './sharing.ts'
+import { asCorrected, isLoggedShared, toFileUnder } from './sharing.ts'
 
 export interface SavedReview {
   readonly before: Review
@@ -230,9 +230,12 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
   })
   // A line that was undone can't come back, so its number is free again.
   const numbered = rows.lines.filter(({ removed, history }) => !removed || history !== '[]')
+  const fitting = isLoggedShared(after)
+    ? logged
+    : toFileUnder(logged, (each) => affectedService(after, each).slo, after.key.place)
   // Each new line gets the next number of its kind, and is filed under a logged incident if there is one.
   for (const line of wanted.filter(isNewLine)) {
-    const incident = line.happenedAt === null ? logged[0] : nearestIncident(logged, line.happenedAt)
+    const incident = line.happenedAt === null ? fitting[0] : nearestIncident(fitting, line.happenedAt)
     const { slo } = affectedService(after, incident)
     numbered.push({
       ...line,

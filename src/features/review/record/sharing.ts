@@ -25,6 +25,13 @@ export function asShared(lines: readonly ReviewLine[], rows: readonly ReviewLine
   })
 }
 
+/** A channel only shares the lines that are filed under its own SLOs, so an outage that hit another team too has them there. */
+export function toFileUnder<T>(all: readonly T[], sloOf: (each: T) => SloRow | undefined, here: string): readonly T[] {
+  const others = all.filter((each) => sloOf(each)?.place !== here)
+  const shared = all.filter((each) => sloOf(each)?.place === here && sloOf(each)?.shared)
+  return others[0] && shared[0] ? shared : all
+}
+
 /** Somebody has logged it with the button that shares later lines too. */
 export const isLoggedShared = ({ key, incidents }: Review): boolean =>
   incidents.some(({ linesFrom }) => linesFrom === key.place)

@@ -7,6 +7,7 @@ import { bold, buttons, type Reply, spans, text } from '../../../declarations/re
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
+import { readsAllOf } from '../../../store/audience.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
@@ -71,7 +72,7 @@ export async function loadPostmortem(
   if (!first) throw noTimesYet(stored)
   // A team's postmortem doesn't quote a third team's review, since its own channel wouldn't get that either.
   const slos = (await loadSlos(context)).filter(
-    ({ place }) => place === slo?.place || !context.asker.sharing?.has(place),
+    ({ place }) => place === slo?.place || !readsAllOf(place, context.asker.sharing),
   )
   const [costs, similar] = await Promise.all([
     costsOfReview(named, context),

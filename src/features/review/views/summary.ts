@@ -166,7 +166,8 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
       ` ${storyText(review)}${joinedCauses(review) && ` ${causeText(review, 200)}`}\n`,
       review.lines.length > 0
         ? actionsText(review)
-        : 'Paste its timeline, or tell me lines like “cause: …” and “action: …”.',
+        : (review.isWrittenElsewhere && hiddenText(review)) ||
+            'Paste its timeline, or tell me lines like “cause: …” and “action: …”.',
     ),
   ],
   summary: (review, balances, context) => [

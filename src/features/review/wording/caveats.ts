@@ -4,7 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { note, withParts } from '../../../declarations/parts.ts'
 import { type Block, type Reply, text } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
-import { unseenText } from '../../slo/sharing.ts'
+import { unseenAmong, unseenText, withSharedReviews } from '../../slo/sharing.ts'
 import type { Which } from '../record/find.ts'
 import { byService, hasOutage, loggedIncidents, type Review } from '../record/review.ts'
 
@@ -15,19 +15,21 @@ export function withModelHint(reply: Reply, { model, thread }: Context): Reply {
   return withParts({ ...reply, thread: { ...reply.thread, knowsOfModel: true } }, hint)
 }
 
-/** For a review that shows no lines and whose SLO belongs to another channel, which may keep some to itself. Otherwise ''. */
-export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
-  slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
-    ? `I can't see any lines of its review from here, so ask in the channel of ${slo.name}.`
-    : ''
+/** For a review that shows no lines, if another channel has some or may keep some to itself. Otherwise ''. */
+export function hiddenText({ slo, key, lines, subject, isWrittenElsewhere }: Review): string {
+  if (lines.length > 0) return ''
+  if (slo && slo.place !== key.place && subject.incidents.length > 0)
+    return `I can't see any lines of its review from here, so ask in the channel of ${slo.name}.`
+  return isWrittenElsewhere ? "Another channel wrote its review, so I can't show its lines here." : ''
+}
 
 /** Says which of a review's services may have a review in their own channel that can't be read here. Empty if none may. */
-export const unseenInReview = (review: Review, context: Context): Promise<string> =>
-  unseenText(
-    'reviews',
-    byService(review).flatMap(({ slo }) => slo ?? []),
-    context,
-  )
+export async function unseenInReview(review: Review, context: Context): Promise<string> {
+  const slos = byService(review).flatMap(({ slo }) => slo ?? [])
+  // A team's own unconfirmed review is read without looking up who shares.
+  const isUnchecked = loggedIncidents(review).length === 0 && unseenAmong(slos, context).length > 0
+  return unseenText('reviews', slos, isUnchecked ? await withSharedReviews(context) : context)
+}
 
 /** Says which incident the bot assumed, if neither the thread nor the asker named one. */
 export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {
