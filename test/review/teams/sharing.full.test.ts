@@ -251,6 +251,15 @@ describe('shared reviews', () => {
     expect(JSON.stringify((await company.press(question, /search/)).answer)).toMatch(/plover/)
   })
 
+  test("are named by their SLO on a search's buttons", async () => {
+    const company = await withReviews()
+    await company.share('red', 'green')
+
+    const labels = buttonsOf(await company.say('leads', '/slo similar certificate expired')).map(({ label }) => label)
+
+    expect(labels.toSorted()).toEqual(['Summary of #1 on checkout', 'Summary of #1 on search'])
+  })
+
   test("can't be changed from elsewhere, and stay off its cards", async () => {
     const company = await withReviews()
     await company.share('green')

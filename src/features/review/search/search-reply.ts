@@ -19,6 +19,7 @@ import {
 } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
+import { placeOf } from '../../../values/slo-names.ts'
 import { sourceText } from '../../documents/document.ts'
 import { outlineOf } from '../../documents/outline.ts'
 import type { Role } from '../../documents/postmortem.ts'
@@ -36,7 +37,9 @@ function openButton(match: Match, context: Context): Button | undefined {
   if (!isIncident(match)) return answerButton(match, context)
   const { slo, incident } = match
   const summary = sloCall('review', { part: 'summary', name: slo.name, incident: String(incident.number) })
-  return context.button(`Summary of #${incident.number}`, summary)
+  // Each team numbers its own incidents.
+  const whose = slo.place === placeOf(context.asker) ? '' : ` on ${slo.name}`
+  return context.button(`Summary of #${incident.number}${whose}`, summary)
 }
 
 /** A button's call is stored, so it only has the words of a paste that were searched for. */
