@@ -10,6 +10,7 @@ import { nameOf } from '../../declarations/people.ts'
 import { Refusal, unlessBug } from '../../declarations/refusal.ts'
 import { code, person, type Reply, text } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
+import { describeChannels, isInternalAndPublic } from '../../declarations/watching.ts'
 import { asImagined } from '../../replies/balance-lead.ts'
 import { layOut, withRankedButtons } from '../../replies/layout.ts'
 import { typableLine } from '../../typed/command-line.ts'
@@ -123,13 +124,30 @@ async function afterChange(
   return whole
 }
 
+/** Says who reads the lines of the review that a reply has changed. Empty if that isn't certain. */
+async function lineReadersText({ receipts = [] }: Reply, { asker, store, channels }: Context): Promise<string> {
+  const stays = " The review's lines stay in here."
+  const here = placeOf(asker)
+  if (!seesChannel(asker)) return stays
+  if (receipts.some(({ before }) => before.incidents.some((it) => it.linesFrom === here))) return ''
+  const slos = receipts.flatMap(({ after }) => after.incidents.map(({ service }) => (service ?? after).slo))
+  if (!slos.some((slo) => slo?.place === here && slo.shared > 0)) return stays
+  const sharers = await store()
+    .then(({ sharing }) => sharing.ofWorkspace(asker.workspace))
+    .catch(unlessBug)
+  if (sharers?.every(({ place }) => place !== here)) return stays
+  const isSharing =
+    sharers && isInternalAndPublic((await describeChannels(channels, asker.workspace, [here])).get(here))
+  return isSharing ? ' This channel shares its reviews, so they can read its lines too.' : ''
+}
+
 /** Warns that outsiders can see a change to a logged incident, if it was made in a private thread or on another channel's SLO. */
-function visibilityWarning(reply: Reply, asker: Asker): string | undefined {
+async function visibilityWarning(reply: Reply, context: Context): Promise<string | undefined> {
+  const { asker } = context
   const isOnOthersSlo = reply.notices?.some(({ place }) => place !== placeOf(asker))
   if (!changesLedger(reply) || reply.saysWhoSees || !(isOnOthersSlo || !seesChannel(asker))) return undefined
   const who = viewerOf(asker).isPrivate ? 'People outside this thread' : 'Other channels'
-  const isShared = reply.receipts?.some(({ before }) => before.incidents.some((it) => it.linesFrom === placeOf(asker)))
-  const lines = isShared && seesChannel(asker) ? '' : " The review's lines stay in here."
+  const lines = await lineReadersText(reply, context)
   return `${who} can see the incident's times, share, severity, lead and note.${lines}`
 }
 
@@ -192,7 +210,7 @@ export async function runCall(request: CallRequest, turn: Turn, before: Thread):
   const cut = answered.awaits && !answered.receipts ? withRankedButtons(fitted, 'answer') : fitted
   const shown = withParts(
     cut,
-    caveat(subcommand?.changes && visibilityWarning(answered, asker)),
+    caveat(subcommand?.changes && (await visibilityWarning(answered, context))),
     caveat(unsharedWarning(answered)),
   )
   const whole = withAlso(withReadingNotes(shown, request), request, buttons.button)

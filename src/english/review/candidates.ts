@@ -6,6 +6,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import { confirmation, unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import {
+  byService,
   isUnderReview,
   loggedIncidents,
   otherService,
@@ -14,7 +15,10 @@ import {
   toldOutageOf,
   unloggedIncidents,
 } from '../../features/review/reading.ts'
+import { mayLog } from '../../features/slo/command-context.ts'
 import { isShareOpen } from '../../features/slo/phases.ts'
+import { listText } from '../../format/text.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { findName } from '../../values/slo-names.ts'
@@ -29,7 +33,7 @@ import { lineCalls } from './lines.ts'
 import { namedInsteadCall } from './named-instead.ts'
 import { answerOrOfferReadings, isUnsure } from './readings.ts'
 import { OF_THE_BUDGET, requestCall } from './requests.ts'
-import { factCalls } from './statements.ts'
+import { type FactCalls, factCalls } from './statements.ts'
 import type { Tagged } from './tagged.ts'
 
 /** A wrong guess at a question costs less than one at a fact, since it changes nothing. */
@@ -89,7 +93,7 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
     return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
       ? undefined
       : offerToLog(
-          tagged.message.names[0] ?? review.slo?.name,
+          namesToLog(tagged),
           review.incidents.some(isShareOpen) && !parts.some(({ kind }) => kind === 'share'),
         )
   })
@@ -97,12 +101,31 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
   return compact(await Promise.all(candidates)).sort((a, b) => Number(!!a.ask) - Number(!!b.ask))
 }
 
-function offerToLog(name: string | undefined, lacksShare: boolean): Candidate {
-  const call = sloCall('log', { name })
-  return {
-    call,
-    ask: confirmation(`Should I log this${name ? ` on ${name}` : ''}${lacksShare ? ', as a full outage' : ''}?`, call),
-  }
+/** The SLO that a request to log names, or else those of the review that it would be logged on. */
+function namesToLog({ message, review, context }: Tagged): string[] {
+  const open = byService(review).flatMap((each) =>
+    each.slo && unloggedIncidents(each)[0] && mayLog(each.slo, context.asker) ? each.slo.name : [],
+  )
+  const [named, alsoNamed] = message.names
+  const meansAll = !named || (alsoNamed && open.every((name) => message.names.includes(name)))
+  return open[1] && meansAll ? open : compact([named ?? review.slo?.name])
+}
+
+/** A call without a name logs all the review's services. */
+function offerToLog(names: readonly string[], lacksShare: boolean): Candidate {
+  const call = sloCall('log', { name: names[1] ? undefined : names[0] })
+  const where = names[0] ? ` on ${listText(names)}` : ''
+  return { call, ask: confirmation(`Should I log this${where}${lacksShare ? ', as a full outage' : ''}?`, call) }
+}
+
+/** The offer under a first report. It covers the other services if each has its times, and can be logged from here. */
+function offerToLogReport(slo: SloRow, told: FactCalls, { slos, context }: Tagged): Candidate {
+  const others = told.calls.slice(1).map(({ raw }) => raw)
+  const open = compact([slo, ...others.map(({ name = '' }) => findName(name, slos))])
+  const names = new Set(open.filter((each) => mayLog(each, context.asker)).map(({ name }) => name))
+  const areTimed = others.every(({ start, end, length, doubts }) => start && (end ?? length) && !doubts)
+  if (names.size < 2 || !areTimed) return offerToLog([slo.name], !told.facts.share)
+  return offerToLog([...names], !told.facts.share || others.some(({ share }) => !share))
 }
 
 /** A guest's words wait for a yes, and so does a change to a logged incident. `slo facts` asks about that itself. */
@@ -156,12 +179,8 @@ export async function readParts(tagged: Tagged, readAlone: ReadAlone, isCorrecti
   const slo = findName(ofFacts[0]?.raw.name ?? '', slos) ?? review.slo
   const [first, ...rest] = writes
   const isFirstReport = ofFacts[0] && !isUnderReview(review, tagged.thread) && !review.incidents[0]
-  const mayLog = slo && isFirstReport && !requests[0] && unlessRefused(() => placeFacts(told.facts))?.clocked
-  if (!mayLog || !first || first.ask || first.call.raw.doubts) return [...writes, ...requests]
+  const isLoggable = slo && isFirstReport && !requests[0] && unlessRefused(() => placeFacts(told.facts))?.clocked
+  if (!isLoggable || !first || first.ask || first.call.raw.doubts) return [...writes, ...requests]
   // A reply asks one question, so that a "yes" can only mean one thing.
-  return [
-    { ...first, call: withArguments(first.call, { ask: 'no' }) },
-    ...rest,
-    offerToLog(slo.name, !told.facts.share),
-  ]
+  return [{ ...first, call: withArguments(first.call, { ask: 'no' }) }, ...rest, offerToLogReport(slo, told, tagged)]
 }

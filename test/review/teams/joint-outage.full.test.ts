@@ -107,3 +107,34 @@ test("a team without such an incident doesn't look up who shares", async () => {
   expect(queries.length).toBeGreaterThan(0)
   expect(queries.filter((query) => query.includes('from "sharing"'))).toEqual([])
 })
+
+test.each([[[BOTH]], [[BOTH, 'cause: the plover certificate expired', 'can we log it']]])(
+  'the question before logging names both SLOs, and Yes logs on both: %j',
+  async (messages) => {
+    const company = await openCompany()
+    for (const words of messages.slice(0, -1)) await company.say('red/1', words)
+    const question = await company.say('red/1', messages.at(-1) as string)
+
+    expect(plainReply(question)).toContain('Should I log this on checkout and search?')
+    expect(plainReply(await company.press(question, /^Yes/))).toMatch(/Logged #1 on checkout.*Logged #1 on search/s)
+  },
+)
+
+test("the question leaves out an SLO that can't be logged on from here", async () => {
+  const company = await openCompany()
+  await company.save('green', 'search', 'yes')
+
+  expect(await company.ask('red/1', BOTH)).not.toMatch(/log this on [^?]*search/)
+})
+
+test.each([
+  [[], /The review's lines stay in here/],
+  [['red'], /This channel shares its reviews, so they can read its lines too\.$/m],
+])('the receipt says who reads the lines, if %j share', async (sharers, sentence) => {
+  const company = await openCompany()
+  await company.share(...sharers)
+  await company.say('red/1', BOTH)
+
+  expect(await company.ask('red/1', '/slo log')).toMatch(sentence)
+  expect(await company.ask('red/2', '/slo log login today 09:00-09:05')).toMatch(/lines stay in here/)
+})
