@@ -98,3 +98,20 @@ test.each(['the migration', 'v2.3', 'before lunch'])('“can we deploy %s?” na
   const team = await openTeam({ hasModel: false })
   expect((await team.aside(`can we deploy ${rest}?`)).text).toMatch(/^There's budget: 43 minutes left\./)
 })
+
+test("an outage that is told as a relapse counts, even if it's the thread's first news", async () => {
+  const team = await openTeam({ hasModel: false })
+
+  await team.thread().say('checkout was completely down again from 13:00 to 15:00')
+
+  expect((await team.aside('/slo deploy')).text).toMatch(/^(?:No|That depends).*\b(?:2 hours|120 minutes)/s)
+})
+
+test("a relapse without a time holds deploys, even if it's the thread's first news", async () => {
+  const team = await openTeam({ hasModel: false })
+  const button = { text: '', labels: ['Again'], tokenOf: () => '1!slo.facts?relapse=unknown' }
+
+  await team.thread().press(button, 'Again')
+
+  expect((await team.aside('/slo deploy')).text).toMatch(/^That depends/)
+})

@@ -286,9 +286,16 @@ function withOverBy(before: Facts, after: Facts, now: Ms): Facts {
   return placeSpells(open)[0].from === from ? { ...after, overBy: undefined } : after
 }
 
+/** "It was down again" may be a review's first news. A relapse only counts after a first spell, so this one is that spell. */
+function asFirstSpell(texts: SlotTexts, { start, end, seconds, relapses }: Facts): SlotTexts {
+  const isFirstNews = (start ?? end ?? seconds ?? relapses?.[0] ?? texts.start) === undefined
+  const hasTime = texts.relapse !== undefined && texts.relapse !== UNKNOWN_TIME
+  return isFirstNews && hasTime ? { ...texts, start: texts.relapse, relapse: undefined } : texts
+}
+
 /** The facts with these slots set. Throws a Refusal for a text that can't be read. */
 export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts {
-  const texts = strongEnough(given, before)
+  const texts = strongEnough(asFirstSpell(given, before), before)
   const { start, end, length, detected, relapse, since = texts.share && relapse } = texts
   const now = clock.now.epochMilliseconds
   const moment = (text: string, old?: Ms): Moment | undefined => momentAmong(facts, text, old, clock)

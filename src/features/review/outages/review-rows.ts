@@ -70,8 +70,8 @@ export function listingOf(review: Review): ReviewListing {
 }
 
 /** "Starting the retro" begins a review, but tells of no outage. */
-const tellsOfOutage = ({ start, end, seconds, share, detected, failed, day }: Facts): boolean =>
-  (start ?? end ?? seconds ?? share ?? detected ?? failed ?? day) !== undefined
+const tellsOfOutage = ({ start, end, seconds, share, detected, failed, day, relapses, shifts }: Facts): boolean =>
+  (start ?? end ?? seconds ?? share ?? detected ?? failed ?? day ?? relapses?.[0] ?? shifts?.[0]) !== undefined
 
 /** What a reading has noted in a row only holds until people set the figures. */
 const whileRead = (
