@@ -12,7 +12,8 @@ const SLOS = ['/slo set api 99.9', '/slo set web 99.5']
 async function recordOf(chat: Awaited<ReturnType<typeof openReview>>) {
   const { incidents, lines = [], costs } = (await chat.say('/slo review')).answer
   // A line that waits for a Yes comes after those of other kinds, and only the order within a kind shows.
-  return { incidents, lines: lines.toSorted((a, b) => a.kind.localeCompare(b.kind)), costs }
+  const byKind = (lines as { kind: string; text: string }[]).toSorted((a, b) => a.kind.localeCompare(b.kind))
+  return { incidents, lines: byKind, costs }
 }
 
 test('any valid calls leave the record as if they had been typed, at once or after the Yes that names them', async () => {
@@ -137,7 +138,7 @@ describe('a pasted timeline', () => {
     async (when) => {
       const chat = await openReview()
       const reply = await chat.tell(PASTE, `slo tell ${when}; slo note kind=fix text="Flag off, 10% fail"`)
-      const lines = (await recordOf(chat)).lines as { text: string }[]
+      const { lines } = await recordOf(chat)
       expect(lines.filter(({ text }) => /flag off/i.test(text))).toMatchObject([
         { kind: 'fix', at: '2026-11-20T13:20:00Z' },
       ])
