@@ -94,7 +94,8 @@ function unusedValues(text: string, raws: readonly Raw[], isOutage: boolean): st
     .filter((value) => hasDate(value) || (hasClock(value) && !(isOutage && isPartlyPlanned(text))))
     .flatMap((value) => {
       const cue = words(text.slice(0, value.from)).at(-1) ?? ''
-      const repeated = isOutage && REPEATS.has(cue) && `${cue} ${value.text.split(' ')[0]}`
+      const isName = raws.some(({ name = '' }) => words(name).at(-1) === cue)
+      const repeated = isOutage && REPEATS.has(cue) && !isName && `${cue} ${value.text.split(' ')[0]}`
       if (repeated && !isQuoted(repeated, raws)) return repeated
       const said = text.slice(value.from, value.to)
       if (LIMITS.has(cue) && opensReason(`${cue} ${said}`, raws)) return said
