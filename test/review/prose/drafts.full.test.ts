@@ -580,7 +580,7 @@ describe('with NINES_MODEL_WRITING=0, a question about the incident', async () =
     const call = sloCall('ask', { question: 'why?', incident: '1', name: 'checkout' })
     const { text } = await chat.send({ call }, { place: 'C2' })
 
-    expect(text).toMatch(/^I can't find that in the review's lines\. The lines of its review stay with/)
+    expect(text).toMatch(/^I can't find that in the review's lines\. I can't see any lines of its review from here/)
   })
 })
 
