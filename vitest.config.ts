@@ -23,10 +23,12 @@ const PROJECTS = [
   { name: 'long', include: named('long,sweep'), env: { THOROUGH: '1' } },
 ]
 
-/** Vitest starts small files last. The check of the weights is one, and would then run alone for minutes. */
-class WeightsFirst extends BaseSequencer {
+const SLOWEST = /\/(weights\.full|every-control\.sweep)\.test\.ts$/
+
+/** Vitest starts small files last. The slowest tests are in such files, and would then run alone for minutes. */
+class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith('/repo/weights.full.test.ts') ? 0 : 1)
+    const rank = ({ moduleId }: TestSpecification): number => (SLOWEST.test(moduleId) ? 0 : 1)
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }
@@ -69,7 +71,7 @@ export default defineConfig(({ mode }) => ({
       ? { include: ALL, env: { TIMED: '1' } }
       : { projects: PROJECTS.map((test) => ({ extends: true, test })) }),
     tags: [{ name: 'timed', skip: mode !== 'timed' }],
-    sequence: { sequencer: WeightsFirst, groupOrder: 1 },
+    sequence: { sequencer: SlowestFirst, groupOrder: 1 },
     // Besides the progress, only failures with what they printed, and the totals.
     reporters: ['minimal', progress()],
     silent: 'passed-only',
