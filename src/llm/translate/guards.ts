@@ -207,10 +207,15 @@ export interface Verdict {
 }
 
 /** A doubt if the message limits an SLO to a part of the week, and the call would save it without that. */
-function droppedHours(proposal: ModelCall, message: string): string[] {
+function droppedHours(proposal: ModelCall, { message, proposals = [] }: Sources): string[] {
   const { hours, maintenance, holidays, window = '' } = proposal.raw
   if (callName(proposal) !== 'slo set' || hours || maintenance || holidays || businessHoursIn(window)) return []
-  const found = businessHoursIn(message)
+  // An outage's times and a quiz's days look the same, but another call has taken them.
+  const taken = proposals
+    .filter((other) => callName(other) !== 'slo set')
+    .flatMap(({ raw, quotedWords }) => [...Object.values(quotedWords), ...Object.values(raw)])
+    .filter((words) => businessHoursIn(words))
+  const found = businessHoursIn(taken.reduce((rest, words) => rest.replace(words, ''), message))
   return found ? [`I can't tell how ${quoted(found.words)} fits in.`] : []
 }
 
@@ -226,7 +231,7 @@ export function check(proposal: ModelCall, subcommand: Subcommand, sources: Sour
     call: { command: proposal.command, form: proposal.form, raw: Object.fromEntries([...raw, ...wording]) },
     faults: Object.fromEntries(all.flatMap((each) => ('fault' in each ? [[each.name, each.fault]] : []))),
     readings: passed.flatMap(({ reading }) => reading || []),
-    doubts: [...passed.flatMap(({ doubt }) => doubt ?? []), ...droppedHours(proposal, sources.message)],
+    doubts: [...passed.flatMap(({ doubt }) => doubt ?? []), ...droppedHours(proposal, sources)],
   }
 }
 

@@ -189,6 +189,25 @@ describe('setting a schedule', () => {
     expect(await team.ask(`wiki is 99% over 30 days, ${limit}`, { thread: 't' })).toContain(`“${limit}” fits in`)
     expect(await team.ask('/slo')).not.toContain('wiki')
   })
+
+  test.each([
+    ['it was down 07:00-07:30, log that', 'slo log name=wiki when=07:00-07:30'],
+    ['log from 7:00 to 7:30', 'slo log name=wiki when=07:00-07:30<7:00 to 7:30>'],
+    ['and post the quiz at 09:00 on weekdays', 'quiz daily time=09:00 days=weekdays'],
+  ])("“%s” is another call's, and isn't taken for dropped hours", async (rest, other) => {
+    const team = await open()
+    team.model.says(calls(`slo set name=wiki target=99 window=30d; ${other}`))
+
+    expect(await team.ask(`wiki is 99% over 30 days, ${rest}`, { thread: 't' })).toMatch(/^(?!.*fits in).*wiki is 99%/s)
+  })
+
+  test('dropped hours are noticed beside an outage', async () => {
+    const team = await open()
+    team.model.says(calls('slo set name=wiki target=99 window=30d; slo log name=wiki when=07:00-07:30'))
+    const answer = await team.ask('wiki is 99% over 30 days, office hours only. log 07:00-07:30', { thread: 't' })
+
+    expect(answer).toContain('“office hours only” fits in')
+  })
 })
 
 describe('an outage', () => {
