@@ -123,7 +123,7 @@ describe('a pasted timeline', () => {
       PASTE,
       `slo tell ${PHASES} service=shop target=99.95; slo edit detected=14:04; ${notes}`,
     )
-    const texts = ['flag off, 10% fail', 'a bad flag', 'errors start, 80% fail', 'paged', 'recovered']
+    const texts = ['a bad flag', 'flag off, 10% fail', 'errors start, 80% fail', 'paged', 'recovered']
     expect(await recordOf(chat)).toMatchObject({
       costs: [{ target: 0.9995, spentSeconds: 1020 }],
       lines: texts.map((text) => ({ text })),

@@ -34,6 +34,8 @@ export const GOOD_VALUES: Readonly<Record<string, string>> = {
   lesson: 'watch the pool',
   reason: 'shipping the fix',
 }
+/** The clock stands still, so an outage that begins now can't have an end yet. */
+const BEGINS_NOW = { end: '' }
 
 export const VAGUE = '10:00..11:00-12:00..13:00 5%..50%'
 export const RUNNING = '13:30..13:50-13:55..running 100%'
@@ -171,10 +173,11 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   // The menu for its start has every line, even the last.
   'a pasted timeline': { play: inThread(`/slo note ${TIMELINE}`), shows: [], skips: ['12:00 checkout recovered'] },
   'a logged incident': { play: inThread('/slo log checkout 11:00-12:00', 'action: grow the pool'), shows: [] },
-  'a guessed outage': { play: inThread('checkout is acting up'), shows: ['Yes', 'No'] },
+  'a guessed outage': { play: inThread('checkout is acting up'), shows: ['Yes', 'No'], values: BEGINS_NOW },
   'a verdict on a guessed outage': {
     play: inThread('checkout is acting up', '/slo deploy'),
     shows: ["It's failing now", "It's not failing"],
+    values: BEGINS_NOW,
   },
   'a No': { play: inThread('/slo log checkout 10:00-12:00', '/slo deploy'), shows: ['Override…'] },
   'new hours': {
