@@ -115,3 +115,17 @@ test("a relapse without a time holds deploys, even if it's the thread's first ne
 
   expect((await team.aside('/slo deploy')).text).toMatch(/^That depends/)
 })
+
+test.each(['/slo exclude 1 the CDN', '/slo edit 1 planned=yes'])('a relapse counts after %s', async (decision) => {
+  const team = await openTeam({ hasModel: false })
+  const thread = team.thread()
+  await thread.say('checkout was completely down today from 09:00 to 11:00')
+  await thread.say('/slo log U1')
+  await thread.say(decision)
+
+  const asked = await thread.say('checkout was completely down again from 13:00 to 15:00')
+  expect((await team.aside('/slo deploy')).text).toMatch(/^That depends/)
+
+  expect((await thread.press(asked, 'Yes')).text).toMatch(/^Logged #2 on checkout: 2 hours, today 13:00/)
+  expect((await team.aside('/slo deploy')).text).toMatch(/^No/)
+})

@@ -45,7 +45,8 @@ export function loggedCorrection(
   if (!incident?.number || !edits.some(({ op }) => op.endsWith('-incident'))) return undefined
   const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
   if (!next) throw badWhen('When did it start and end?')
-  const figures = changedFigures(incident, next, review.clock)
+  // With "planned" in its times, the call would say that of the new time too.
+  const figures = changedFigures(incident, { ...next, planned: 0 }, review.clock)
   const detected = next.detected && next.detected !== incident.detected ? utcText(next.detected) : undefined
   const details = DETAILS.flatMap((name) => (next[name] === incident[name] ? [] : [[name, next[name] ?? 'none']]))
   const call = sloCall('edit', {
