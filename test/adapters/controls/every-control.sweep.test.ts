@@ -45,7 +45,9 @@ function goodValues(fields: readonly Field[], scene: Scene): Values {
 /** Undefined if there's no such control. */
 function take(step: Step, seen: readonly Seen[], door: Door): Promise<Seen[]> | undefined {
   if (typeof step !== 'string') return formIn(seen) && door.fill(formIn(seen), step)
-  const on = seen.find((each) => labelsIn([each]).includes(step))
+  const all = seen.filter((each) => labelsIn([each]).includes(step))
+  // Discord redraws the pressed message before it posts the answer, and both may have an Undo.
+  const on = all.find(({ how }) => how === 'posted') ?? all[0]
   return on && door.press(on, step)
 }
 
