@@ -4,9 +4,12 @@ import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { createPoster } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { BlockOf } from '../../src/declarations/reply.ts'
+import type { ChannelSource } from '../../src/declarations/watching.ts'
 import { openChat } from '../support/chat.ts'
+import { recordingWatching } from '../support/watching.ts'
 import { openBot, remembering } from '../support/world.ts'
 
 type Answer = { type: string; code?: string; doubts?: object[] }
@@ -50,6 +53,17 @@ const readRecording = <Line>(name: string): Line[] =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
+/** Reviews are only shared while the platform says that their channel is public. */
+const PUBLIC_CHANNELS: ChannelSource = {
+  describe: async (_, place) => ({ name: place, isPrivate: false }),
+  lookUp: async () => undefined,
+  find: async () => [],
+  read: async () => ({ messages: [] }),
+  activity: async () => [],
+  isGuest: async () => false,
+  conversationOf: (_, thread) => thread,
+}
+
 /** The release's channel, in a fresh copy of its store. */
 async function openRelease(release: string) {
   const folder = mkdtempSync(join(tmpdir(), 'nines-release-'))
@@ -61,7 +75,9 @@ async function openRelease(release: string) {
     await parts.close()
     rmSync(folder, { recursive: true })
   })
-  return openChat({ manager: true }, await openBot(parts))
+  const poster = { ...createPoster({}), channels: () => PUBLIC_CHANNELS }
+  const watcher = { ...recordingWatching(), isOn: false, poster }
+  return openChat({ manager: true }, await openBot({ ...parts, watcher }))
 }
 
 function inIncidentChannel(name: string): Partial<Asker> {
