@@ -42,13 +42,18 @@ function goodValues(fields: readonly Field[], scene: Scene): Values {
   return Object.fromEntries(open.flatMap(({ name }) => (good[name] ? [[name, good[name]]] : [])))
 }
 
+/** A platform may redraw the pressed message with the buttons that it had. Its Undo is for an earlier change, so it comes last. */
+function answerFirst(seen: readonly Seen[], pressed: Seen): Seen[] {
+  const isRedrawn = ({ how, buttons }: Seen): boolean =>
+    how === 'replaced' && buttons.every(({ token }) => pressed.buttons.some((old) => old.token === token))
+  return [...seen.filter((each) => !isRedrawn(each)), ...seen.filter(isRedrawn)]
+}
+
 /** Undefined if there's no such control. */
-function take(step: Step, seen: readonly Seen[], door: Door): Promise<Seen[]> | undefined {
+async function take(step: Step, seen: readonly Seen[], door: Door): Promise<Seen[] | undefined> {
   if (typeof step !== 'string') return formIn(seen) && door.fill(formIn(seen), step)
-  const all = seen.filter((each) => labelsIn([each]).includes(step))
-  // Discord redraws the pressed message before it posts the answer, and both may have an Undo.
-  const on = all.find(({ how }) => how === 'posted') ?? all[0]
-  return on && door.press(on, step)
+  const on = seen.find((each) => labelsIn([each]).includes(step))
+  return on && answerFirst(await door.press(on, step), on)
 }
 
 /** Each platform has its own ids for people, reviews and messages, and its own hints. */
