@@ -127,13 +127,6 @@ export function isLoggedAs(unconfirmed: Incident, logged: Incident, clock: Clock
   return relation.gap <= 0 && sharedTime(unconfirmed, logged, now) >= SAME_OUTAGE * incidentLength(unconfirmed, now)
 }
 
-/** For following an incident that was joined to another: that one is of its kind, and has all of its time. */
-export function isPartOf(part: Incident, whole: Incident, clock: Clock): boolean {
-  const now = clock.now.epochMilliseconds
-  const isCovered = relate(part, whole).isTimed && sharedTime(part, whole, now) >= incidentLength(part, now)
-  return isCovered && part.planned === whole.planned
-}
-
 /** For a report from another thread. Undefined if they're apart. Both are on one SLO. */
 export function sameness(report: Incident, known: Incident, clock: Clock): Sameness | undefined {
   if (report.planned !== known.planned) return undefined

@@ -31,7 +31,7 @@ import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { findSubjectSlo } from '../../slo/pending/row-impacts.ts'
-import { isCopyOf, isLoggedAs, isPartOf } from '../../slo/same-outage.ts'
+import { isCopyOf, isLoggedAs } from '../../slo/same-outage.ts'
 import { rangesOf } from '../../slo/size.ts'
 import {
   distanceTo,
@@ -96,33 +96,19 @@ export const incidentId = (
   first: SloRow | undefined,
 ): number => (number ?? 0) + (place === first?.place ? 0 : 1e9 * (1 + slos.findIndex((slo) => slo.place === place)))
 
-/** Finds the incident that a removed one has become part of. A join stores no pointer, so this goes by their times. */
-async function findJoined(gone: IncidentRow, clock: Clock, { slos }: Store): Promise<IncidentRow | undefined> {
-  const { workspace, place, startsAt, endsAt } = gone
-  const near = await slos.incidents(workspace, place, gone.slo, startsAt, endsAt ?? clock.now.epochMilliseconds)
-  const whole = near.find((each) => isPartOf(gone, each, clock))
-  const row = whole && (await slos.incident(workspace, place, whole.number))
-  // One that hasn't changed since the removal took nothing over.
-  return row && row.changedAt >= gone.changedAt ? row : undefined
-}
-
-/** The subject's logged incidents or those that they were joined to, and those of other services that were logged with them. */
+/** The subject's logged incidents, and those of other services that were logged with them. */
 async function readLogged(
   store: Store,
-  { key, slo, subject, clock }: Source,
+  { key, slo, subject }: Source,
   slos: readonly SloRow[],
 ): Promise<IncidentRow[]> {
   const found = slo
     ? await Promise.all(subject.incidents.map((number) => store.slos.incident(slo.workspace, slo.place, number)))
     : []
   const named = found.flatMap((row) => (row && !row.removed && isOn(slo, row) ? row : []))
-  for (const gone of found) {
-    const whole = gone?.removed && isOn(slo, gone) && (await findJoined(gone, clock, store))
-    if (whole && !named.some(({ number }) => number === whole.number)) named.push(whole)
-  }
   const outages = [...named.flatMap(({ outage }) => outage ?? []), ...(subject.hasOthers ? [key.review] : [])]
   const linked = outages.length > 0 ? await store.slos.ofOutages(key.workspace, outages) : []
-  const isNew = (row: IncidentRow): boolean => !(isOn(slo, row) && named.some(({ number }) => number === row.number))
+  const isNew = (row: IncidentRow): boolean => !(isOn(slo, row) && subject.incidents.includes(row.number))
   return [...named, ...linked.filter((row) => isNew(row) && slos.some((each) => isOn(each, row)))]
 }
 
