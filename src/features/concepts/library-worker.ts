@@ -12,9 +12,13 @@ export type Built = { readonly snapshot: Snapshot } | { readonly faults: readonl
 
 const say = (built: Built): void => parentPort?.postMessage(built)
 
-try {
-  say({ snapshot: makeSnapshot(loadContent(workerData as readonly ContentFile[])) })
-} catch (error) {
-  if (!(error instanceof ContentError)) throw error
-  say({ faults: error.faults })
-}
+// Not while this module is evaluated: V8 aborts the whole process if a thread is stopped in a module that waited for a top-level await
+// (nodejs/node#53238), and this thread is stopped as soon as it has answered, or when the program exits.
+setImmediate(() => {
+  try {
+    say({ snapshot: makeSnapshot(loadContent(workerData as readonly ContentFile[])) })
+  } catch (error) {
+    if (!(error instanceof ContentError)) throw error
+    say({ faults: error.faults })
+  }
+})
