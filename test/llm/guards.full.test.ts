@@ -55,7 +55,7 @@ describe('numbers', () => {
   test.each([
     ['ystrdy from half past one til ten to two', '2026-11-19 13:30-13:50', 20, '20 minutes, yesterday 13:30'],
     ['a couple of hours', '2h', 120, '2 hours'],
-    ['a third of them', '33% for 100m', 33, '33%'],
+    ['a third of them', '33% for 30m', 10, '33.3%'],
     ['each tenth request', '10% for 30m', 3, '10%'],
     ['9:00 until :18', '09:00-09:18', 18, '18 minutes, today 09:00'],
     ['the last ten min', 'now-10m to now', 10, '16:50'],

@@ -130,3 +130,13 @@ test.each([
 ])('a lookup backs “%s” unless it speaks of a budget', (text, unchecked) => {
   expect(checked(text, { values: [42.2], isAnswer: true }).unchecked).toEqual(unchecked)
 })
+
+test.each([
+  ['a third failed for 300 minutes', '100 minutes'],
+  ['33% failed for 300 minutes', '99 minutes'],
+])('a sum with 33%% is exact after “%s”', (typed, result) => {
+  const { blocks, unchecked } = checked('{= 300 * 33% as minutes}', { facts: typed, typed, isAnswer: true })
+
+  expect(blocks.map(plainBlock)).toEqual([result])
+  expect(unchecked).toEqual([])
+})

@@ -75,7 +75,7 @@ test('any share up to the tipping share gets a yes', () => {
     if (tipping === undefined) return
     tipped++
     const nth = Number(verdict.impact?.key)
-    for (const percent of [tipping, (tipping * part) / 100]) {
+    for (const percent of [tipping.percent, (tipping.percent * part) / 100]) {
       const answered = all[nth]?.map((each) => (lacksShare(each) ? { ...each, percent, shares: undefined } : each))
       expect(decideVerdict(assess(all.with(nth, answered ?? [])), minimum).state).toBe('fits')
     }

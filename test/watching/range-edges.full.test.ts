@@ -284,7 +284,7 @@ describe('an outage on two services', () => {
     expect(plainReply(logged)).toContain('Logged')
     expect(await verdictOf(team)).toMatch(/^Yes.*19 minutes/s)
     const verdict = await team.send('/slo deploy search')
-    expect(plainReply(verdict)).toContain('search is within budget if under 7.1%')
+    expect(plainReply(verdict)).toContain('search is within budget if under 7%')
 
     await team.fill(await team.press(verdict, 'Log…'), { start: '08:00', end: '10:00', share: '10%' })
     expect(await team.ask('/slo search')).toMatch(/^31 minutes left(?!.*nconfirmed)/s)
@@ -297,7 +297,7 @@ describe('an outage on two services', () => {
     const pressed = await team.press(await team.send('/slo deploy checkout'), /^Log/)
     if (formOf(pressed)) await team.fill(pressed, {})
 
-    expect(await team.ask('/slo deploy search')).toContain('search is within budget if under 7.1%')
+    expect(await team.ask('/slo deploy search')).toContain('search is within budget if under 7%')
     expect(plainReply(pressed)).toContain('only know roughly what it did to search')
     expect(await ledgerOf(team)).toEqual([])
   })

@@ -52,7 +52,7 @@ describe('a vague outage', () => {
 
     expect(await spent(team)).toEqual([2, 18, 90])
     expect(plainReply(verdict)).toMatch(
-      /^That depends on U1, “Stuck uploads” \(3 May\).*checkout is within budget if under 7.1% of requests failed\. Do you know the share\? Reply here\./,
+      /^That depends on U1, “Stuck uploads” \(3 May\).*checkout is within budget if under 7% of requests failed for 10 hours, the longest that I'd guess\. Do you know the share\? Reply here\./,
     )
     expect(buttonsOf(verdict).map(({ label }) => label)).toEqual([
       'Log U1…',
@@ -119,7 +119,7 @@ describe('a vague outage', () => {
   test.each([
     ['09:00..09:10-10:00..10:00 ?', /People saw it for 50 minutes\. So .* under 71% /],
     ['00:00..09:00-09:40..10:00 20%..50%', /could be more than checkout can afford\. From when to when was it\?/],
-    ['08:00-08:10 100%; 09:00-10:00 ?', /under 55% of requests failed in the part whose share I don't know/],
+    ['08:00-08:10 100%; 09:00-10:00 ?', /under 55% of requests failed for the 60 minutes whose share I don't know/],
   ])('of %s gets the question that would settle it', async (phases, words) => {
     expect(await (await withVague({ phases }, THERE, 'errors since 09:10')).ask('/slo deploy')).toMatch(words)
   })
@@ -128,7 +128,7 @@ describe('a vague outage', () => {
     const team = await withVague()
     await team.send('/slo policy min=50')
 
-    expect(await team.ask('/slo deploy')).toContain('has enough budget to deploy if under 3.6%')
+    expect(await team.ask('/slo deploy')).toContain('has enough budget to deploy if under 3%')
   })
 
   test.each(['go ahead', "don't count it", 'Go ahead despite U1'])('has a button that “%s” presses', async (words) => {

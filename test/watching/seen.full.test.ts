@@ -66,7 +66,7 @@ describe('the card', () => {
       'a share that the model has estimated',
       '13:10..14:04-14:30..14:54 5%..45%',
       SEEN,
-      'Nobody has said what share failed. Each 10% costs 5 minutes, so the 43.2 minutes that were left are gone above about 86%, or less if it began earlier.',
+      'Nobody has said what share failed. Each 10% costs 5 minutes, so the 43.2 minutes that were left are gone above about 86% for 50 minutes, or less if it began earlier.',
     ],
     [
       'one share that the model has made up',
@@ -300,7 +300,8 @@ test("without a stated share, only a period's totals have a cost", async () => {
   })
   const texts = await team.everywhere()
 
-  for (const [where, text] of Object.entries(texts)) expect(text, where).not.toMatch(/\b30 min|13\.2|25%|45%|estimated/)
+  for (const [where, text] of Object.entries(texts))
+    expect(text, where).not.toMatch(/(?<!hours )\b30 min|13\.2|25%|45%|estimated/)
   expect(texts.postmortem).toContain('To settle its cost, look up when it began and what share of requests failed')
   expect(await team.ask('/slo')).toContain('an estimated 13 minutes left')
   expect((await team.gate()).unconfirmed?.estimatedRemainingSeconds).toBe(792)
@@ -381,6 +382,82 @@ test.each([
   await team.ask('/slo policy min=56', HOME)
 
   expect(await team.ask('/slo deploy', HOME)).toMatch(verdict)
+})
+
+describe('a break-even share', () => {
+  test.each([
+    ['14:04-14:49 5%..99%', '14:49', 'gone above 96% for 45 minutes.', 'under 95% of requests failed for 45 minutes.'],
+    [
+      '14:04-15:53 ?',
+      '15:53',
+      'gone above about 39% for 109 minutes.',
+      'under 39% of requests failed for 109 minutes.',
+    ],
+    [
+      '13:04..14:04-21:54 ?',
+      '21:54',
+      'gone above about 9% for 7 hours 50 minutes, or less',
+      "under 8% of requests failed for 8 hours 50 minutes, the longest that I'd guess.",
+    ],
+  ])('is a whole percent that fits, with its span: %s', async (phases, end, onCard, inVerdict) => {
+    const { card, verdict, material } = await (
+      await told(phases, { '14:04': 'carts are getting lost', [end]: 'all clean again' })
+    ).everywhere()
+
+    expect(card).toContain(onCard)
+    expect(material).toContain(onCard)
+    expect(verdict).toContain(inVerdict)
+  })
+})
+
+describe('a third', () => {
+  const PRICED = 'Took 231%'
+
+  test.each([
+    ['a third', '33%', undefined, PRICED],
+    ['one in three', '33.3%', undefined, PRICED],
+    ['ein Drittel', '33%', 'ein Drittel', PRICED],
+    ['two thirds', '66%', undefined, 'Took 463%'],
+    ['a third, or 33% to be exact,', '33%', undefined, 'Took 229%'],
+  ])('is exact if people say "%s" and a reading has %s', async (words, share, said, cost) => {
+    const talk = { '14:04': `${words} of the requests fail`, '19:04': 'all clean again' }
+
+    expect((await told(`14:04-19:04 ${share}`, talk, said)).card).toContain(cost)
+  })
+
+  test.each([
+    'slo facts length=300m share=33%<a third>',
+    'budget left target=99.9 outages="33% 300m"<a third>',
+    'slo what-if another="300m at 33%"<a third>',
+  ])('is exact in the call %s', async (call) => {
+    const team = await openTeam()
+    team.model.says(calls(call), calls(''))
+    const reply = await team.send('so checkout lost a third for 300m', HOME)
+
+    expect(JSON.stringify(reply.answer)).toContain('"spentSeconds":6000,')
+  })
+})
+
+describe('a what-if on a young record', () => {
+  test('gives people no yes', async () => {
+    const team = await openTeam({ env: { NINES_MODEL_WRITING: '0' } })
+    team.model.says(calls('slo what-if another=20m'))
+    const ask = (length: string) => team.ask(`would we still meet the SLO with ${length} of downtime?`, HOME)
+
+    expect(await ask('20m')).toMatch(/^That depends on any outage before 1 May, when my record begins\. 23 minutes/)
+    team.model.says(calls('slo what-if another=50m'))
+    expect(await ask('50m')).toMatch(/^No\./)
+    await team.send('/slo log checkout 5m on 2027-03-01')
+    team.model.says(calls('slo what-if another=20m'))
+    expect(await ask('20m')).toMatch(/^Yes\./)
+  })
+
+  test('gives the model no "met"', async () => {
+    const material = await (await told('14:04-14:54 40%', at('40%'))).material('slo what-if share=100%; slo ask')
+
+    expect(material).toMatch(/slo what-if.*Its record only begins on 1 May/s)
+    expect(material).not.toMatch(/met true|availability \d/)
+  })
 })
 
 describe('a value in words', () => {

@@ -1,13 +1,14 @@
 // Says what is known of the outage that a verdict depends on, and asks for the figure that would settle it.
 
+import { amountsText } from '../../format/numbers.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Size, ToldPhase } from '../../store/slos.ts'
 import { needsPlacing } from './hours/placing.ts'
 import { shortTimeText } from './incident-time.ts'
-import { tippingShare, tippingStart } from './pending/tipping-point.ts'
+import { type TippingShare, tippingShare, tippingStart } from './pending/tipping-point.ts'
 import { hasEnough, type Verdict, vagueOutages } from './pending/verdict.ts'
 import { seenPhase } from './seen.ts'
-import { EARLIER, mayBeEarlier, seenLengthText } from './seen-text.ts'
+import { EARLIER, lengthAmounts, mayBeEarlier, seenLengthText } from './seen-text.ts'
 import { lacksShare } from './size.ts'
 import { hasVagueTimes, SHARE_QUESTION, START_QUESTION, sizeQuestion, TIMES_QUESTION } from './size-text.ts'
 import { mayLieInGap } from './unplaced.ts'
@@ -22,11 +23,20 @@ function lastedText(size: Size): string {
 }
 
 /** The tipping share, unless it's below all that chat suggests and the times could settle the verdict instead. */
-function shareWorthAsking(verdict: Verdict, phases: readonly ToldPhase[]): number | undefined {
+function shareWorthAsking(verdict: Verdict, phases: readonly ToldPhase[]): TippingShare | undefined {
   const share = tippingShare(verdict, phases)
   const lowest = Math.min(...phases.filter(lacksShare).map(({ shares, percent = 0 }) => shares?.[0] ?? percent))
-  return share !== undefined && (share > lowest || !hasVagueTimes(phases)) ? share : undefined
+  return share !== undefined && (share.percent > lowest || !hasVagueTimes(phases)) ? share : undefined
 }
+
+/** Such as "under 7% of requests failed for 10 hours, the longest that I'd guess". */
+function underText({ percent, length }: TippingShare, size: Size): string {
+  const span = amountsText(lengthAmounts(length))
+  const part = size.phases.every(lacksShare) ? span : `the ${span} whose share I don't know`
+  return `under ${percent}% of requests failed for ${part}${isLengthGuessed(size) ? ", the longest that I'd guess" : ''}`
+}
+
+const isLengthGuessed = (size: Size): boolean => hasVagueTimes(size.phases) || !seenLengthText(size)
 
 function questionWithoutShare(phases: readonly ToldPhase[]): string {
   if (phases.some(lacksShare) && !hasVagueTimes(phases)) return SHARE_QUESTION
@@ -65,7 +75,7 @@ export function knownAndAsked(verdict: Verdict, size: Size, name: string): { kno
   if (phases.some(lacksShare) && !hasEnough(assessment.best, minimum)) {
     // Only the model's estimate of the share stands between this and a No.
     const tipping = tippingShare(verdict, phases)
-    const unless = tipping === undefined ? '' : `, unless under ${tipping}% of requests failed`
+    const unless = tipping === undefined ? '' : `, unless ${underText(tipping, size)}`
     return {
       known: `${lastedText(size)} That looks like more than ${name} can afford${unless}.`,
       question: SHARE_QUESTION,
@@ -78,8 +88,6 @@ export function knownAndAsked(verdict: Verdict, size: Size, name: string): { kno
     return { known, question: questionWithoutShare(phases) }
   }
   const result = isAtBudget ? 'is within budget' : 'has enough budget to deploy'
-  const part = phases.every(lacksShare) ? '' : " in the part whose share I don't know"
-  const lead = hasVagueTimes(phases) || !seenLengthText(size) ? "At the longest that I'd guess, " : 'So '
-  const known = `${lastedText(size)} ${lead}${name} ${result} if under ${share}% of requests failed${part}.`
+  const known = `${lastedText(size)} ${isLengthGuessed(size) ? '' : 'So '}${name} ${result} if ${underText(share, size)}.`
   return { known, question: 'Do you know the share?' }
 }

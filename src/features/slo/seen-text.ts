@@ -11,7 +11,7 @@ import { clockText } from './incident-time.ts'
 import { isAssumedFull, type SeenPhase, seenLength, seenPhase } from './seen.ts'
 
 /** Up to three hours it stays in minutes, because people compare it with their budget. */
-const lengthAmounts = (length: Ms): Amount[] =>
+export const lengthAmounts = (length: Ms): Amount[] =>
   length >= HOUR_MS && length < 3 * HOUR_MS
     ? [{ count: String(Math.round(length / 60_000)), unit: 'minutes' }]
     : aboutAmounts(ratio(Math.round(length), 1000))

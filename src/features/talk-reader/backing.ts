@@ -22,7 +22,7 @@ import type { Figures, Said, TalkOutage, TalkPhase } from './findings.ts'
 const MINUTE_MS = 60_000
 const HALF_DAY = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
-const LONGEST_SCANNED = 2000
+export const LONGEST_SCANNED = 2000
 
 const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
 const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))

@@ -4,13 +4,11 @@ import { compact } from '../../declarations/reply.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed, withoutNames } from '../../values/outage/extent.ts'
 import { isToldByLength } from '../slo/seen.ts'
-import { type Backing, backingOf } from './backing.ts'
+import { type Backing, backingOf, LONGEST_SCANNED } from './backing.ts'
 import type { TalkPhase } from './findings.ts'
 import type { Evidence } from './usable-phases.ts'
 
 const MINUTE_MS = 60_000
-/** Of a longer message only this much is searched for words. */
-const LONGEST_SCANNED = 2000
 
 type Guesses = NonNullable<TalkPhase['guessed']>
 

@@ -14,7 +14,7 @@ import { acceptWording, hasWhole, isTimeTold, type Material, pastTime, readPerso
 import { isUntold, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
 import { withSaidMarked } from './said.ts'
-import { type Evidence, isStillToCome, readPhases } from './usable-phases.ts'
+import { type Evidence, isStillToCome, readPhases, withExactShare } from './usable-phases.ts'
 
 /** The values that only a whole reading asks for. Each is dropped unless the messages have it. */
 function readDetails(written: WrittenOutage, known: TalkOutage | undefined, material: Material): Partial<TalkOutage> {
@@ -148,7 +148,7 @@ export function readOutage(written: WrittenOutage, material: Material): TalkOuta
   return {
     id,
     sources,
-    ...readFigures(written, evidence),
+    ...readFigures({ ...written, phases: written.phases.map((each) => withExactShare(each, evidence)) }, evidence),
     ...readService(written, evidence),
     ...readDetails(written, known, material),
     with: written.with ? material.idOf(written.with) : undefined,

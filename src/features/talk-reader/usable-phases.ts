@@ -2,11 +2,15 @@
 
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { ratio, toNumber } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
+import { fractionOf } from '../../values/outage/share.ts'
+import { statedShares, withExactFractions } from '../../values/scan/shares.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { saidAt } from '../review/imports/message-quotes.ts'
 import { dateOf } from '../review/record/facts.ts'
-import { isShareStated, mayBeThatOld } from './backing.ts'
+import { shareAsRatio } from '../slo/phases.ts'
+import { isShareStated, LONGEST_SCANNED, mayBeThatOld } from './backing.ts'
 import { placeFigures, type Said, type TalkOutage, type TalkPhase } from './findings.ts'
 import type { Material } from './material.ts'
 import { inUsualSpelling, parseEnd, parsePhases, parseShare, parseStart, type WrittenPhase } from './phases.ts'
@@ -34,6 +38,19 @@ export function isStillToCome(written: readonly WrittenPhase[], clock: Clock): b
     const { to, seconds = 0 } = unlessRefused(() => parseEnd(end, clock)) ?? {}
     return (to ?? earliest + 1000 * seconds) > now
   })
+}
+
+/** The scanner doesn't read "ein Drittel", but nobody says 33% in words. */
+const THIRDS = [ratio(1, 3), ratio(2, 3)]
+
+/** Undoes the model's rounding of a fraction that people have stated, now or for the record. */
+export function withExactShare<T extends WrittenPhase>(phase: T, { sources, known }: Evidence): T {
+  const recorded = (known?.phases ?? []).flatMap(({ percent }) =>
+    percent ? shareAsRatio({ share: fractionOf(percent / 100) }) : [],
+  )
+  const typed = sources.flatMap(({ text }) => statedShares(text.slice(0, LONGEST_SCANNED)))
+  const stated = [...typed, ...recorded, ...(phase.said ? THIRDS : [])]
+  return { ...phase, share: withExactFractions(phase.share, stated, (fraction) => `${100 * toNumber(fraction)}%`) }
 }
 
 function timeFault(at: Ms, { material, sources, known }: Evidence): string | undefined {

@@ -13,6 +13,7 @@ import { dueDayIn } from '../../values/due-day.ts'
 import { placeValues } from '../../values/outage/place.ts'
 import { stemsIn } from '../../values/review/quoting.ts'
 import { scanFully } from '../../values/scan/respell.ts'
+import { statedShares, withExactFractions } from '../../values/scan/shares.ts'
 import { blankOut, isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { checkText } from './kept-text.ts'
 import { type Figure, findFigures, findZoneNames, isImplied, matchesMessageFigure } from './numbers.ts'
@@ -163,6 +164,7 @@ function checkValue(name: string, proposal: ModelCall, subcommand: Subcommand, s
   const success = mistakenSuccessRate(value, sources.message)
   if (success && SHARE_OPTIONS.includes(name))
     return { fault: `${name} has ${success}, which is the share that worked. Write 100%-${success}` }
+  const stated = [sources.message, ...sources.messages].flatMap(statedShares)
   const checked = checkFigures(name, proposal, subcommand, sources)
   if ('fault' in checked) return checked
   const rests = resolveRests(checked.value)
@@ -171,7 +173,9 @@ function checkValue(name: string, proposal: ModelCall, subcommand: Subcommand, s
   return {
     ...recalled,
     ...checked,
-    value: rests.value,
+    value: [...SHARE_OPTIONS, 'outages'].includes(name)
+      ? withExactFractions(rests.value, stated, ({ n, d }) => `${n} of ${d}`)
+      : rests.value,
     reading: [checked.reading, ...rests.sums].filter(Boolean).join(' '),
   }
 }

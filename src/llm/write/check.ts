@@ -20,7 +20,7 @@ import { type KnownFigures, knownFigures } from './figures.ts'
 import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins, type Measured } from './origins.ts'
 import type { Round } from './prompt.ts'
 import { CODE, type Restated, withRestated } from './restated.ts'
-import { type Calendar, type Sum, withSums } from './sums.ts'
+import { type Calendar, type Sum, withExactOperands, withSums } from './sums.ts'
 
 export const LONGEST_NOTE = 700
 const MOST_NAMED = 5
@@ -173,7 +173,7 @@ export function checkRound(
   function parse(markdown: string, most: number, mayHaveCode: boolean): Block[] {
     // Sums are longer than their results, but no reply has to be read further than this.
     const plain = withRestated(JSON_TEXT.test(markdown) ? '' : atMost(markdown, 3 * most), said, facts)
-    const filled = withSums(plain.text, calendar, isBudget)
+    const filled = withSums(withExactOperands(plain.text, evidence.typed), calendar, isBudget)
     restated.push(...plain.restated)
     sums.push(...filled.sums)
     isCut ||= mayHaveCode && (filled.text.length > most || markdown.length > 3 * most)

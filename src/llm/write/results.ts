@@ -11,7 +11,7 @@ import { compact } from '../../declarations/reply.ts'
 import { hasSeries } from '../../declarations/series.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
-import { minutesText, youngRecordFrom } from '../../features/review/reading.ts'
+import { minutesText, youngRecordFrom, youngRecordText } from '../../features/review/reading.ts'
 import { waitsInThread } from '../../features/slo/assumptions.ts'
 import { shownCase } from '../../features/slo/estimate-text.ts'
 import { countsPending, statusForJson, withFigures } from '../../features/slo/pending/text.ts'
@@ -215,8 +215,12 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   if (reply.private) return failedResult(call, 'Only the asker may see that.')
   if (hasSeries(JSON.stringify(given.blocks)))
     return failedResult(call, "That shows Prometheus' labels, so it's left out.")
-  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
-  const text = /\d/.test(figures) && !hasOtherFields(reply) ? `${replyText}\nExactly: ${figures}` : replyText
+  const status = reply.restsOn?.status
+  const young = status && 'hypothetical' in reply.answer ? youngRecordText(status) : ''
+  const unknown = young && { availability: undefined, met: status?.met ? undefined : false }
+  const figures = cut(fieldsText({ ...resultFields(reply.answer), ...unknown }, zone), LONGEST.figures)
+  const exact = /\d/.test(figures) && !hasOtherFields(reply) ? `\nExactly: ${figures}` : ''
+  const text = replyText + young + exact
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
   const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
   const echoes = words

@@ -8,6 +8,7 @@ import * as exact from '../../math/rational.ts'
 import { type Ratio, ratio } from '../../math/rational.ts'
 import { budgetFactor } from '../../replies/balance-lead.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { statedShares, withExactFractions } from '../../values/scan/shares.ts'
 import { readOffset, zoneNamed, zonesMeant } from '../../values/time-zones.ts'
 
 /** What a time without a day or a zone is read against. */
@@ -282,6 +283,13 @@ function missingZoneText(zone: string | undefined, text: string): string {
   const isNamed =
     words.includes(label.replace(/ time$/, '')) || [...names].some((name) => zonesMeant(name, zone).includes(zone))
   return isNamed ? '' : ` ${label}`
+}
+
+/** The text with the fraction that people have stated in place of each operand that rounds it. */
+export function withExactOperands(text: string, said: string): string {
+  if (!text.match(SUM)?.some((sum) => sum.includes('%'))) return text
+  const stated = said.split('\n').flatMap(statedShares)
+  return text.replace(SUM, (sum) => withExactFractions(sum, stated, ({ n, d }) => `(${n} / ${d})`))
 }
 
 /** The text with each sum's result in its place. */

@@ -1,6 +1,6 @@
-// Lists the shares that a text may stand for, in any spelling, to see whether somebody's figure comes from it.
+// Lists the shares that a text may stand for, in any spelling, to see whether somebody's figure comes from it, or rounds it.
 
-import { toNumber } from '../../math/rational.ts'
+import { ONE, type Ratio, sub, toNumber } from '../../math/rational.ts'
 import { chatValuesIn, endsOf } from './chat.ts'
 import { scan } from './scan.ts'
 
@@ -17,4 +17,30 @@ export function sharesIn(text: string): number[] {
     ...chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? endsOf(value, toNumber(value.share)) : [])),
   ]
   return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
+}
+
+/** People give no finer fraction in words. */
+const FINEST_FRACTION = 12n
+
+/** The shares that a text states, each with its rest. */
+export const statedShares = (text: string): Ratio[] =>
+  chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? [value.share, sub(ONE, value.share)] : []))
+
+/**
+ * Puts the stated fraction in place of each percentage that only rounds it. A model writes "a third" as 33%, which would make 9.9
+ * minutes of 10. A percentage that was stated itself stays.
+ */
+export function withExactFractions(
+  written: string,
+  stated: readonly Ratio[],
+  print: (fraction: Ratio) => string,
+): string {
+  return written.replace(/(?<![\d.])\d+(?:\.(\d+))?%/g, (percentage, places = '') => {
+    const gapTo = (share: Ratio): number => Math.abs(100 * toNumber(share) - Number.parseFloat(percentage))
+    if (stated.some((share) => gapTo(share) < 1e-12)) return percentage
+    // Two thirds may have been cut off, as in 66%.
+    const isRounded = (share: Ratio): boolean => gapTo(share) < 0.9 * 10 ** -places.length
+    const fraction = stated.find((share) => share.d <= FINEST_FRACTION && isRounded(share))
+    return fraction ? print(fraction) : percentage
+  })
 }

@@ -2,24 +2,13 @@
 
 import { compact } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
-import {
-  compare,
-  decimal,
-  div,
-  equal,
-  mul,
-  ONE,
-  type Ratio,
-  ratio,
-  sign,
-  sub,
-  toPrecision,
-} from '../../../math/rational.ts'
+import { compare, div, floor, mul, ONE, type Ratio, ratio, sign, sub } from '../../../math/rational.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { seenAmountText } from '../../slo/estimate-text.ts'
 import { roundedLeft } from '../../slo/range.ts'
 import { type SeenPhase, seenIncident, seenPhase } from '../../slo/seen.ts'
 import { type ChatOutage, chatOutagesOf, seenBudget, withSeen } from '../../slo/seen-budget.ts'
+import { seenLengthText } from '../../slo/seen-text.ts'
 import { inWholeEvents } from '../../slo/whole-events.ts'
 import { lackingBurnText, lacksBurn } from './burn-cost.ts'
 
@@ -29,11 +18,18 @@ const ownOutages = ({ incidents, end }: Cost): ChatOutage[] =>
 const phasesOf = (outages: readonly ChatOutage[]): SeenPhase[] =>
   outages.flatMap(({ size }) => size.phases.map(seenPhase))
 
-/** Such as "36%" or "about 30%". */
+/** Such as "above 36%" or "above about 30%". It's rounded down, so that any smaller share fits. */
 function tippingText(share: Ratio): string {
   const percent = mul(share, ratio(100))
-  const shown = toPrecision(percent, 2)
-  return `${equal(decimal(shown), percent) ? '' : 'about '}${shown}%`
+  const whole = floor(percent)
+  if (whole === 0n) return 'even at 1%'
+  return `above ${percent.d === 1n ? '' : 'about '}${whole}%`
+}
+
+/** The time that a break-even share is for, such as "120 minutes". */
+function spanText(outages: readonly ChatOutage[]): string {
+  const phases = outages.flatMap(({ size }) => size.phases)
+  return seenLengthText({ phases: phases.filter((each) => !seenPhase(each).share) })
 }
 
 /** Why the outage may have cost more than what people saw of it. Empty if it can't have. */
@@ -42,7 +38,7 @@ function longerText(phases: readonly SeenPhase[]): string {
   return phases.some(({ mayBeEarlier }) => mayBeEarlier) ? 'it began earlier' : ''
 }
 
-/** Such as "Each 10% costs 12 minutes, so the 43.2 minutes that were left are gone above 36%." Empty without a seen length. */
+/** Such as "Each 10% costs 12 minutes, so the 43.2 minutes that were left are gone above 36% for 120 minutes." Empty without a seen length. */
 function stepText(cost: Cost): string {
   const { end } = cost
   const own = ownOutages(cost)
@@ -61,7 +57,7 @@ function stepText(cost: Cost): string {
   if (sign(low.left) <= 0 || !others.isWhole || longer === 'it lasted longer') return `${step}.`
   const left = seenAmountText(end.traffic ? inWholeEvents(low.left, end) : roundedLeft(low), end)
   if (compare(tipping, ONE) < 0)
-    return `${step}, so the ${left} that were left are gone above ${tippingText(tipping)}${longer && `, or less if ${longer}`}.`
+    return `${step}, so the ${left} that were left are gone ${tippingText(tipping)} for ${spanText(own)}${longer && `, or less if ${longer}`}.`
   return own.every(({ size }) => size.ending === 'over')
     ? `${step}, so even 100% fits into the ${left} that were left${longer && `, unless ${longer}`}.`
     : `${step}.`

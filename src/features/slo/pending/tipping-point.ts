@@ -3,7 +3,7 @@
 import type { Ms } from '../../../store/schema.ts'
 import type { ToldPhase } from '../../../store/slos.ts'
 import { placed } from '../hours/placing.ts'
-import { inOrder } from '../ledger.ts'
+import { incidentLength, inOrder } from '../ledger.ts'
 import { withIncidents } from '../measured.ts'
 import { lacksShare, sizeOutage } from '../size.ts'
 import { hasEnough, type Verdict } from './verdict.ts'
@@ -32,18 +32,27 @@ function fitsWith(phases: readonly ToldPhase[], { impact, assessment: { forDeplo
   return hasEnough(withIncidents(forDeploy, inOrder([...others, most])), minimum)
 }
 
+export interface TippingShare {
+  /** A whole number, rounded down. */
+  readonly percent: number
+  /** The time that it's for: the phases that lack a share, at their longest. */
+  readonly length: Ms
+}
+
 /**
- * The percentage up to which the verdict's outage leaves enough budget, at its longest and with all others at their most. It's rounded
- * down to two digits, and holds for the phases that lack a share. Undefined if not even 0.1% would do.
+ * The share up to which the verdict's outage leaves enough budget, at its longest and with all others at their most. Undefined if not
+ * even 1% would do.
  */
-export function tippingShare(verdict: Verdict, phases: readonly ToldPhase[]): number | undefined {
-  if (!phases.some(lacksShare)) return undefined
+export function tippingShare(verdict: Verdict, phases: readonly ToldPhase[]): TippingShare | undefined {
+  const incident = verdict.impact?.incident
+  if (!incident || !phases.some(lacksShare)) return undefined
   const at = (percent: number): ToldPhase[] =>
     phases.map((each) => (lacksShare(each) ? { ...each, percent, shares: undefined } : each))
   // Overlapping outages count once, at the larger share, so the cost isn't linear in the share.
-  const perMille = largestThatFits(1000, (tried) => fitsWith(at(tried / 10), verdict))
-  if (perMille === 0) return undefined
-  return perMille < 100 ? perMille / 10 : Math.floor(perMille / 10)
+  const percent = largestThatFits(100, (tried) => fitsWith(at(tried), verdict))
+  if (percent === 0) return undefined
+  const now = verdict.assessment.likely.clock.now.epochMilliseconds
+  return { percent, length: incidentLength(sizeOutage(phases.filter(lacksShare), incident, now).size.most, now) }
 }
 
 /** The earliest start that leaves enough budget. Undefined unless the outage fits from its first sign on, so that only its start is in the way. */
