@@ -200,17 +200,29 @@ const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]
 const linesToDisplays = (lines: readonly string[]): Part[] =>
   displays(groupBySize(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
 
-/** A table too wide for a code block: each row is an item that begins with its first cell and names its other columns. */
+/** Cells that are longer than this on average run into each other on one line. */
+const MOST_IN_SHARED_LINE = 30
+
+/**
+ * A table too wide for a code block: each row is an item that begins with its first cell and names its other columns.
+ * If it compares things in sentences, each of those columns is a nested item.
+ */
 function rowsAsList({ head: [corner, ...names], rows }: BlockOf<'table'>): Part[] {
+  const values = rows.flatMap((row) => row.slice(1).map(cellText))
+  const hasSentences = names.length > 1 && values.join('').length > MOST_IN_SHARED_LINE * values.length
   return linesToDisplays(
     rows.flatMap(([first = [], ...cells]) => {
-      const named = cells.flatMap((cell, at) => [
-        plain(` · ${names[at] ?? ''}: `),
+      const named = cells.map((cell, at) => [
+        hasSentences ? bold(names[at] ?? '') : plain(` · ${names[at] ?? ''}`),
+        plain(': '),
         ...(cell.length > 0 ? cell : [plain('–')]),
       ])
       // In bold, an address that stood as code would become a link.
       const label = first.some(({ kind }) => kind === 'code') ? first : [bold(cellText(first))]
-      return pieces([...spans(corner ? `${corner}: ` : '', ...label), ...named], '- ')
+      const lead = spans(corner ? `${corner}: ` : '', ...label)
+      return hasSentences
+        ? [...pieces(lead, '- '), ...named.flatMap((cell) => pieces(cell, '  - '))]
+        : pieces([...lead, ...named.flat()], '- ')
     }),
   )
 }

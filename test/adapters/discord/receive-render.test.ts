@@ -272,6 +272,25 @@ test('a table too wide for a phone takes one line for each row', () => {
   ])
 })
 
+test('a table of sentences takes one line for each cell', () => {
+  const row = ['Reads', 'A standby lags, so its reads can be stale.', 'A read asks only one of the replicas.'].map(
+    (cell) => [{ kind: 'plain', text: cell } as const],
+  )
+  const [message] = render({
+    blocks: [{ kind: 'table', caption: 'Compared', head: ['', 'PostgreSQL', 'Cassandra'], rows: [row] }],
+  })
+
+  expect(message?.components).toMatchObject([
+    {
+      content: [
+        '- **Reads**',
+        '  - **PostgreSQL**: A standby lags, so its reads can be stale.',
+        '  - **Cassandra**: A read asks only one of the replicas.',
+      ].join('\n'),
+    },
+  ])
+})
+
 test('the picture of a chart has values on its bars, and counts whole people', () => {
   const numbers = (values: number[]) =>
     chartSvg({
