@@ -8,11 +8,11 @@ import type { ScannedKind } from '../declarations/values.ts'
 import { toldIn } from '../features/concepts/answer.ts'
 import { parseQuestion } from '../features/concepts/question.ts'
 import { findSystemAnswer } from '../features/concepts/system-answer.ts'
-import { readSystemQuestion } from '../features/concepts/system-question.ts'
+import { asksInPassing, readSystemQuestion } from '../features/concepts/system-question.ts'
 import { answerCall } from '../replies/calls.ts'
 import { followsTerm, LONGEST, MOST } from './concepts.ts'
 import type { Intent } from './intent.ts'
-import { isOwnState } from './rules/weak-guess.ts'
+import { isOwnState, isWithTime } from './rules/weak-guess.ts'
 
 /** A message with one of these is there to be calculated with or recorded. */
 const OF_OUTAGES: readonly ScannedKind[] = ['length', 'percent', 'nines', 'time', 'range']
@@ -55,10 +55,15 @@ export const SYSTEM_QUESTION: Intent = {
   leaves: 'did redis lose any writes yesterday?',
   propose(message, readerContext) {
     const { unquotedText: text, speech } = message
-    const { library } = readerContext.context
+    const { library, thread } = readerContext.context
     if (!mayAsk(message) || library.systemsIn(text).length === 0) return undefined
-    if (isOwnState(text) || speech.live > MOST.live) return undefined
-    const isMine = asksForPage(text, readerContext) || (parseQuestion(text).asks && hasAnswer(text, library))
+    // An alternative doesn't change what is asked about: "is S3 still like that, or did they fix it?"
+    const [asked = text] = text.split(' or ')
+    if (isOwnState(isWithTime(text) ? text : asked) || speech.live > MOST.live) return undefined
+    // In a review, "redis can lose writes" is a finding.
+    const asks = parseQuestion(text).asks || (!thread.question && !isReview(thread) && asksInPassing(text))
+    const isAnswered = asks && (hasAnswer(text, library) || hasAnswer(asked, library))
+    const isMine = asksForPage(text, readerContext) || isAnswered
     return isMine ? { call: answerCall({ query: text }) } : undefined
   },
 }

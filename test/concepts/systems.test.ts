@@ -58,6 +58,13 @@ test.each([
     /^Redis, on acknowledged writes: .*\nPostgreSQL, on acknowledged writes: /,
   ],
   [['can a failover lose commits in rds postgres?'], /^I have nothing on rds, which may differ/],
+  [['what does synchronous_commit = off risk in Postgres?'], /synchronous_commit=off can lose/],
+  [['is ordering in kafka per topic or only per partition'], /^Kafka, on reads: /],
+  [['can postgres lose committed rows with synchronous_commit=off?'], /^(?!.*On reads).*corrupts nothing/s],
+  [['with mysql semi sync, can a failover still lose commits'], /^MySQL, on "Can semisynchronous/],
+  [['in sqlite WAL mode does an open read transaction see rows another connection commits'], /^SQLite, on reads: /],
+  [['postgres replica is lagging and users see stale data'], /^My best guess is Stale read/],
+  [['is s3 still eventually consistent on overwrites or did they fix that'], /strongly consistent/],
   [['is Postgres CP or AP?', 'what about Mongo?'], /MongoDB leans towards CP/],
   [['can redis lose writes?', 'and etcd?', 'same question for dynamo'], /^DynamoDB, on acknowledged writes: /],
   [['what is kafka', 'what about rabbitmq'], /^RabbitMQ: An open-source message broker/],
@@ -95,6 +102,13 @@ test('a written question on one system never answers the same question on anothe
 })
 
 test.each([
+  ['is zookeeper safe for distributed locks', /Redlock/],
+  ['is sql server CP or AP', /Is \w+ (?:CP or AP|AP or CP)/],
+])("%s doesn't get the answer on another product", async (asked, other) => {
+  expect((await lastReply(asked)).text).not.toMatch(other)
+})
+
+test.each([
   [['is postgres down?']],
   [['how is redis?']],
   [['is the postgres replica stale?']],
@@ -103,6 +117,7 @@ test.each([
   [['Cassandra, can you read the logs?']],
   [['down 20 minutes, slo 99.9', 'what about postgres?']],
   [['checkout was down 14:00 to 14:20 yesterday', 'redis']],
+  [['checkout was down 14:00 to 14:20 yesterday', 'redis can lose writes in a failover']],
   [['checkout was down 14:00 to 14:20 yesterday', 'the redis primary crashed and lost writes']],
 ])("%j doesn't get a system's entry", async (messages) => {
   const { answer } = await lastReply(...messages)

@@ -11,7 +11,7 @@ import { parseQuestion, stemsOf } from './question.ts'
 import { type RankedPassage, rankPassages } from './ranking/rank-passages.ts'
 import { sentenceKeys } from './sentences.ts'
 import { distinct, FOREIGN, MOST_OFFERED, suggestEntries } from './suggestions.ts'
-import { isOnOtherSystem, systemsMeant } from './systems-meant.ts'
+import { isAskedOfUnknown, isOnOtherSystem, systemsMeant } from './systems-meant.ts'
 
 export const toldIn = ({ thread: { term }, library }: Context): ShownEntries | undefined =>
   term && { ...term, entries: term.ids.flatMap((id) => library.entry(id) ?? []) }
@@ -123,6 +123,7 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const sure = ranked
     .map((each) => (isTeams(each) ? each.withScore(TEAM_SCORE) : each))
     .filter((each) => isSure(each) && !isOnOtherSystem(each.passage, systems, library))
+    .filter(({ passage }) => !isAskedOfUnknown(passage, question.text, library))
   const [best, ...rest] = sure[0]?.evidence.symptom ? byLikelyCause(sure) : withoutKnownDefinitions(sure, question)
   const [one, other] = inquiry.terms || !question.asks ? [] : widerSubject(question.text, best, library)
   if (one?.type === 'topic' && !other) return { ...none, nearest, topic: one }

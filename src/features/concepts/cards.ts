@@ -98,7 +98,10 @@ const TRAP = 'Watch out'
 /** A block for each, because the platforms only leave room between blocks. */
 function labelled({ why, number, trap, behaviour }: Concept): Block[] {
   const facts = behaviour
-    ? POINTS.map(([name, label]) => ({ label, value: joinTexts([behaviour[name].byDefault, behaviour[name].setting]) }))
+    ? POINTS.map(([name, label]) => ({
+        label,
+        value: joinTexts([behaviour[name].byDefault, behaviour[name].setting], '\n'),
+      }))
     : [
         { label: 'Why it matters', value: why },
         { label: 'Worked example', value: number },
@@ -208,21 +211,23 @@ const neighbours = (entry: Concept, { library }: Context): Entry[] =>
 
 // Two entries side by side: the written comparison where there is one, else the table that their fields give.
 
-export function comparisonPage(pair: readonly [Entry, Entry], context: Context): Block[] {
+function comparison(pair: readonly [Entry, Entry], context: Context): Block[] {
   const [a, b] = pair
   const written = context.library.comparison(a.id, b.id)
-  const body = written
-    ? [
-        text(...written.difference),
-        table(pair, written.table.head, written.table.rows),
-        text(bold('Which one')),
-        list(written.choose),
-      ]
-    : isSystem(a) && isSystem(b)
-      ? [text(...meaningsOf(pair)), ...systemsTable([a, b])]
-      : fromFields(pair, context)
+  if (written)
+    return [
+      text(...written.difference),
+      table(pair, written.table.head, written.table.rows),
+      text(bold('Which one')),
+      list(written.choose),
+    ]
+  return isSystem(a) && isSystem(b) ? [text(...meaningsOf(pair)), ...systemsTable([a, b])] : fromFields(pair, context)
+}
+
+export function comparisonPage(pair: readonly [Entry, Entry], context: Context): Block[] {
+  const [a, b] = pair
   return [
-    ...body,
+    ...comparison(pair, context),
     ...buttons([
       ...opens(pair, context),
       context.button('Copy', pairCall(a, b, 'copy')),

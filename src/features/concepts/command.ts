@@ -248,19 +248,7 @@ async function showFound(
   }
   if (part !== 'card') return shown
   const teamTerm = found.type === 'entry' && (library.teamTerm(typed) ?? library.teamTerm(found.entry.id))
-  if (!teamTerm) {
-    const question = parseQuestion(typed)
-    const isName =
-      library.isName(typed) || library.isNearName(typed) || (found.type === 'entry' && found.matched !== 'search')
-    const isAsked = wanted === 'answer' || !isName || asksMoreThanName(question)
-    const told = wanted === 'answer' ? toldIn(context) : undefined
-    const isNeighbour = found.type === 'entry' && found.neighbour !== undefined
-    const wording = isAsked || isNeighbour ? chooseWording({ question, told }, found, library) : undefined
-    // If no passage speaks of a neighbouring term, the related card says more than a refusal.
-    return wording && (isAsked || wording.passages.length > 0)
-      ? answerReply(wording, context, { asked: typed, found, told })
-      : withNoEntryWarning(shown, typed, found, context)
-  }
+  if (!teamTerm) return answerOrPage(shown, typed, found, wanted, context)
   const entry = teamEntry(teamTerm)
   if (entry.id === found.entry.id) return { ...shown, blocks: await termCard(teamTerm, context) }
   // The team uses a name of the library for something else: both are shown, the team's first.
@@ -269,6 +257,28 @@ async function showFound(
     ...shown,
     blocks: [...both, ...buttons([context.button(`Your ${teamTerm.title}`, showCall(entry, 'card'))])],
   }
+}
+
+/** The passages that answer the text, if it asks more than an entry's name. Otherwise that entry's page. */
+function answerOrPage(
+  shown: ConceptReply,
+  typed: string,
+  found: LookupResult,
+  wanted: EntryPart | 'answer',
+  context: Context,
+): ConceptReply {
+  const { library } = context
+  const question = parseQuestion(typed)
+  const isName =
+    library.isName(typed) || library.isNearName(typed) || (found.type === 'entry' && found.matched !== 'search')
+  const isAsked = wanted === 'answer' || !isName || asksMoreThanName(question)
+  const told = wanted === 'answer' ? toldIn(context) : undefined
+  const isNeighbour = found.type === 'entry' && found.neighbour !== undefined
+  const wording = isAsked || isNeighbour ? chooseWording({ question, told }, found, library) : undefined
+  // If no passage speaks of a neighbouring term, the related card says more than a refusal.
+  return wording && (isAsked || wording.passages.length > 0)
+    ? answerReply(wording, context, { asked: typed, found, told })
+    : withNoEntryWarning(shown, typed, found, context)
 }
 
 /** What the thread remembers of a page: its entries, for a follow-up to refer to, and the sentences that needn't be repeated. */

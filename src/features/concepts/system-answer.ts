@@ -10,7 +10,7 @@ import type { Inquiry } from './candidates.ts'
 import type { Library } from './library.ts'
 import { type Passage, passagesOf } from './passages.ts'
 import { stemsOf } from './question.ts'
-import { readSystemQuestion, type SystemQuestion, termsOf } from './system-question.ts'
+import { readSystemQuestion, type SystemQuestion, settingsIn, termsOf } from './system-question.ts'
 
 /** For each point, the words that ask for it, and those in which people describe its situation. */
 const VOCABULARY: Record<Point, { readonly cues: string; readonly situation: string }> = {
@@ -52,9 +52,10 @@ const IN_ANSWER = 0.5
 const POINT_SHARE = 0.7
 /** One that was asked whole scores more than its share. */
 const WHOLE_QUESTION = 1.25
-/** The share of a written question that has to be asked. Another entry's also has to be most of what is asked. */
+/** The share of a written question that has to be asked. */
 const LEAST_ASKED = 0.5
-const LEAST_OF_QUERY = 0.65
+/** Another entry's question and the query have to share this much, each of its own terms. */
+const LEAST_ELSEWHERE = 0.65
 /** The share of a question that the reply has to speak of. A repeated question has words that only fit its first system. */
 const LEAST_COVERED = { asked: 0.55, repeated: 0.3 }
 /** All passages of a reply together, with their questions. */
@@ -117,46 +118,61 @@ function toQuery(terms: readonly string[], aspect: AspectName | undefined, libra
   }
 }
 
-interface Match {
-  readonly passage: Passage
-  readonly score: number
-  /** The query's terms that it speaks of. */
-  readonly covered: readonly string[]
+/** The query's terms that a candidate speaks of. */
+interface Overlap {
+  /** Those among its cues. */
+  readonly asked: readonly string[]
+  /** Those that only its text has. */
+  readonly answered: readonly string[]
 }
 
-function match({ passage, cues, body }: Candidate, { terms, isTask, weigh, shareOf }: Query): Match | undefined {
-  const asked = terms.filter((term) => cues.includes(term))
-  const answered = terms.filter((term) => body.has(term) && !asked.includes(term))
-  const scored = (share: number): Match => ({
-    passage,
-    score: share * (weigh(asked) + IN_ANSWER * weigh(answered)),
-    covered: [...asked, ...answered],
-  })
-  if (passage.question === undefined)
-    return asked.length > 0 || (!isTask && answered.length >= LEAST_IN_SITUATION) ? scored(POINT_SHARE) : undefined
+interface Match extends Overlap {
+  readonly passage: Passage
+  readonly score: number
+}
+
+/** How well a point fits, as the share of a written question that would score the same. 0 if it doesn't. */
+const fitOfPoint = ({ asked, answered }: Overlap, { isTask }: Query): number =>
+  asked.length > 0 || (!isTask && answered.length >= LEAST_IN_SITUATION) ? POINT_SHARE : 0
+
+/** The share of a written question that was asked, raised for an exact fit. 0 if it's another question. */
+function fitOfWritten({ passage, cues }: Candidate, { asked }: Overlap, { terms, weigh, shareOf }: Query): number {
   const share = weigh(asked) / weigh(cues)
   const isAskedWhole = asked.length > 1 && asked.length === cues.length
-  // The search of the whole library is the better judge of a loose fit in another entry.
-  const isClose = isSystem(passage.entries[0]) || shareOf(asked) >= (isAskedWhole ? LEAST_ASKED : LEAST_OF_QUERY)
-  if (!(share >= LEAST_ASKED && isClose)) return undefined
+  const isOwn = isSystem(passage.entries[0])
+  if (isAskedWhole) return isOwn || shareOf(asked) >= LEAST_ASKED ? WHOLE_QUESTION : 0
   // A question that has all of the query's terms goes before a point.
-  return scored(
-    isAskedWhole ? WHOLE_QUESTION : asked.length === terms.length ? Math.max(share, POINT_SHARE + 0.01) : share,
-  )
+  if (asked.length === terms.length) return share >= LEAST_ASKED ? Math.max(share, POINT_SHARE + 0.01) : 0
+  // The search of the whole library is the better judge of a loose fit in another entry.
+  const isClose = isOwn ? share >= LEAST_ASKED : Math.min(share, shareOf(asked)) >= LEAST_ELSEWHERE
+  return isClose ? share : 0
 }
+
+function match(candidate: Candidate, query: Query): Match | undefined {
+  const { passage, cues, body } = candidate
+  const asked = query.terms.filter((term) => cues.includes(term))
+  const answered = query.terms.filter((term) => body.has(term) && !asked.includes(term))
+  const overlap = { asked, answered }
+  const fit = passage.question === undefined ? fitOfPoint(overlap, query) : fitOfWritten(candidate, overlap, query)
+  if (fit === 0) return undefined
+  return { ...overlap, passage, score: fit * (query.weigh(asked) + IN_ANSWER * query.weigh(answered)) }
+}
+
+const coveredBy = ({ asked, answered }: Overlap): string[] => [...asked, ...answered]
 
 const bestFirst = (matches: readonly Match[]): Match[] => matches.toSorted((a, b) => b.score - a.score)
 
 const lengthOf = (matches: readonly Match[]): number =>
   matches.reduce((sum, { passage }) => sum + wordCount(passage.text) + (passage.question?.split(' ').length ?? 0), 0)
 
-/** The best match, and another if that speaks of a part of the question that the first doesn't. */
+/** The best match, and another if that was asked for too, and speaks of a part of the question that the first doesn't. */
 function chooseForOne(matches: readonly Match[]): Match[] {
   const [best, ...rest] = bestFirst(matches)
   if (!best) return []
   const adds = (each: Match): boolean =>
     each.score >= best.score / 2 &&
-    each.covered.some((term) => !best.covered.includes(term)) &&
+    each.asked.length > 0 &&
+    coveredBy(each).some((term) => !coveredBy(best).includes(term)) &&
     lengthOf([best, each]) <= MOST_WORDS
   return [best, ...rest.filter(adds).slice(0, 1)]
 }
@@ -179,19 +195,26 @@ function chooseForSeveral(bySystem: readonly (readonly Match[])[]): Match[] {
   return lengthOf(points) <= MOST_WORDS ? points : points.map(withoutSetting)
 }
 
+/** The words of `synchronous_commit` are in many passages that say nothing of that setting. */
+const speaksOfSettings = ({ question = '', text }: Passage, settings: readonly string[]): boolean =>
+  settings.length === 0 ||
+  settingsIn(`${question} ${unmarkedText(text)}`).some((name) => settings.some((asked) => name.includes(asked)))
+
 /** Empty unless the library has an answer on those very systems. */
 export function systemPassages(
-  { systems, terms, isRepeat }: SystemQuestion,
+  { systems, terms, settings = [], isRepeat }: SystemQuestion,
   aspect: AspectName | undefined,
   library: Library,
 ): Passage[] {
   if (!terms) return systems.flatMap(passagesOf).filter(({ section }) => section === 'definition')
   const query = toQuery(terms, isRepeat ? undefined : aspect, library)
   const bySystem = systems.map((system) =>
-    (candidatesOf(library).get(system) ?? []).flatMap((each) => match(each, query) ?? []),
+    (candidatesOf(library).get(system) ?? [])
+      .filter(({ passage }) => speaksOfSettings(passage, settings))
+      .flatMap((each) => match(each, query) ?? []),
   )
   const chosen = systems.length === 1 ? chooseForOne(bySystem.flat()) : chooseForSeveral(bySystem)
-  const share = query.shareOf([...new Set(chosen.flatMap(({ covered }) => covered))])
+  const share = query.shareOf([...new Set(chosen.flatMap(coveredBy))])
   return share >= LEAST_COVERED[isRepeat ? 'repeated' : 'asked'] ? chosen.map(({ passage }) => passage) : []
 }
 

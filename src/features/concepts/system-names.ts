@@ -10,6 +10,14 @@ export const plainWords = (text: string): string[] => text.toLowerCase().match(/
 
 export const namesOfSystem = ({ id, title, aliases }: System): string[] => [title, id, ...aliases]
 
+/** The products beside a system that a text names, such as RDS beside PostgreSQL. */
+export function neighboursIn(text: string, { neighbours }: System): string[] {
+  const said = spaced(text)
+  return neighbours.filter((name) => said.includes(spaced(name)))
+}
+
+const spaced = cacheRecent((text) => ` ${plainWords(text).join(' ')} `)
+
 /** The returned function finds these phrases in a list of words. The longest wins, so "Aurora MySQL" isn't MySQL. */
 function createFinder(systems: readonly System[], phrasesOf: (system: System) => readonly string[]) {
   const phrases = systems

@@ -7,7 +7,7 @@ import { words } from '../../values/scan/words.ts'
 import { isFraming } from './asked-name.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'
 import type { Library } from './library.ts'
-import { stemsOf } from './question.ts'
+import { parseQuestion, stemsOf } from './question.ts'
 import { namesOfSystem, plainWords } from './system-names.ts'
 import { systemsMeant, systemsTold } from './systems-meant.ts'
 
@@ -15,6 +15,8 @@ export interface SystemQuestion {
   readonly systems: readonly System[]
   /** The stems of what is asked, without the systems' names. Undefined if it only asks what they are. */
   readonly terms: readonly string[] | undefined
+  /** The settings that it names, such as `sync_binlog`. */
+  readonly settings?: readonly string[]
   /** It asks the thread's last question of other systems. */
   readonly isRepeat?: true
 }
@@ -62,6 +64,9 @@ export function termsOf(text: string, systems: readonly System[]): string[] {
   return stemsOf(said).filter((stem) => !names.includes(stem) && !GENERAL.has(stem))
 }
 
+/** The names with a dot or an underscore between their words, in lower case. */
+export const settingsIn = (text: string): string[] => text.toLowerCase().match(/\b[a-z]{2,}(?:[._][a-z]{2,})+/g) ?? []
+
 /** @param rest the message's words without the systems' names */
 const isRepeat = (rest: readonly string[]): boolean =>
   rest.length > 0 &&
@@ -82,6 +87,15 @@ function asksForStatus(text: string, library: Library): boolean {
   return library.systemsIn(second).length > 0 && [third, fourth].some((word) => word.endsWith('ing'))
 }
 
+const MODALS = wordSet('does can could will would should')
+
+/** People describe their set-up first and leave out the question mark: "in WAL mode does a reader block". */
+export function asksInPassing(text: string): boolean {
+  const said = plainWords(text)
+  const hasModal = said.some((word, at) => MODALS.has(word) && !['t', 'not'].includes(said[at + 1] ?? ''))
+  return hasModal || text.split(', ').some((clause) => parseQuestion(clause).asks)
+}
+
 /** Undefined if it's about no system, or is as vague as "is Kafka down?". */
 export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQuestion | undefined {
   const { question, told } = inquiry
@@ -97,5 +111,7 @@ export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQu
     return isNamed && asksWhat ? { systems, terms: undefined } : undefined
   }
   const terms = termsOf(question.text, systems)
-  return terms.length > 0 && terms.length <= MOST_TERMS ? { systems, terms } : undefined
+  return terms.length > 0 && terms.length <= MOST_TERMS
+    ? { systems, terms, settings: settingsIn(question.text) }
+    : undefined
 }

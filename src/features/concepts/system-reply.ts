@@ -14,8 +14,8 @@ import type { Library } from './library.ts'
 import type { Passage } from './passages.ts'
 import { parseQuestion } from './question.ts'
 import { systemPassages } from './system-answer.ts'
-import { plainWords } from './system-names.ts'
-import { readSystemQuestion, type SystemQuestion } from './system-question.ts'
+import { neighboursIn } from './system-names.ts'
+import { asksInPassing, readSystemQuestion, type SystemQuestion } from './system-question.ts'
 
 /**
  * @param general makes the reply from the rest of the library. It's used if the text isn't about a system, or if nothing
@@ -36,7 +36,7 @@ export async function systemReply(
   const asked = readSystemQuestion(inquiry, library)
   if (!asked) return general()
   // Whoever only tells what they're seeing wants a diagnosis, in which the system is the setting.
-  const diagnosis = question.isSymptom && !question.asks ? await general() : undefined
+  const diagnosis = question.isSymptom && !question.asks && !asksInPassing(typed) ? await general() : undefined
   const isDiagnosed = diagnosis !== undefined && diagnosis.answer.type !== 'unknown'
   const reply = isDiagnosed ? diagnosis : (fromEntries(inquiry, asked, context) ?? diagnosis ?? (await general()))
   const systems = asked.systems.map(({ id }) => id)
@@ -75,12 +75,8 @@ function otherProduct(
   passages: readonly Passage[],
   library: Library,
 ): string | undefined {
-  const spaced = (of: string): string => ` ${plainWords(of).join(' ')} `
-  const covered = spaced(
-    passages.map(({ question = '', text: answer }) => `${question} ${unmarkedText(answer)}`).join(' '),
-  )
+  const covered = passages.map(({ question = '', text: answer }) => `${question} ${unmarkedText(answer)}`).join(' ')
   return library
     .systemsIn(text)
-    .flatMap(({ neighbours }) => neighbours)
-    .find((name) => spaced(text).includes(spaced(name)) && !covered.includes(spaced(name)))
+    .flatMap((system) => neighboursIn(text, system).filter((name) => !neighboursIn(covered, system).includes(name)))[0]
 }

@@ -1,9 +1,11 @@
 // Tells which real systems a question is about, in its thread, and whether a passage is about another one.
 
 import { isSystem, type System, unmarkedText } from '../../content/entry.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'
 import type { Library } from './library.ts'
 import type { Passage } from './passages.ts'
+import { neighboursIn, plainWords } from './system-names.ts'
 
 /** The systems that the thread was last told about. */
 export const systemsTold = ({ asked, entries }: ShownEntries, library: Library): readonly System[] =>
@@ -20,14 +22,32 @@ export function systemsMeant({ question: { text, refersBack }, told }: Inquiry, 
     : named
 }
 
-/** Whether a passage is about some system, and not about one of these. A written answer is about what its question names. */
+/**
+ * Whether a passage is about some system, and not about one of these. A written answer is about what its question names,
+ * and one on Redlock counts as one on Redis.
+ */
 export function isOnOtherSystem(
   { entries, question, text }: Passage,
   meant: readonly System[],
   library: Library,
 ): boolean {
   if (meant.length === 0) return false
-  const subjects = [entries.filter(isSystem), library.systemsIn(question ?? ''), library.systemsIn(unmarkedText(text))]
+  const subjects = [
+    entries.filter(isSystem),
+    library.systemsIn(question ?? ''),
+    library.systems.filter((system) => neighboursIn(question ?? '', system).length > 0),
+    library.systemsIn(unmarkedText(text)),
+  ]
   const about = subjects.find((systems) => systems.length > 0)
   return about?.every((system) => !meant.includes(system)) ?? false
+}
+
+const NO_NAMES = wordSet('a an the my our your it this that i we you')
+
+/** "Is SQL Server CP or AP?" is "Is etcd CP or AP?" with another subject, which the library doesn't know. */
+export function isAskedOfUnknown({ question = '' }: Passage, text: string, library: Library): boolean {
+  const [verb, name = '', ...rest] = plainWords(question)
+  const [asked, subject = '', ...more] = plainWords(text)
+  if (asked !== verb || NO_NAMES.has(subject) || !` ${more.join(' ')}`.endsWith(` ${rest.join(' ')}`)) return false
+  return library.systemsIn(name).length > 0 && library.systemsIn(text).length === 0
 }
