@@ -91,6 +91,16 @@ function slotsText(facts: Facts, clock: Clock): string {
   ])
 }
 
+/** What was told of each outage that makes no incident yet. */
+export function knownSoFar(review: Review): string[] {
+  return toldOutagesOf(review, []).flatMap(({ facts, incident, service }) => {
+    const isWhole = incident && missingSlots(facts).every((slot) => slot === 'share')
+    return isWhole || !review.facts
+      ? []
+      : `Known so far${service ? ` of ${service.name}` : ''}: ${slotsText(facts, review.clock)}`
+  })
+}
+
 /** The review's fields and its incidents. */
 export function reviewHeader(review: Review, name = "This thread's review"): string[] {
   const { slo, subject, incidents, lines, clock } = review
@@ -123,12 +133,7 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
       incident.note && `note ${JSON.stringify(incident.note)}`,
     ])}`
   })
-  const partial = toldOutagesOf(review, []).flatMap(({ facts, incident, service }) => {
-    const isWhole = incident && missingSlots(facts).every((slot) => slot === 'share')
-    return isWhole || !review.facts
-      ? []
-      : `Known so far${service ? ` of ${service.name}` : ''}: ${slotsText(facts, clock)}`
-  })
+  const partial = knownSoFar(review)
   return [
     `${name}: ${fields}`,
     ...(listed[0] || partial[0] ? [...listed, ...partial] : ['It has no outage that counts.']),

@@ -31,8 +31,7 @@ describe('the postmortem', () => {
     model.says(calls('slo postmortem'), TEXT)
     await chat.say('ok write up the postmortem pls', { person: 'U9', zone: async () => 'America/New_York' })
 
-    expect(lastRequest()).toContain('- #1: 34 minutes, today 14:02')
-    expect(lastRequest()).toContain('name checkout, incident #1, ')
+    expect(lastRequest()).toContain('Outage (#1): 2026-11-20 14:02 to 14:36, lasted 34m')
   })
 
   test('has the working of its cost behind a button', async () => {
@@ -169,7 +168,7 @@ describe('the material', () => {
     model.says(TEXT)
     await chat.say('/slo write postmortem')
 
-    expect(lastRequest()).toMatch(/target 99\.9%.*BUDGETS TODAY.*99\.9% over 30 days/s)
+    expect(lastRequest()).toMatch(/took at most 93%.*BUDGETS TODAY.*99\.9% over 30 days/s)
   })
 })
 
@@ -371,7 +370,7 @@ describe('a short text', () => {
     model.says(TEXT)
     await chat.say('/slo write managers')
 
-    expect(lastRequest()).toMatch(/spentRatio 79%.*\nThat SLO isn't saved/)
+    expect(lastRequest()).toMatch(/took 79%.*\nThat SLO isn't saved/)
   })
 
   test("for customers waits behind a button where a mention can't be answered in private", async () => {
@@ -404,7 +403,7 @@ describe('a short text', () => {
     model.says(wrote('checkout has been down for 20 minutes.'))
     const { text } = await chat.say('/slo write managers')
 
-    expect(lastRequest()).toMatch(/still running[\s\S]*spent 20 minutes/)
+    expect(lastRequest()).toMatch(/still running[\s\S]*took 46% of the error budget \(20 minutes\)/)
     expect(text).not.toContain("couldn't check")
   })
 })
@@ -638,5 +637,5 @@ test("the model's material says what the figures assume", async () => {
   await chat.say('write something for the managers')
 
   expect(lastRequest()).toContain('share unknown (its cost is an upper bound)')
-  expect(lastRequest()).toMatch(/upperBound/)
+  expect(lastRequest()).toMatch(/took at most 46%.*if all requests failed/s)
 })

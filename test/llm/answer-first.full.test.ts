@@ -189,7 +189,7 @@ test('the card, the material and the postmortem round a cost alike', async () =>
   ]
 
   for (const { text } of texts) expect(text).toMatch(/^(?!.*\b(?:38|21|23) minutes).*37\.5 minutes.*52%/s)
-  expect(sent()).toMatch(/spent 22\.5 minutes, spentRatio 52%/)
+  expect(sent()).toMatch(/took 52% of the error budget \(22\.5 minutes\)/)
   expect(sent()).not.toMatch(/52\.\d+%/)
 })
 
@@ -213,11 +213,11 @@ test.each([
   model.says(calls(`slo what-if length=${length}<${length}> share=${share}<${share}>; slo ask`), wrote('Yes.'))
   await chat.say(`would ${length} at ${share} have blown it?`)
   const result = sent().split('WHAT NINES REPLIED')[1] ?? ''
-  const balances = [/([\d.]+) minutes left|by ([\d.]+) minutes/, /remaining -?([\d.]+) minutes/].map((pattern) =>
-    pattern.exec(result)?.slice(1).find(Boolean),
-  )
 
-  expect(balances).toEqual([left, left])
+  expect([...result.matchAll(/([\d.]+) minutes (?:left|over)|by ([\d.]+) minutes/g)].map(([, gap]) => gap)).toEqual([
+    left,
+  ])
+  expect(result).not.toContain('remaining')
 })
 
 test('the model is told the length at which its answer is cut', async () => {

@@ -41,7 +41,7 @@ describe('a question', () => {
 
     expect([to, text, answer.words]).toEqual(['place', `${words}\n\n${MARK}`, words])
     expect(model.requests).toHaveLength(2)
-    expect(sent()).toMatch(/checkout.*budget 43\.2 minutes, spent 34 minutes.*audit the other regexes.*matters most/s)
+    expect(sent()).toMatch(/audit the other regexes.*43\.2 minutes allowed, 34 minutes spent.*matters most/s)
   })
 
   test('or a message that only changes the record takes one request', async () => {

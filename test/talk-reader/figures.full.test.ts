@@ -252,7 +252,7 @@ describe('what the model is told counts unconfirmed outages alike', () => {
   }
 
   test("in the balance at an outage's start", async () => {
-    expect(await askBesideOne()).toContain('remainingAtStart 33.2 minutes')
+    expect(await askBesideOne()).toContain('33.2 minutes left before it')
   })
 
   test("and gets none of a list's fields, which leave them out", async () => {
@@ -267,8 +267,8 @@ describe('what the model is told counts unconfirmed outages alike', () => {
     expect(JSON.stringify(model.requests.at(-1))).toMatch(/> slo report(?!.*Exactly).*unconfirmed/)
   })
 
-  test('and has the uptime in percent, as the model would write it', async () => {
-    expect(await askBesideOne(calls('slo show name=checkout'))).toMatch(/, uptime 99\.\d+%/)
+  test('and a lookup of the budget has both', async () => {
+    expect(await askBesideOne(calls('slo show name=checkout'))).toMatch(/> slo show.*70 minutes spent/)
   })
 })
 

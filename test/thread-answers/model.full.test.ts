@@ -112,7 +112,7 @@ describe('the answer', () => {
     await chat.ask('slo ask', wrote(WORDS))
 
     expect(sent()).toMatch(
-      /Your policy: Only fixes.*99\.9% over 30 days.*31\.2 minutes left \(72%.*3 Nov.*counts until 3 Dec/s,
+      /99\.9% over 30 days.*31\.2 minutes left \(72%.*own policy: "Only fixes".*2026-11-03.*counts until 3 Dec/s,
     )
     expect(sent()).toContain('alert on declines')
     expect(sent()).not.toContain('THE RECORD')
@@ -157,7 +157,7 @@ describe('the outage', () => {
     expect([text, labels]).toEqual([ALONE, [KEEP, 'Change', 'Show the working']])
     expect(looked.answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
     expect(answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
-    expect(result).toMatch(/19\.3 minutes left \(45%.*took 11\.9 minutes.*Your policy: Only fixes/s)
+    expect(result).toMatch(/took 28% of the error budget \(11\.9 minutes\).*19\.3 minutes left \(45%/s)
     expect(result).not.toMatch(/saved|logged/)
     expect((await chat.say('/slo checkout')).answer.spentSeconds).toBe(720)
   })

@@ -3,19 +3,12 @@
 export type { ClockMoment } from '../../declarations/domain/review.ts'
 export { detectedAt, distanceTo, nearestIncident } from '../slo/incidents/detection.ts'
 export { matchesOf } from './cost/burn-cost.ts'
-export { budgetLeftCall, costAnswer, costsForAsker, knownCosts } from './cost/cost.ts'
-export { cardCostText, costText } from './cost/cost-text.ts'
+export { budgetLeftCall, budgetToday, costsForAsker, knownCosts } from './cost/cost.ts'
+export { costText } from './cost/cost-text.ts'
 export { untimedCostText } from './cost/event-budget.ts'
 export { totalDowntime } from './cost/impact.ts'
-export {
-  lengthLines,
-  minutesText,
-  sentencesOf,
-  standingLines,
-  youngRecordFrom,
-  youngRecordText,
-} from './cost/model-lines.ts'
-export { settlingText } from './cost/unknown-cost.ts'
+export { balanceRow, budgetRows } from './cost/model-budget.ts'
+export { costRow, countsUntilText, lengthLines, minutesText, youngRecordFrom } from './cost/model-lines.ts'
 export { doubtsOf } from './facts/doubts.ts'
 export { describeSlots, knownFactsText, slotQuestion } from './facts/facts-text.ts'
 export { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from './facts/slots.ts'

@@ -16,7 +16,7 @@ function spentText(verdict: Verdict, policy: Policy, context: Context): string {
   const { likely } = verdict.assessment
   const shortfall = minimumText(verdict, likely.slo.name !== '', policy, context)
   if (!shortfall && shownCase(likely)) return overByChatText(verdict.assessment)
-  return `${shortfall.replace(/\.$/, '') || standingText(likely)}${countingText(likely)}.`
+  return `${shortfall.replace(/\.$/, '') || standingText(likely, 'document')}${countingText(likely)}.`
 }
 
 function causeText(verdict: Verdict, policy: Policy, context: Context): string {

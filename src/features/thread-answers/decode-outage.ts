@@ -35,7 +35,7 @@ export const OUTAGE_OPTIONS = {
     when,
     'All: "2026-11-16 19:02-19:40 100%; since 20:05 30%". Unknown end: "20:05-?". Unknown share: none',
   ),
-  failed: optional(failedCount, 'Its failed requests, if somebody counted them'),
+  failed: optional(failedCount, 'Its failed requests, if counted'),
   name: optional(freeText, 'Its SLO'),
   target: optional(targetKind('target'), 'If it has no SLO'),
   window: optional(windowKind, "That target's"),

@@ -12,8 +12,10 @@ import { delegateTo } from '../../replies/delegate.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { findName, placeOf } from '../../values/slo-names.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
+import { budgetToday, costsForAsker, knownCosts } from '../review/cost/cost.ts'
 import { withLedgerFigures } from '../review/cost/ledger-figures.ts'
-import { lengthLines, sentencesOf, standingLines } from '../review/cost/model-lines.ts'
+import { budgetRows } from '../review/cost/model-budget.ts'
+import { costRow, lengthLines } from '../review/cost/model-lines.ts'
 import { basisText } from '../review/facts/facts-text.ts'
 import { pendingFacts, toldOutageOf } from '../review/facts/told-outage.ts'
 import { threadReview } from '../review/record/load.ts'
@@ -21,8 +23,8 @@ import { byService, hasSeveralServices, isRunning, type Review } from '../review
 import { onlyService, serviceNamed } from '../review/record/services.ts'
 import { loadSlos, usualSlos } from '../slo/command-context.ts'
 import { yesOrNo } from '../slo/options.ts'
+import { withFigures } from '../slo/pending/text.ts'
 import { isShareOpen } from '../slo/phases.ts'
-import { ownPolicyText } from '../slo/policy.ts'
 import { targetToPercent } from '../slo/set.ts'
 import { daysInThread, findUnbacked, findUnbackedObjective } from '../talk-reader/backing.ts'
 import { figuresOfFacts, figuresOfIncident } from '../talk-reader/findings.ts'
@@ -85,21 +87,15 @@ async function measure(review: Review, { target, window }: OutageArguments, inCo
     return { answer, lines: [`For a budget I need ${lack}.`] }
   }
   const cost = await delegateTo(sloCall('measure', { what: 'cost', ...other }), inCopy)
-  const status = cost.restsOn?.status
-  const isCurrent = status && status.period.to >= review.clock.now.epochMilliseconds
-  const isOver = isCurrent && !status.met && review.slo && !isRunning(review)
-  const recovery = isOver && (await delegateTo(sloCall('measure', { what: 'recovery', ...other }), inCopy))
-  const lines = [
-    ...sentencesOf(cost),
-    ...(status ? standingLines(status) : []),
-    ...(recovery ? (sentencesOf(recovery)[0]?.split('\n').slice(0, 1) ?? []) : []),
-    await ownPolicyText(inCopy),
-  ]
+  const status = await budgetToday(review, inCopy, other)
+  const costs = knownCosts(await costsForAsker(review, inCopy, other))
+  const today = compact([status])
+  const lines = [...costs.map((each) => costRow(each, withFigures(today))), ...today.flatMap(budgetRows)]
   return { answer: (review.slo ? withLedgerFigures(cost) : cost).answer, lines }
 }
 
 export const outageLookup = subcommand({
-  about: "What the thread's outage would cost with other values than the record's, and the balance then",
+  about: "What the thread's outage would cost with other values",
   hidden: 'plumbing',
   forModel: 'lookup',
   options: {

@@ -1,156 +1,96 @@
-// Prints a review's figures for the model: how long its outages were, what they cost, and today's budgets.
+// The model's rows on budgets: today's balance of each SLO, the policy, the decisions in force, and what the review's outages cost.
 
-import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { SloStatus } from '../../declarations/domain/budget.ts'
+import type { BudgetStatus } from '../../declarations/domain/budget.ts'
 import { compact } from '../../declarations/reply.ts'
 import {
+  budgetRows,
+  budgetToday,
   byService,
-  cardCostText,
-  costAnswer,
+  costRow,
   costsForAsker,
-  isRunning,
   knownCosts,
   matchesOf,
   onlyService,
   type Review,
-  sentencesOf,
-  settlingText,
-  standingLines,
   unloggedIncidents,
   untimedCostText,
-  youngRecordFrom,
-  youngRecordText,
 } from '../../features/review/reading.ts'
 import { usualSlos } from '../../features/slo/command-context.ts'
-import type { Cost } from '../../features/slo/cost.ts'
-import { shownCase } from '../../features/slo/estimate-text.ts'
-import { isMeasured, isUnmatched, measuredImpact } from '../../features/slo/measured.ts'
-import { countsText } from '../../features/slo/measured-text.ts'
-import { atRiskText, pendingNotes } from '../../features/slo/pending/text.ts'
+import { decisionRows } from '../../features/slo/decisions/in-force.ts'
+import { withFigures } from '../../features/slo/pending/text.ts'
 import { isShareOpen, splitIntoPhases } from '../../features/slo/phases.ts'
-import { ownPolicyText } from '../../features/slo/policy.ts'
-import { promiseText } from '../../features/slo/set.ts'
-import { uptimeInPeriod } from '../../features/slo/standing.ts'
-import { runsOutText } from '../../features/slo/status.ts'
-import { INCLUDES_TOLD } from '../../features/slo/suppose.ts'
+import { loadPolicy, type Policy } from '../../features/slo/policy.ts'
+import { loadAssessedStatus, worstFirst } from '../../features/slo/remaining.ts'
+import { plural } from '../../format/numbers.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
-import { withTitle } from '../translate/state.ts'
-import { fieldsText, leftOf, lookUp } from './results.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
 
-/** The model gets this many SLOs with their incidents. */
-const MOST_BUDGETS = 4
+/** So many budgets fit even the smallest context. */
+export const SURE_BUDGETS = 4
 
-/** The record only has the counts of an outage that has ended. */
-function runningCountsText({ incidents, window }: Cost): string {
-  const running = incidents.find(({ endsAt }) => endsAt === null)
-  const impact = running && !isUnmatched(running) && measuredImpact(window, running)
-  return impact && isMeasured(window) ? `So far, ${countsText(window, impact.badEvents, impact.totalEvents)}.` : ''
+/** Counts the review's outages that aren't logged. A model that sees a budget without them explains the difference to people. */
+async function loadBudget(slo: SloRow, review: Review, context: Context): Promise<BudgetStatus> {
+  const service = byService(review).find((each) => each.slo?.id === slo.id)
+  const own = service && unloggedIncidents(service)[0] && onlyService(review, service)
+  const withOwn = own && (await budgetToday(own, { ...context, heardReview: own, thread: { subject: own.subject } }))
+  return withOwn ?? loadAssessedStatus(slo, undefined, context)
 }
 
-/** A cost or a balance that rests on a vague outage has no exact fields, and a measured one has no minutes. */
-function vagueCostLine(cost: Cost): string {
-  const { slo, target, period } = cost
-  const figures = compact([runningCountsText(cost), cardCostText(cost, [cost], 'document'), settlingText(cost)]).join(
-    ' ',
-  )
-  return `${slo.name} ${period.text}, target ${target}%: ${figures}`
+/** Today's budgets of the channel's SLOs: the review's own, and then the worst first. */
+export async function loadBudgets(review: Review, slos: readonly SloRow[], context: Context): Promise<BudgetStatus[]> {
+  // The material says that all of its times are in the review's zone.
+  const zones = { ...context.zones, get: async () => review.clock.zone }
+  const load = (slo: SloRow) => loadBudget(slo, review, { ...context, thread: {}, isInWords: true, zones })
+  const others = usualSlos(slos, placeOf(context.asker)).filter(({ id }) => id !== review.slo?.id)
+  const [own, rest] = await Promise.all([review.slo && load(review.slo), Promise.all(others.map(load))])
+  return compact([own, ...worstFirst(rest)])
 }
 
-export async function costLines(review: Review, context: Context): Promise<string[]> {
+function policyRow({ text, minimum }: Policy): string {
+  if (text === null && minimum === null) return 'The team has set no policy.'
+  const parts = [
+    text !== null && JSON.stringify(text),
+    minimum !== null && `a deploy needs ${minimum}% of a budget left`,
+  ]
+  return `The team's own policy: ${compact(parts).join(', ')}`
+}
+
+/** Prints as many budgets as fit into a number of tokens, with the policy and the decisions. */
+export async function openBudgetRows(
+  budgets: readonly BudgetStatus[],
+  context: Context,
+): Promise<(room: number) => string[]> {
+  const [policy, decisions] = await Promise.all([loadPolicy(context), decisionRows(withFigures(budgets), context)])
+  const hasPolicy = budgets[0] ?? policy.text ?? policy.minimum
+  const rules = [...(hasPolicy ? [policyRow(policy)] : []), ...decisions.map((each) => `Decided: ${each}`)]
+  const more = (count: number): string => `(${plural(count, 'more SLO')} left out. "slo show" has them.)`
+  return (room) => {
+    const first = linesThatFit(rules, room / 2)
+    const lines = budgets.flatMap(budgetRows)
+    const kept = linesThatFit(lines, room - estimateLinesTokens([...first, more(budgets.length)]))
+    const missing = lines.slice(kept.length).filter((line) => !line.startsWith(' ')).length
+    return [...kept, ...(missing > 0 && room > 0 ? [more(missing)] : []), ...first]
+  }
+}
+
+/** @param budgets those that the material has, whose figures aren't repeated */
+export async function costLines(review: Review, budgets: readonly BudgetStatus[], context: Context): Promise<string[]> {
   const costs = knownCosts(await costsForAsker(review, context))
-  const { vague = [], exact = [] } = Object.groupBy(costs, ({ end }) =>
-    shownCase(end) || end.measured ? 'vague' : 'exact',
-  )
-  // Nobody can tell yet whether an SLO is met while an outage runs, or if its record only covers a part of the window.
-  const hidesMet = isRunning(review) || exact.some(({ window }) => youngRecordFrom(window) !== undefined)
-  const exactLines = exact.map(costAnswer).map((cost) => {
-    const left = (seconds: number): number => leftOf(cost.budgetSeconds, cost.budgetSeconds - seconds)
-    const [remainingAtStartSeconds, remainingAtEndSeconds] = [
-      cost.remainingAtStartSeconds,
-      cost.remainingAtEndSeconds,
-    ].map(left)
-    // Today's budget follows further down.
-    const isOfToday = review.slo && Date.parse(cost.to) > review.clock.now.epochMilliseconds
-    const budgetSeconds = isOfToday ? undefined : cost.budgetSeconds
-    const fields = fieldsText(
-      {
-        ...cost,
-        budgetSeconds,
-        remainingAtStartSeconds,
-        remainingAtEndSeconds,
-        met: hidesMet && cost.met ? undefined : cost.met,
-      },
-      review.clock.zone,
-    )
-    return `target ${Number((100 * cost.target).toPrecision(12))}%, ${fields}`
-  })
+  const printed = withFigures(budgets.slice(0, SURE_BUDGETS))
   const measured = matchesOf(review).map(
     ({ name, text }) =>
       `${name} is measured by Prometheus, whose times, share and cost replace what people guessed. On the record's outage: ${text}`,
   )
-  const lines = [...measured, ...vague.map(vagueCostLine), ...exactLines]
-  const isTargetOnly = !review.slo && lines.length > 0
   // The record only names smaller shares, so "at 100%" in a sum would have no source.
   const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
-  if (phases.some(({ share }) => share === '1/1')) lines.unshift('A full outage counts at 100%.')
-  return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
-    ...compact([...lines, await untimedCostText(review, context)]),
-    ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),
-  ])
-}
-
-/** That line is for whoever told the outage, and a model would repeat it to anybody. Only its end, on a running burn, is news. */
-const withoutTold = (lead: string, status: SloStatus): string =>
-  lead
-    .split('\n')
-    .map((line) => (line.startsWith(INCLUDES_TOLD) ? runsOutText(status).trim() : line))
-    .filter(Boolean)
-    .join('\n')
-
-/** Counts the review's outages that aren't logged. A model that sees a budget without them explains the difference to people. */
-async function budgetOf(name: string, review: Review, context: Context): Promise<string[]> {
-  const service = byService(review).find(({ slo }) => slo?.name === name)
-  const isOwn = service && unloggedIncidents(service)[0]
-  const own = isOwn ? onlyService(review, service) : undefined
-  const inThread = own && { ...context, heardReview: own, thread: { subject: own.subject } }
-  const call = inThread ? sloCall('measure', { what: 'left' }) : sloCall('show', { name })
-  const { text, reply } = await lookUp(call, inThread ?? context, review.clock.zone)
-  if (!reply?.restsOn?.status) return [text]
-  // A model only gets an estimate for a question on a period.
-  const status = { ...reply.restsOn.status, isTotal: undefined }
-  const [lead = '', ...caveats] = sentencesOf(reply)
-  // Its first lines would repeat the balance, rounded in another way. Only a measured one's say more.
-  const uptime = shownCase(status)?.hedge ? '' : ` Its uptime is ${uptimeInPeriod(status)}.`
-  const standing = `${name}'s SLO is ${promiseText(status.slo)}.${youngRecordText(status) || uptime}`
-  const risk = status.met && !shownCase(status) && atRiskText(status)
   return compact([
-    status.measured ? withoutTold(lead, status) : `${standing}${runsOutText(status)}`,
-    risk && `${risk}.`,
-    ...standingLines(status),
-    ...caveats,
-    // The reply only has the first of these.
-    ...pendingNotes([status], { saysWhatCounts: true }).slice(1),
+    phases.some(({ share }) => share === '1/1') && 'A full outage counts at 100%.',
+    ...measured,
+    ...costs.map((cost) => costRow(cost, printed)),
+    await untimedCostText(review, context),
+    costs[1] && 'Budgets of different SLOs or windows are never added up.',
+    !review.slo && costs[0] && "That SLO isn't saved, so only the thread can say if other incidents spent more of it.",
   ])
-}
-
-function budgetNames(review: Review, slos: readonly SloRow[], { asker }: Context): string[] {
-  const usual = usualSlos(slos, placeOf(asker)).map(({ name }) => name)
-  return [...new Set([review.slo?.name ?? [], usual].flat())]
-}
-
-/** The SLOs whose balances `budgetLines` prints in full. */
-export const printedBudgets = (review: Review, slos: readonly SloRow[], context: Context): string[] =>
-  budgetNames(review, slos, context).slice(0, MOST_BUDGETS)
-
-/** Prints the team's policy and today's budgets of the channel's SLOs, with the review's own SLO first. */
-export async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
-  const names = budgetNames(review, slos, context)
-  // The material says that all of its times are in the review's zone.
-  const { zone } = review.clock
-  const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
-  const overview = names.length > MOST_BUDGETS && (await lookUp(sloCall('show'), inZone, zone)).text
-  const each = await Promise.all(names.slice(0, MOST_BUDGETS).map((name) => budgetOf(name, review, inZone)))
-  return compact([await ownPolicyText(context), overview, ...each.flat()])
 }

@@ -1,73 +1,154 @@
-// The team's other incidents for the model, with their causes and what became of their actions, and the channel's unconfirmed reviews.
+// The team's other incidents for the model: a row for each from the list of incidents, and the lines of the most relevant ones.
 
 import { seesChannel } from '../../access/checks.ts'
 import { viewerOf } from '../../access/viewer.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { BudgetStatus } from '../../declarations/domain/budget.ts'
 import { compact } from '../../declarations/reply.ts'
-import type { Subject } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import {
+  countsUntilText,
   detectedAt,
   findReview,
   incidentKeys,
   linesOfKind,
   loadListed,
-  loadReview,
   type Review,
   referenceTo,
 } from '../../features/review/reading.ts'
 import { withStore } from '../../features/slo/command-context.ts'
+import { describeIncident } from '../../features/slo/incidents/describe.ts'
 import { listIncidents } from '../../features/slo/incidents/list.ts'
 import {
-  hasStatus,
+  type IncidentRecord,
   isOutage,
-  type LoggedRecord,
   latestFirst,
-  onePerReview,
+  mayOpenReview,
+  optionsToFind,
   REPORTED,
   type ReportedRecord,
-  type UnconfirmedRecord,
 } from '../../features/slo/incidents/record.ts'
-import { type RowSetting, rowCostText, UNKNOWN_COST } from '../../features/slo/incidents/row-cost.ts'
+import { type RowSetting, UNKNOWN_COST } from '../../features/slo/incidents/row-cost.ts'
+import { isMeasured } from '../../features/slo/measured.ts'
+import { hasReview, sizedIncident } from '../../features/slo/pending/impact.ts'
+import { withFigures } from '../../features/slo/pending/text.ts'
+import { plural } from '../../format/numbers.ts'
 import { shortened } from '../../format/text.ts'
 import { isOverdue } from '../../replies/action-text.ts'
-import { cardNames } from '../../store/review-cards.ts'
-import type { ReviewLine, SloRow } from '../../store/schema.ts'
+import { incidentName } from '../../store/review-cards.ts'
+import type { Ms, ReviewLine, SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { DAY_MS, dateTimeText } from '../../values/time.ts'
-import { incidentText, linesWithin, lineText, reviewHeader } from '../record-text.ts'
+import { incidentText, knownSoFar, linesWithin, lineText } from '../record-text.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
 
-/** Each incident costs a few queries, so only this many are loaded. The model can search for others. */
-const MOST = { incidents: 15, withOpenActions: 6, ofOneKind: 3, actions: 8, recent: 3, unconfirmed: 10, cards: 20 }
+/** A review costs a few queries, so only some are loaded. The model can search for others. */
+const MOST = {
+  rows: 60,
+  logged: 15,
+  unconfirmed: 10,
+  withOpenActions: 6,
+  ofOneKind: 3,
+  actions: 8,
+  recent: 3,
+  cards: 20,
+}
 const RECENT_TOKENS = 1200
 const STORY = ['cause', 'trigger', 'fix', 'factor', 'impact', 'lesson', 'note'] as const
 const LONGEST_LINE = 300
 const RECENT_MS = 366 * DAY_MS
+/** Rows may take this share of the room, so that the first few keep their lines. */
+const ROWS_SHARE = 0.5
+const WITHOUT_LINES = ' [lines not shown]'
 
-const incidentId = (place: string | null, number: number | null): string => `${place} ${number}`
-
-/** Lists what the search has found, then the incidents with open actions, then the latest. */
-async function otherIncidents(
-  similar: readonly LoggedRecord[],
-  except: readonly Review[],
-  latest: readonly LoggedRecord[],
-  slos: readonly SloRow[],
-  context: Context,
-): Promise<LoggedRecord[]> {
-  const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...viewerOf(context.asker), slos }))
-  const open = new Set(actions.map(({ incidentPlace, incident }) => incidentId(incidentPlace, incident)))
-  const withOpenActions = latest.filter(({ slo, incident }) => open.has(incidentId(slo.place, incident.number)))
-  const all = [...similar, ...withOpenActions.slice(0, MOST.withOpenActions), ...latest]
-  const byId = new Map(all.map((each) => [incidentId(each.slo.place, each.incident.number), each]))
-  for (const { place, number } of except.flatMap(incidentKeys)) byId.delete(incidentId(place, number))
-  return [...byId.values()]
+interface OtherIncident {
+  readonly startsAt: Ms
+  readonly row: string
+  /** Undefined if its review wasn't loaded. */
+  readonly lines: readonly string[] | undefined
 }
 
-/** Another review as the model gets it. */
-export interface OtherReview {
-  readonly text: string
-  readonly review: Review
+export interface History {
+  /** The most relevant first. */
+  readonly incidents: readonly OtherIncident[]
+  /** How many were found in all. */
+  readonly count: number
+  /** The reviews whose words the model may be shown. */
+  readonly reviews: readonly Review[]
+}
+
+/** What a review's card and its actions know it by. */
+function nameOf(record: IncidentRecord): string {
+  if (record.status === 'logged') return incidentName({ place: record.slo.place, number: record.incident.number })
+  return record.status === 'unconfirmed' ? record.origin.review : ''
+}
+
+/**
+ * The names of the reviews that were changed in the channel's threads in the last day. Only a review's card says whether its thread is
+ * private. A private thread may have members who can't read the channel, so it gets none.
+ */
+async function loadRecentNames(context: Context): Promise<Set<string>> {
+  const { asker } = context
+  if (!seesChannel(asker)) return new Set()
+  const cards = await withStore(context, ({ reviewCards }) =>
+    reviewCards.recent(asker.workspace, placeOf(asker), MOST.cards),
+  )
+  const from = asker.now.epochMilliseconds - DAY_MS
+  const recent = cards.filter(({ thread, privateTo, at }) => thread && !privateTo && at >= from)
+  return new Set(compact(recent.flatMap(({ names }) => names.split('\n'))))
+}
+
+async function loadNamesWithOpenActions(slos: readonly SloRow[], context: Context): Promise<Set<string>> {
+  const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...viewerOf(context.asker), slos }))
+  return new Set(
+    actions.flatMap(({ incidentPlace: place, incident: number }) =>
+      place && number ? incidentName({ place, number }) : [],
+    ),
+  )
+}
+
+function labelOf(record: IncidentRecord): string {
+  if (record.status === 'measured') return `${record.name} (only in Prometheus)`
+  if (record.status === 'logged') return `${record.name} ${record.ref}`
+  const { name, ref, origin } = record
+  const reference = !ref && hasReview(origin) && mayOpenReview(record) ? `, incident=${referenceTo(origin)}` : ''
+  return `${compact([name || 'No service', ref]).join(' ')} (unconfirmed${reference})`
+}
+
+/** Its times and share, in the formats that the model's calls take. */
+function figuresOf(record: ReportedRecord, review: Review | undefined, clock: Clock): string[] {
+  const now = clock.now.epochMilliseconds
+  const incident = record.status === 'logged' ? record.incident : sizedIncident(record.update ?? record.origin, now)
+  if (!incident) return review ? knownSoFar(review) : []
+  const own = review?.incidents.find(({ startsAt }) => startsAt === record.startsAt)
+  const detected = review && own ? detectedAt(review, own) : undefined
+  return compact([
+    incidentText(incident, clock),
+    detected !== undefined && `detected ${dateTimeText(detected, clock.zone)}`,
+  ])
+}
+
+/** @param review without it, the row has none of the team's words */
+function printRow(
+  record: IncidentRecord,
+  review: Review | undefined,
+  { budgets = [], ...setting }: RowSetting,
+): string {
+  const today = withFigures(budgets).find(({ slo }) => slo.id === record.slo?.id)
+  // Only Prometheus' figures need the budget. Any other cost is the incident's own, also if the window only has a part of it.
+  const measured = today && isMeasured(today) && record.startsAt >= today.period.from ? [today] : []
+  const { when, cost, note, marks } = describeIncident(record, { ...setting, budgets: measured })
+  const figures = record.status === 'measured' ? [] : figuresOf(record, review, setting.clock)
+  const facts = compact([
+    review?.title && `title ${JSON.stringify(review.title)}`,
+    figures.join(', ') || when,
+    cost && (cost === UNKNOWN_COST ? 'cost unknown' : `cost ${cost}`),
+    today && record.counts === 'counted' && record.incident && countsUntilText(record.incident, today),
+    ...marks,
+    review && note && `note ${JSON.stringify(shortened(note, LONGEST_LINE))}`,
+  ])
+  return `${labelOf(record)}: ${facts.join(', ')}`
 }
 
 /** Says whether an action is late, so that the model needn't compare days. */
@@ -76,141 +157,119 @@ function actionState(line: ReviewLine, clock: Clock): string {
   return isOverdue(line, clock) ? ' [overdue]' : ' [open]'
 }
 
-/** The cost that lists and reports give. */
-function costFact(record: ReportedRecord, setting: RowSetting): string {
-  const cost = rowCostText(record, setting)
-  return cost && (cost === UNKNOWN_COST ? 'cost unknown' : `cost ${cost} of budget`)
-}
-
-async function printPast(record: LoggedRecord, setting: RowSetting, context: Context): Promise<OtherReview> {
-  const { slo, incident } = record
-  const { clock } = setting
-  const review = await findReview({ name: slo.name, incident: String(incident.number) }, context, sloCall('review'))
-  // Each kind has its own limit, so that many actions can't crowd out the cause or the fix.
+/** Each kind has its own limit, so that many actions can't crowd out the cause or the fix. */
+function storyLines(review: Review): string[] {
   const story = STORY.flatMap((kind) => linesOfKind(review, kind).slice(0, MOST.ofOneKind))
   const actions = linesOfKind(review, 'action').toSorted((a, b) => Number(a.done) - Number(b.done))
   const printed = [...story, ...actions.slice(0, MOST.actions)].map(
-    (line) => `  ${shortened(lineText(line, { ...review, clock }), LONGEST_LINE)}${actionState(line, clock)}`,
+    (line) => `${shortened(lineText(line, review), LONGEST_LINE)}${actionState(line, review.clock)}`,
   )
-  const detected = detectedAt(review, review.incidents.find(({ number }) => number === incident.number) ?? incident)
-  const facts = compact([
-    review.title && `title ${JSON.stringify(review.title)}`,
-    incidentText(incident, clock),
-    costFact(record, setting),
-    detected !== undefined && `detected ${dateTimeText(detected, clock.zone)}`,
-    incident.note && `note ${JSON.stringify(shortened(incident.note, LONGEST_LINE))}`,
-    actions.length > MOST.actions && `${actions.length} actions in all`,
-  ])
-  return { review, text: [`${slo.name} #${incident.number}: ${facts.join(', ')}`, ...printed].join('\n') }
+  return compact([...printed, actions.length > MOST.actions && `(${actions.length} actions in all)`])
 }
 
-/** The subject of a thread's row. Undefined if the row is gone or damaged. */
-function subjectIn(row = ''): Subject | undefined {
-  try {
-    return JSON.parse(row).subject
-  } catch {
-    return undefined
-  }
+async function loadReviewOf(record: ReportedRecord, clock: Clock, context: Context): Promise<Review> {
+  const review =
+    record.status === 'logged'
+      ? await findReview(optionsToFind(record), context, sloCall('review'))
+      : await loadListed(record.origin, context)
+  return { ...review, clock }
 }
 
-/**
- * Loads the reviews of the channel's other threads that were changed in the last day and are logged. Only a review's card
- * says whether its thread is private. A private thread may have members who can't read the channel, so it gets none.
- */
-async function recentReviews(own: Review, context: Context): Promise<OtherReview[]> {
-  const { asker } = context
-  if (!seesChannel(asker)) return []
-  const [here, now] = [{ workspace: asker.workspace, place: placeOf(asker) }, asker.now.epochMilliseconds]
-  const cards = await withStore(context, ({ reviewCards }) =>
-    reviewCards.recent(here.workspace, here.place, MOST.cards),
-  )
-  const recent: OtherReview[] = []
-  for (const { thread, privateTo, at, names } of cards) {
-    const isOwn = cardNames({ review: own.key.review, incidents: incidentKeys(own) }).some((name) =>
-      names.includes(`\n${name}\n`),
-    )
-    if (!thread || privateTo || isOwn || at < now - DAY_MS || recent.length === MOST.recent) continue
-    const subject = subjectIn(await withStore(context, ({ threads }) => threads.find({ ...here, thread }, now)))
-    if (!subject?.review || !names.includes(`\n${subject.review}\n`)) continue
-    const review = { ...(await loadReview(subject, { ...context, thread: { subject } })), clock: own.clock }
-    const lines = [...reviewHeader(review, 'A review in another thread'), ...linesWithin(review, RECENT_TOKENS)]
-    if (review.incidents[0] && review.incidents.every(({ number }) => number > 0))
-      recent.push({ review, text: lines.join('\n  ') })
-  }
-  return recent
+const mayBeOpened = (record: IncidentRecord): record is ReportedRecord =>
+  record.status === 'logged' || (record.status === 'unconfirmed' && mayOpenReview(record))
+
+/** The records whose reviews are loaded: the first few logged ones, and the first few unconfirmed ones. */
+function recordsToOpen(ranked: readonly IncidentRecord[]): ReportedRecord[] {
+  const { logged = [], unconfirmed = [] } = Object.groupBy(ranked.filter(mayBeOpened), ({ status }) => status)
+  return [...logged.slice(0, MOST.logged), ...unconfirmed.slice(0, MOST.unconfirmed)]
 }
 
-/** The channel's unconfirmed reviews: those that the search has found, and then the latest. Only the first few get their lines in full. */
-async function unconfirmedReviews(
-  similar: readonly UnconfirmedRecord[],
-  latest: readonly UnconfirmedRecord[],
+/** @param isRecent such a review gets all of its lines, with its timeline */
+async function printAll(
+  ranked: readonly IncidentRecord[],
+  isRecent: (record: IncidentRecord) => boolean,
   setting: RowSetting,
   context: Context,
-): Promise<History> {
-  const { clock } = setting
-  const all = onePerReview([...similar, ...latest])
-  const reviews: OtherReview[] = []
-  for (const { origin, ref } of all.slice(0, MOST.unconfirmed)) {
-    const review = { ...(await loadListed(origin, context)), clock }
-    // A withdrawn outage may have left nothing to tell.
-    if (!review.incidents[0] && !review.lines[0] && !review.facts) continue
-    const remark = `${ref && `, ${ref}`}${origin.isDismissed ? ", which the team doesn't count" : ''}`
-    const head = reviewHeader(review, `A review in another thread (incident=${referenceTo(origin)})${remark}`)
-    const costs = latest
-      .filter((each) => each.origin.review === origin.review && costFact(each, setting))
-      .map((each) => `${each.ref || 'Its outage'} on ${each.name}: ${costFact(each, setting)}`)
-    const tokens = reviews.length < MOST.recent ? RECENT_TOKENS : RECENT_TOKENS / 4
-    const lines = linesWithin(review, tokens, (line) => actionState(line, clock))
-    reviews.push({ review, text: [...head, ...costs, ...lines].join('\n  ') })
+): Promise<Omit<History, 'count'>> {
+  const reviews = new Map<IncidentRecord, Review>()
+  // The reviews load one after the other, because each query has a time limit, and on SQLite that limit would include
+  // the wait for the other queries.
+  for (const record of recordsToOpen(ranked)) reviews.set(record, await loadReviewOf(record, setting.clock, context))
+  const { logged = [], unconfirmed = [] } = Object.groupBy(ranked.filter(isRecent), ({ status }) => status)
+  const inFull = [...logged.slice(0, MOST.recent), ...unconfirmed.slice(0, MOST.recent)]
+  const printedUnder = new Map<number, string>()
+  function linesOf(record: IncidentRecord, review: Review): string[] {
+    const [first] = review.lines
+    const other = first && printedUnder.get(first.id)
+    if (other) return [`(The same review as ${other}.)`]
+    if (first) printedUnder.set(first.id, labelOf(record))
+    return inFull.includes(record)
+      ? linesWithin(review, RECENT_TOKENS, (line) => actionState(line, review.clock))
+      : storyLines(review)
   }
-  return { reviews, count: all.length }
-}
-
-export interface History {
-  readonly reviews: readonly OtherReview[]
-  /** How many were found in all. */
-  readonly count: number
+  const incidents = ranked.map((record) => {
+    const review = reviews.get(record)
+    const lines = record.status === 'measured' ? [] : review && linesOf(record, review)
+    return {
+      startsAt: record.startsAt,
+      row: printRow(record, review, setting),
+      lines: lines?.map((line) => `  ${line}`),
+    }
+  })
+  return { incidents, reviews: [...reviews.values()] }
 }
 
 /**
- * Loads the most relevant other reviews, with only the lines that may be read here.
+ * Loads the other incidents, with only the lines that may be read here. First come those that were changed in the last day, then what
+ * the search has found, the unconfirmed ones, those with open actions, and the latest.
  * @param similar the incidents that the search has found, the best first
+ * @param budgets today's, for the day on which each incident leaves its window and for what Prometheus measured
  */
 export async function loadHistory(
   review: Review,
   similar: readonly ReportedRecord[],
-  slos: readonly SloRow[],
+  { slos, budgets }: { readonly slos: readonly SloRow[]; readonly budgets: readonly BudgetStatus[] },
   context: Context,
 ): Promise<History> {
-  const among = await listIncidents({ statuses: REPORTED, slos }, context)
-  const setting = { clock: review.clock, among }
-  const others = among.filter(hasStatus('unconfirmed')).filter(({ origin }) => origin.review !== review.key.review)
-  const unconfirmed = await unconfirmedReviews(
-    similar.filter(hasStatus('unconfirmed')),
-    latestFirst(others),
-    setting,
-    context,
-  )
+  const statuses = [...REPORTED, 'measured'] as const
+  const among = await listIncidents({ statuses, slos, budgets, elsewhere: 'on-own-slos' }, context)
+  const [recent, withOpenActions] = await Promise.all([
+    loadRecentNames(context),
+    loadNamesWithOpenActions(slos, context),
+  ])
+  const own = [review.key.review, ...incidentKeys(review).map(incidentName)]
+  const others = latestFirst(among).filter((each) => each.status === 'measured' || !own.includes(nameOf(each)))
   const from = context.asker.now.epochMilliseconds - RECENT_MS
-  const latest = among
-    .filter(hasStatus('logged'))
-    .filter((each) => isOutage(each) && (each.incident.endsAt ?? Infinity) > from)
-    .reverse()
-  const recent = await recentReviews(review, context)
-  const reviews = [...recent, ...unconfirmed.reviews]
-  const all =
-    slos.length > 0
-      ? await otherIncidents(
-          similar.filter(hasStatus('logged')),
-          [review, ...reviews.map((each) => each.review)],
-          latest,
-          slos,
-          context,
-        )
-      : []
-  const count = recent.length + unconfirmed.count + all.length
-  // The incidents load one after the other, because each query has a time limit, and on SQLite that limit would include
-  // the wait for the other queries.
-  for (const past of all.slice(0, MOST.incidents)) reviews.push(await printPast(past, setting, context))
-  return { reviews, count }
+  const latest = others.filter(({ incident }) => (incident?.endsAt ?? Infinity) > from)
+  const named = (names: ReadonlySet<string>) => others.filter((each) => names.has(nameOf(each)))
+  const ranked = new Set([
+    ...named(recent).slice(0, MOST.recent),
+    ...similar.flatMap((found) => named(new Set([nameOf(found)]))),
+    ...others.filter(({ status }) => status === 'unconfirmed').slice(0, MOST.unconfirmed),
+    ...named(withOpenActions).slice(0, MOST.withOpenActions),
+    ...latest.filter(isOutage),
+    ...latest,
+  ])
+  const isRecent = (record: IncidentRecord): boolean => record.status === 'unconfirmed' || recent.has(nameOf(record))
+  const setting = { clock: review.clock, among, budgets }
+  return { ...(await printAll([...ranked].slice(0, MOST.rows), isRecent, setting, context)), count: ranked.size }
+}
+
+/** Prints as many rows as fit into `room` tokens, and then as many of their lines. The latest stands first. */
+export function historyWithin({ incidents, count }: History, room: number): string[] {
+  if (room <= 0) return []
+  const more = (left: number): string =>
+    `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
+  const rows = linesThatFit(
+    incidents.map(({ row }) => `${row}${WITHOUT_LINES}`),
+    room * ROWS_SHARE,
+  )
+  let left = room - estimateLinesTokens([...rows, more(count)])
+  const fitted = incidents.slice(0, rows.length).map(({ startsAt, row, lines }) => {
+    if (!lines || estimateLinesTokens(lines) > left) return { startsAt, lines: [`${row}${WITHOUT_LINES}`] }
+    left -= estimateLinesTokens(lines)
+    return { startsAt, lines: [row, ...lines] }
+  })
+  const printed = latestFirst(fitted).flatMap(({ lines }) => lines)
+  return rows.length < count ? [...printed, more(count - rows.length)] : printed
 }

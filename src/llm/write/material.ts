@@ -6,6 +6,7 @@
 import { givesFigure, sloCall } from '../../declarations/call.ts'
 import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
+import type { BudgetStatus } from '../../declarations/domain/budget.ts'
 import type { ThreadMessage } from '../../declarations/history.ts'
 import type { Model, Result, Task } from '../../declarations/model.ts'
 import { compact } from '../../declarations/reply.ts'
@@ -26,15 +27,15 @@ import {
 } from '../../features/review/reading.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
 import { listIncidents } from '../../features/slo/incidents/list.ts'
-import { mayOpenReview } from '../../features/slo/incidents/record.ts'
+import { mayOpenReview, type ReportedRecord } from '../../features/slo/incidents/record.ts'
 import { unseenText } from '../../features/slo/sharing.ts'
 import { isInScope, searchHistory } from '../../features/slo-command/lookup.ts'
 import { mention } from '../../format/mentions.ts'
-import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { peopleLines } from '../../replies/people-lines.ts'
 import { plainBlock } from '../../replies/plain-text.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { alertInSight, namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
 import { localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
@@ -42,9 +43,9 @@ import { linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { clockLines, withTitle } from '../translate/state.ts'
 import { speaksOfBudget } from './common-figures.ts'
-import { budgetLines, costLines, printedBudgets } from './costs.ts'
+import { costLines, loadBudgets, openBudgetRows, SURE_BUDGETS } from './costs.ts'
 import { type Archive, documentsTitle, openArchive, unmatchedLines } from './documents.ts'
-import { type History, loadHistory } from './history.ts'
+import { type History, historyWithin, loadHistory } from './history.ts'
 import { METRICS_TITLE, type Metrics, openMetrics, slosWithSeries } from './metrics.ts'
 import type { Measured } from './origins.ts'
 import { lookUp, type PrintedResult, printedText, printOwnResult, printSeriesResult } from './results.ts'
@@ -160,6 +161,36 @@ function asksForFigure({ kind, request, searches = [] }: Task, { exchange }: Con
   return kind === 'answer' && searches.length === 0 && (hasFigure || request.toLowerCase().includes('budget'))
 }
 
+/** The team's record as rows, of which a text for outsiders gets none. */
+interface Rows {
+  readonly budgets: readonly BudgetStatus[]
+  readonly costs: readonly string[]
+  readonly history: History
+  budgetsWithin(room: number): string[]
+}
+
+const NO_ROWS: Rows = {
+  budgets: [],
+  costs: [],
+  history: { incidents: [], reviews: [], count: 0 },
+  budgetsWithin: () => [],
+}
+
+async function loadRows(
+  review: Review,
+  slos: readonly SloRow[],
+  similar: readonly ReportedRecord[],
+  context: Context,
+): Promise<Rows> {
+  const budgets = await loadBudgets(review, slos, context)
+  const [costs, budgetsWithin, history] = await Promise.all([
+    costLines(review, budgets, context),
+    openBudgetRows(budgets, context),
+    loadHistory(review, similar, { slos, budgets }, context),
+  ])
+  return { budgets, costs, history, budgetsWithin }
+}
+
 /**
  * Loads all that the model may write from. Throws if the store fails.
  * @param context is limited to what all readers of the answer may read
@@ -232,25 +263,17 @@ export async function loadMaterial(
       .flatMap((document) => searchWithin(document, query)),
   }
   const unmatched = archive && task.kind === 'answer' && !titlesOnly ? unmatchedLines(found) : []
-  const [costs, budgets, metrics, history, looked] = await Promise.all([
-    task.isPublic ? [] : costLines(review, context),
-    task.isPublic ? [] : budgetLines(review, slos, context),
+  const similar = found.flatMap(({ incidents, logged }) => [...incidents, ...logged]).map(({ record }) => record)
+  const [{ budgets, costs, budgetsWithin, history }, metrics, looked] = await Promise.all([
+    task.isPublic ? NO_ROWS : loadRows(review, slos, similar, context),
     openMetrics(withSeries, review, model, context),
-    task.isPublic
-      ? { reviews: [], count: 0 }
-      : loadHistory(
-          review,
-          found.flatMap(({ incidents, logged }) => [...incidents, ...logged]).map(({ record }) => record),
-          slos,
-          context,
-        ),
     Promise.all((task.calls ?? []).map((call) => lookUp(call, context, clock.zone))),
   ])
   const results = [
     ...earlier.map((result) =>
       mayReadBreakdown(result.reply, model)
         ? printSeriesResult(result)
-        : printOwnResult(result, printedBudgets(review, slos, context), clock.zone),
+        : printOwnResult(result, budgets.slice(0, SURE_BUDGETS), clock.zone),
     ),
     ...looked,
   ]
@@ -277,7 +300,7 @@ export async function loadMaterial(
     ...authors,
     ...head,
     ...linesWithin(review, Infinity),
-    ...history.reviews.map(({ text }) => text),
+    ...historyWithin(history, Infinity),
   ]
   const start = [...clockLines(clocks, zoneLabel), ...(await peopleLines(everything.join('\n'), context))]
 
@@ -299,7 +322,7 @@ export async function loadMaterial(
       SHARE.results,
     )
     const lines = take('Its lines:', (limit) => linesWithin(review, limit), SHARE.lines)
-    const today = take(budgetsTitle(review, isAhead), all(budgets), SHARE.budgets)
+    const today = take(budgetsTitle(review, isAhead), budgetsWithin, SHARE.budgets)
     const series = take(METRICS_TITLE, (limit) => metrics?.print(limit) ?? [], SHARE.metrics)
     const past = take(
       '\nOTHER INCIDENTS',
@@ -329,8 +352,7 @@ export async function loadMaterial(
       isThreadCut: thread.isThreadCut,
     }
   }
-  const others = history.reviews.map((each) => each.review)
-  return { review, clocks, conversation, results, archive, metrics, versions, corpus, others, within }
+  return { review, clocks, conversation, results, archive, metrics, versions, corpus, others: history.reviews, within }
 }
 
 function verdictLines({ kind }: Task, { exchange }: Context, hasOutsiders: boolean): string[] {
@@ -354,13 +376,4 @@ function offsetLines({ kind }: Task, { incidents: [first], clock }: Review): str
 function budgetsTitle({ incidents }: Review, isAhead: boolean): string {
   const scope = isAhead ? "which may lack the thread's latest talk" : incidents[0] && "with this thread's outage"
   return compact(['\nBUDGETS TODAY', scope]).join(', ')
-}
-
-function historyWithin({ reviews, count }: History, room: number): string[] {
-  const texts = reviews.map(({ text }) => text)
-  const more = (left: number): string =>
-    `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
-  if (room <= 0) return []
-  const kept = linesThatFit(texts, room - estimateLinesTokens([more(count)]))
-  return kept.length < count ? [...kept, more(count - kept.length)] : kept
 }

@@ -3,7 +3,7 @@
 import type { Call } from '../../declarations/call.ts'
 import { findCommand, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { SloStatus } from '../../declarations/domain/budget.ts'
+import type { BudgetStatus, SloStatus } from '../../declarations/domain/budget.ts'
 import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
@@ -11,15 +11,16 @@ import { compact } from '../../declarations/reply.ts'
 import { hasSeries } from '../../declarations/series.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
-import { minutesText, youngRecordFrom, youngRecordText } from '../../features/review/reading.ts'
+import { balanceRow, minutesText, youngRecordFrom } from '../../features/review/reading.ts'
+import { leftText } from '../../features/slo/amounts.ts'
 import { waitsInThread } from '../../features/slo/assumptions.ts'
 import { shownCase } from '../../features/slo/estimate-text.ts'
 import { countsPending, statusForJson, withFigures } from '../../features/slo/pending/text.ts'
 import { assessmentOf, decideDeploy } from '../../features/slo/pending/verdict.ts'
 import { restsOnChat } from '../../features/slo/seen.ts'
 import { hasRange, rangesOf } from '../../features/slo/size.ts'
+import { INCLUDES_TOLD } from '../../features/slo/suppose.ts'
 import { withoutMentions } from '../../format/mentions.ts'
-import { aboutBalance } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { partOfBudget } from '../../replies/balance-lead.ts'
@@ -36,6 +37,7 @@ import { mayBeLookedUp, SEARCH } from './prompt.ts'
 const LONGEST = { call: 200, reply: 8000, figures: 1500, query: 240, echo: 20 }
 const MOST = { passages: 5, entries: 3 }
 const CALL_TIMEOUT_MS = 5000
+const ABOVE = 'Its figures are above.'
 
 export interface PrintedResult {
   readonly call: Call
@@ -125,33 +127,29 @@ function resultFields(answer: Reply['answer']): object {
   return { availability, withoutSharedCause }
 }
 
-/** What's left of so many seconds, as the difference of the rounded minutes, so that the figures add up. */
-export function leftOf(budget: number, spent: number): number {
-  const inTenths = 6 * (Math.round(budget / 6) - Math.round(spent / 6))
-  return Math.min(Math.abs(inTenths), budget, spent) < 60 ? budget - spent : inTenths
+/**
+ * A reply rounds a balance for people, and its fields round it again. So the lines that have it give way to the budget's row, and
+ * its list of incidents to theirs. Undefined unless the reply states one balance.
+ * @param known the rows that the material has
+ */
+function withBalanceRow(reply: Reply, call: Call, known: readonly string[]): string | undefined {
+  const { answer, blocks, parts, restsOn, budgets = [] } = reply
+  const status = restsOn?.status ?? (budgets[1] ? undefined : withFigures(budgets)[0])
+  if (!status || !('budgetSeconds' in answer) || !('remainingSeconds' in answer)) return undefined
+  const caveats = parts?.filter((part) => 'role' in part && part.role === 'caveat')
+  const lines = unnamedReply({ ...reply, blocks: blocks.slice(0, 1), parts: caveats }).split('\n')
+  const hasBalance = (line: string): boolean => line.toLowerCase().includes(leftText(status).toLowerCase())
+  if (!lines.some(hasBalance)) return undefined
+  const row = balanceRow(status)
+  const rest = lines.filter((line) => !hasBalance(line) && !line.startsWith(INCLUDES_TOLD))
+  return compact([known.includes(row) ? ABOVE : row, ...rest, deployText(call, [status])]).join('\n')
 }
 
-/**
- * A reply rounds a balance for people, and its fields round it again. This puts one figure into both, which is the
- * difference of the rounded budget and what was spent.
- */
-function withOneBalance(reply: Reply): Reply {
-  const { budgetSeconds: budget, spentSeconds: spent } = reply.answer as {
-    budgetSeconds?: number
-    spentSeconds?: number
-  }
-  const [first, ...rest] = reply.blocks
-  if (!('hypothetical' in reply.answer) || !budget || spent === undefined || first?.kind !== 'text') return reply
-  const remainingSeconds = leftOf(budget, spent)
-  const { gap } = aboutBalance(fromNumber(spent), fromNumber(budget))
-  const text = first.text.map((span) =>
-    span.kind === 'bold' ? { ...span, text: span.text.replace(gap, minutesText(Math.abs(remainingSeconds))) } : span,
-  )
-  return {
-    ...reply,
-    blocks: [{ ...first, text }, ...rest],
-    answer: { ...reply.answer, remainingSeconds } as Reply['answer'],
-  }
+/** Nines' own verdict only stands before an answer if it's a hold on the real figures. */
+function deployText(call: Call, statuses: readonly SloStatus[]): string {
+  const { what = call.form, deploy } = call.raw
+  const fits = statuses.every((each) => decideDeploy(assessmentOf(each)) === 'enough')
+  return fits && (what === 'deploy' || deploy) ? "There's budget to deploy." : ''
 }
 
 /** Whether a reply's fields would contradict its words. They may leave out what is unconfirmed, and they never hold a range. */
@@ -174,9 +172,9 @@ export function printSeriesResult({ call, reply }: Result): PrintedResult {
 
 /**
  * Prints a result of the message's own calls. If that only has today's balances or the review's cost, the material has those already.
- * @param known the names of the SLOs whose budgets the material has
+ * @param known the budgets that the material has
  */
-export function printOwnResult(result: Result, known: readonly string[], zone: string): PrintedResult {
+export function printOwnResult(result: Result, known: readonly BudgetStatus[], zone: string): PrintedResult {
   const { call, reply } = result
   const { name, what, ...more } = call.raw
   const statuses = withFigures(compact([...(reply.budgets ?? []), reply.restsOn?.status]))
@@ -191,21 +189,20 @@ export function printOwnResult(result: Result, known: readonly string[], zone: s
     ...(isYoung ? ['availability', 'breach', 'met', 'verdict'] : []),
   ]
   const isPlain = covered.includes(what ?? call.form) && Object.keys(more).length === 0
-  const isKnown = ({ slo, incidents }: SloStatus): boolean => known.includes(slo.name) && !incidents.some(waitsInThread)
-  const printed = printResult(result, zone)
+  const isKnown = ({ slo, incidents }: SloStatus): boolean =>
+    known.some((each) => each.slo.id === slo.id) && !incidents.some(waitsInThread)
+  const printed = printResult(result, zone, withFigures(known).map(balanceRow))
   if (!isPlain || statuses.length === 0 || !statuses.every(isKnown)) return printed
-  const fits =
-    (what ?? call.form) === 'deploy' && statuses.every((each) => decideDeploy(assessmentOf(each)) === 'enough')
-  return { ...printed, text: `${fits ? "There's budget to deploy. " : ''}Its figures are above.` }
+  return { ...printed, text: compact([deployText(call, statuses), ABOVE]).join(' ') }
 }
 
 /**
  * Prints a call's reply for the model, followed by the exact figures from its JSON. The reply rounds for people, but a
  * sum needs exact figures.
+ * @param known the rows of the budgets that the material has
  */
-export function printResult({ call, reply: given }: Result, zone: string): PrintedResult {
-  if (given.forModel) return { call, text: given.forModel, facts: given.forModel, reply: given }
-  const reply = withOneBalance(given)
+export function printResult({ call, reply }: Result, zone: string, known: readonly string[] = []): PrintedResult {
+  if (reply.forModel) return { call, text: reply.forModel, facts: reply.forModel, reply }
   // The reply's working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
@@ -213,14 +210,11 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   const replyText = cut(unnamedReply({ ...reply, blocks, parts }).replace(/\n+/g, '\n'), LONGEST.reply)
   if (reply.answer.type === 'refusal') return failedResult(call, `Not done. Nines asked back: ${replyText}`)
   if (reply.private) return failedResult(call, 'Only the asker may see that.')
-  if (hasSeries(JSON.stringify(given.blocks)))
+  if (hasSeries(JSON.stringify(reply.blocks)))
     return failedResult(call, "That shows Prometheus' labels, so it's left out.")
-  const status = reply.restsOn?.status
-  const young = status && 'hypothetical' in reply.answer ? youngRecordText(status) : ''
-  const unknown = young && { availability: undefined, met: status?.met ? undefined : false }
-  const figures = cut(fieldsText({ ...resultFields(reply.answer), ...unknown }, zone), LONGEST.figures)
-  const exact = /\d/.test(figures) && !hasOtherFields(reply) ? `\nExactly: ${figures}` : ''
-  const text = replyText + young + exact
+  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
+  const hasFigures = /\d/.test(figures) && !hasOtherFields(reply)
+  const text = withBalanceRow(reply, call, known) ?? (hasFigures ? `${replyText}\nExactly: ${figures}` : replyText)
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
   const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
   const echoes = words
@@ -230,7 +224,7 @@ export function printResult({ call, reply: given }: Result, zone: string): Print
   return {
     call,
     text,
-    reply: given,
+    reply,
     facts: echoes[0] ? text.replace(new RegExp(`(?<![\\w.])(?:${echoes.join('|')})\\S*`, 'gi'), '…') : text,
   }
 }

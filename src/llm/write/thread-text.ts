@@ -21,6 +21,14 @@ const MESSAGE_SHARE = 0.3
 /** Indents a message's later lines, so that none looks like the start of somebody else's message. */
 export const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
+/** An answer begins with its point and ends with the next step, which a later question often picks up. So its middle goes. */
+function withoutMiddle(text: string, most: number): string {
+  if (text.length <= most) return text
+  const start = shortened(text, Math.floor(most / 2))
+  const end = text.slice(text.length - Math.floor(most / 2)).replace(/^\S*\s*/, '')
+  return `${start} ${end}`
+}
+
 function messageText(message: ConversationMessage, zone: string, isWhole: boolean): string {
   const { author, text, forwarded, reply = '' } = message
   const weekday = WEEKDAYS[localOf(message.at, zone).dayOfWeek - 1]
@@ -32,21 +40,27 @@ function messageText(message: ConversationMessage, zone: string, isWhole: boolea
     message.isRepliedTo && '(the new message replies to this one)',
   ]
   const head = who.filter(Boolean).join(' ')
-  const ofNines = indentLaterLines(isWhole ? reply : shortened(reply, LONGEST_OLD_REPLY))
+  const ofNines = indentLaterLines(isWhole ? reply : withoutMiddle(reply, LONGEST_OLD_REPLY))
   if (message.post) return `${head}: ${ofNines}`
   const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
   const line = `${head}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
   return reply ? `${line}\nNines: ${ofNines}` : line
 }
 
-/** Returns as much of a text's start as fits into `room` tokens. */
-export function textWithin(text: string, room: number): string {
-  if (estimateLinesTokens([text]) <= room) return text
-  let start = text
-  // The start may take more tokens for its length than the rest, so one cut isn't always enough.
-  while (start !== '' && estimateLinesTokens([`${start}…`]) > room)
-    start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / estimateLinesTokens([`${start}…`]))))
-  return `${start}…`
+const startOf = (text: string, most: number): string => `${cut(text, most)}…`
+
+/**
+ * Returns as much of a text as fits into `room` tokens.
+ * @param shorten picks the part that stays, which is the start by default
+ */
+export function textWithin(text: string, room: number, shorten = startOf): string {
+  let [kept, length] = [text, text.length]
+  // What stays may take more tokens for its length than the rest, so one cut isn't always enough.
+  while (length > 0 && estimateLinesTokens([kept]) > room) {
+    length = Math.max(0, Math.floor((length * (room - 5)) / estimateLinesTokens([kept])))
+    kept = shorten(text, length)
+  }
+  return kept
 }
 
 const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
@@ -69,7 +83,11 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
     ...pinned.filter(({ post }) => post),
   ]
   const print = (message: ConversationMessage): string =>
-    textWithin(messageText(message, zone, whole.includes(message)), room * MESSAGE_SHARE)
+    textWithin(
+      messageText(message, zone, whole.includes(message)),
+      room * MESSAGE_SHARE,
+      message.reply ? withoutMiddle : startOf,
+    )
   const texts = new Map<ConversationMessage, string>()
   let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
   for (const message of new Set([...pinned, ...messages.toReversed()])) {

@@ -146,7 +146,7 @@ function leftAfterText(cost: Cost, precision: Precision): string {
 }
 
 /** Whether nothing at all is known of a cost, because its outages lack a seen length, a stated share or a burn. */
-function isCostUnknown(cost: Cost): boolean {
+export function isCostUnknown(cost: Cost): boolean {
   const shown = vagueCostOf(cost)
   return lacksBurn(cost) || (shown !== undefined && isUnknown(shown))
 }
@@ -158,9 +158,14 @@ export function cardCostText(cost: Cost, all: Costs, precision: Precision = 'cha
   const figures = isCostUnknown(cost)
     ? all.length > 1 && `I don't know what it took of ${name}.`
     : `Took ${part}. ${leftAfterText(cost, precision)} after it.${openShareText(cost.end)}`
-  const known = compact([figures, unknownCostText(cost), longerBurnsText(cost) || differingCountsText(cost)]).join(' ')
+  return `${figures || ''}${costRemarks(cost)}`.trimStart()
+}
+
+/** What a cost lacks or leaves out, with a space before each sentence. */
+export function costRemarks(cost: Cost): string {
+  const doubts = compact([unknownCostText(cost), longerBurnsText(cost) || differingCountsText(cost)])
   const shared = cost.incidents.every(isUnlogged) && !vagueCostOf(cost) ? overlapText(cost) : ''
-  return `${known}${shared}${countedPartsText(cost)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+  return `${doubts.map((each) => ` ${each}`).join('')}${shared}${countedPartsText(cost)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 }
 
 /**

@@ -1,32 +1,16 @@
-// Prints the lengths of a review's outages, and where a budget stands, for a language model. It repeats what it's given, so that's short.
+// Prints the lengths and the costs of a review's outages for a language model. It repeats what it's given, so that's short.
 
-import type { Counts, Step, TimeSpan } from '../../../declarations/domain/prometheus.ts'
-import type { Reply } from '../../../declarations/reply.ts'
 import { compact } from '../../../declarations/reply.ts'
-import { countText, plural } from '../../../format/numbers.ts'
-import { div, type Ratio, sign, toNumber } from '../../../math/rational.ts'
-import { isFastBurn } from '../../../prometheus/burns.ts'
-import { isBucket, STEP_MS } from '../../../prometheus/indicator.ts'
-import { STEADY_REQUESTS } from '../../../prometheus/recount.ts'
-import { partOfBudget } from '../../../replies/balance-lead.ts'
-import { plainBlock } from '../../../replies/plain-text.ts'
+import { uncapitalized } from '../../../format/text.ts'
+import { sign, toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import { amountText, isBounded } from '../../slo/amounts.ts'
-import {
-  conditionOf,
-  isUnknown,
-  type ShownCase,
-  shownBudgetText,
-  shownCase,
-  shownCost,
-  shownLeftText,
-  shownShareText,
-  shownSpentText,
-} from '../../slo/estimate-text.ts'
-import { countedTimeText } from '../../slo/hours/text.ts'
-import { incidentText } from '../../slo/incident.ts'
+import { amountText, leftText } from '../../slo/amounts.ts'
+import type { Cost } from '../../slo/cost.ts'
+import { shownCase, shownSpentText } from '../../slo/estimate-text.ts'
+import { limitText } from '../../slo/hours/text.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { detectedAt } from '../../slo/incidents/detection.ts'
 import {
@@ -35,23 +19,19 @@ import {
   isSavedSlo,
   leavesAt,
   type SloStatus,
-  secondsSpent,
+  touches,
   trackedSince,
 } from '../../slo/ledger.ts'
-import { allowedErrorRate, countsRequests, isGauge, isMeasured, SCRAPE_MS } from '../../slo/measured.ts'
-import { percentText } from '../../slo/measured-text.ts'
-import { isShareOpen, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { roundedLeft } from '../../slo/range.ts'
+import { countsRequests, isGauge, isMeasured, isUnmatched, measuredImpact } from '../../slo/measured.ts'
+import { countsText } from '../../slo/measured-text.ts'
+import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { chatSizeOf } from '../../slo/seen.ts'
-import { firstSeenAt } from '../../slo/seen-text.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import { inWholeEvents } from '../../slo/whole-events.ts'
 import { affectedService, type Review } from '../record/review.ts'
-
-const MOST_LISTED = 12
-/** Before a burn, to show the usual share. */
-const CALM_STEPS = 2
-const RECENT_MS = 2 * STEP_MS
+import { isOfToday } from './cost.ts'
+import { costRemarks, isCostUnknown, sharesText, vagueCostOf, windowText } from './cost-text.ts'
+import { settlingText } from './unknown-cost.ts'
 
 export const digits = (value: number, places = Math.abs(value) < 1 ? 5 : 3): string =>
   value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
@@ -82,6 +62,8 @@ export function lengthLines(review: Review): string[] {
       span > total && `${print(span)} with the ${print(span - total)} in between`,
       detected > 0 && !hasVagueStart(incident) && `detected after ${print(detected)}`,
     ])
+    // The outage's own row has a length of whole minutes already.
+    if (!figures[1] && incident.endsAt && total < HOUR_MS && total % 60_000 === 0) return []
     return `Length${all[1] ? ` of nth ${nth + 1}` : ''}: ${figures.join(', ')}`
   })
 }
@@ -98,83 +80,75 @@ export function youngRecordText(status: SloStatus): string {
   const from = youngRecordFrom(status)
   if (from === undefined) return ''
   const unknown = status.met ? "its uptime or whether it's met" : 'its uptime'
-  return ` Its record only begins on ${dateText(from, status.clock.zone)}, so what's left assumes no earlier outage, and nobody can tell ${unknown}.`
-}
-
-function seenBalanceLine(shown: ShownCase): string {
-  const spent = isUnknown(shown) ? '' : `, ${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget)`
-  const why = shown.hedge ? " Nobody knows the exact balance, because an outage's cost is unknown." : ''
-  return `By what people saw: ${shownBudgetText(shown)} allowed${spent}. ${shownLeftText(shown)}.${why}`
-}
-
-/**
- * The minutes of the last steps, if those were counted again. A burn's first step is partly calm, so by steps a flat rate seems to rise.
- * The latest minute still lacks scrapes.
- */
-function lastMinutes(steps: readonly Step[], now: Ms): (TimeSpan & Counts)[] {
-  const recent = steps.filter(({ to }) => to > now - RECENT_MS)
-  if (recent.some(({ minutes }) => !minutes)) return []
-  const all = recent.flatMap(({ minutes = [] }) => minutes).filter(({ to }) => to <= now - SCRAPE_MS)
-  return all.every(({ total }) => total >= STEADY_REQUESTS) ? all : []
-}
-
-/** Answers "is it getting better?". Empty after a calm hour. A step that has only begun is too short for a share. */
-function lastHourLines(status: SloStatus): string[] {
-  if (!isMeasured(status)) return []
   const { zone } = status.clock
-  const now = status.clock.now.epochMilliseconds
-  const ofHour = status.measured.steps.filter(({ from }) => from >= now - HOUR_MS - STEP_MS)
-  const steps = ofHour.filter(({ from, to, total, since }) => to - from === STEP_MS && total > 0 && since === undefined)
-  const first = steps.findIndex((step) => isFastBurn(step, allowedErrorRate(status)))
-  if (first < 0) return []
-  const minutes = lastMinutes(ofHour, now)
-  const earlier = steps.slice(Math.max(0, first - CALM_STEPS)).filter(({ to }) => to <= (minutes[0]?.from ?? now))
-  const line = (length: string, spans: readonly (TimeSpan & Counts)[]): string | undefined => {
-    const shares = spans.map(({ to, bad, total }) => `${clockText(to, zone)} ${percentText(Math.max(0, bad) / total)}`)
-    return shares[0] && `The share of errors in the ${length} up to each time: ${shares.join(', ')}`
-  }
-  return compact([line('five minutes', earlier), line('minute', minutes)])
+  const day = dateText(from, zone)
+  // On the window's first day, the day alone would read as if nothing were missing.
+  const start = day === dateText(status.period.from, zone) ? `${day} at ${clockText(from, zone)}` : day
+  return ` Its record only begins on ${start}, so what's left assumes no earlier outage, and nobody can tell ${unknown}.`
 }
 
-/** What a reply's first line rounds or leaves out: the exact balance, its shares, and the incidents in the window. */
-export function standingLines(status: SloStatus): string[] {
-  const { incidents, period, traffic, budget, spent, left, clock, measured } = status
-  const amount = (seconds: Ratio): string =>
-    isMeasured(status) && countsRequests(status)
-      ? `${countText(Math.round(Math.abs(toNumber(div(seconds, status.measured.secondsEach)))))} ${isBucket(status.measured.indicator.selector) ? 'slow' : 'failed'} requests`
-      : amountText(status, seconds, 'document')
-  const share = (seconds: Ratio): string => (sign(budget) > 0 ? ` (${partOfBudget(div(seconds, budget))})` : '')
-  const counted = measured ? [] : incidents.filter(({ planned }) => !planned)
-  const listed = counted.slice(-MOST_LISTED).map((incident) => {
-    const exact = amount(secondsSpent([incident], period, clock.now.epochMilliseconds, traffic))
-    const cost = shownCost([incident], status)
-    const size = chatSizeOf(incident, clock.now.epochMilliseconds)
-    const took = cost
-      ? `${shownSpentText(cost)}${conditionOf(cost)}`
-      : `${isShareOpen(incident) ? 'at most ' : ''}${exact}`
-    const what = cost
-      ? `an outage of ${dateText(size ? firstSeenAt(size) : incident.startsAt, clock.zone)}`
-      : incidentText(incident, clock, status.slo)
-    const leaves = incident.endsAt === null ? undefined : (leavesAt(incident, period) ?? period.to)
-    return `- ${isLogged(incident) ? `#${incident.number}: ` : ''}${what}. It took ${took}${leaves ? `, and counts until ${dateText(leaves, clock.zone)}` : ''}`
-  })
-  const gap = amount(traffic || measured ? inWholeEvents(left, status) : roundedLeft(status))
-  const rest = sign(left) < 0 ? `${gap} over` : `${gap} left${share(left)}`
-  const shown = shownCase(status)
+/** The balances around a cost. The whole budget before it goes without saying, and so does today's after it. */
+function balancesAround({ start, end, window }: Cost, today: SloStatus | undefined): string[] {
+  const [before, after, whole] = [start, end, today ?? window].map((each) => uncapitalized(leftText(each, 'document')))
   return compact([
-    shown
-      ? seenBalanceLine(shown)
-      : `${isBounded(status) ? 'If all requests failed' : 'Exactly'}: ${amount(inWholeEvents(budget, status))} allowed, ${amount(spent)} spent${share(spent)}, ${rest}.`,
-    countedTimeText('It only', period),
-    ...lastHourLines(status),
-    listed[0] && `${plural(counted.length, 'incident')} in the window:`,
-    ...listed,
+    (sign(start.spent) > 0 || shownCase(start)) && `${before} before it`,
+    (!today || after !== whole) && `${after} after it`,
+    !today && after !== whole && `${whole} in that whole window`,
   ])
 }
 
-/** A reply's first lines, and what they leave out. */
-export const sentencesOf = ({ blocks, parts = [] }: Reply): string[] =>
-  [
-    ...blocks.slice(0, 1),
-    ...parts.flatMap((part) => ('role' in part && part.role === 'caveat' ? part.blocks : [])),
-  ].map(plainBlock)
+function tookText(cost: Cost): string {
+  const { end, spent } = cost
+  const shown = vagueCostOf(cost)
+  const amount = shown ? shownSpentText(shown) : !countsRequests(end) && amountText(end, spent, 'document')
+  return `took ${sharesText([cost])}${amount ? ` (${amount})` : ''}`
+}
+
+/** The record only has the counts of an outage that has ended. */
+function runningCountsText({ incidents, window }: Cost): string {
+  const running = incidents.find(({ endsAt }) => endsAt === null)
+  const impact = running && !isUnmatched(running) && measuredImpact(window, running)
+  return impact && isMeasured(window) ? `So far, ${countsText(window, impact.badEvents, impact.totalEvents)}.` : ''
+}
+
+/** The day on which an incident that has ended stops counting in today's window. */
+export function countsUntilText(incident: Incident, { period, clock }: SloStatus): string {
+  if (incident.endsAt === null || incident.planned || !touches(period)(incident)) return ''
+  return `counts until ${dateText(leavesAt(incident, period) ?? period.to, clock.zone)}`
+}
+
+/** The target, the window and the budget of a cost that no row of today has. */
+function otherWindowText(cost: Cost): string {
+  const { target, period, end } = cost
+  const facts = compact([
+    `target ${target}% ${period.text}${limitText(period)}`,
+    period.kind === 'rolling' && windowText(cost),
+    !countsRequests(end) && `${allowedText(end)} allowed`,
+  ])
+  return ` (${facts.join(', ')})`
+}
+
+export const allowedText = (status: SloStatus): string =>
+  amountText(status, inWholeEvents(status.budget, status), 'document')
+
+/**
+ * What a review's outages cost in one window of one SLO.
+ * @param printed the budgets that the model gets too, whose figures aren't repeated
+ */
+export function costRow(cost: Cost, printed: readonly SloStatus[]): string {
+  const { slo, incidents, window } = cost
+  const today = printed.find((each) => each.slo.id === slo.id && isOfToday([cost], each))
+  const [only, other] = incidents
+  const figures = compact([
+    ...(isCostUnknown(cost) ? ['unknown'] : [tookText(cost), ...balancesAround(cost, today)]),
+    today && only && !other && countsUntilText(only, today),
+  ])
+  const remarks = compact([
+    runningCountsText(cost),
+    costRemarks(cost).trim(),
+    settlingText(cost),
+    !today && youngRecordText(window).trim(),
+  ])
+  const head = `Cost${slo.name && ` on ${slo.name}`}${today ? '' : otherWindowText(cost)}`
+  return [`${head}: ${figures.join(', ')}.`, ...remarks].join(' ')
+}

@@ -35,7 +35,7 @@ export interface MeasuredOutage {
 
 const NOT_CONNECTED = "That needs an SLO that's connected to Prometheus."
 
-export const PERIOD = optional(period, 'In place of an incident, such as "yesterday afternoon"')
+export const PERIOD = optional(period, 'Such as yesterday')
 
 export function checkNotBoth(incident: string | undefined, asked: string | undefined): void {
   if (incident !== undefined && asked !== undefined)

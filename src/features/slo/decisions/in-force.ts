@@ -1,4 +1,4 @@
-// Says below a budget which outages it leaves out, and whether an override is in force. It gives no names or reasons, so any reader may see it.
+// Says which outages a budget leaves out, and whether an override is in force. It gives no names or reasons, so any reader may see it.
 
 import type { Context } from '../../../declarations/context.ts'
 import type { SloStatus } from '../../../declarations/domain/budget.ts'
@@ -8,7 +8,7 @@ import { EXCLUDED } from '../../../store/slos.ts'
 import { shortTimeText } from '../incident-time.ts'
 import { isLogged } from '../ledger.ts'
 import { isExcluded, loadChannelList } from '../pending/channel-list.ts'
-import { isInPeriod, isOnSlo, type UnloggedOutage } from '../pending/impact.ts'
+import { isInPeriod, isListed, isOnSlo, type UnloggedOutage } from '../pending/impact.ts'
 import { hasNewTrouble } from '../pending/override-cover.ts'
 import { assessmentOf } from '../pending/verdict.ts'
 
@@ -45,4 +45,21 @@ export async function decisionsInForceText(statuses: readonly SloStatus[], conte
     excludedText(statuses.flatMap((each) => excludedFrom(each, rows))),
     ...statuses.map(overrideText),
   ]).join(' ')
+}
+
+function goAheadsOf(status: SloStatus): string[] {
+  const { counted, uncounted } = assessmentOf(status)
+  const waived = [...counted, ...uncounted].filter(isListed).filter(({ isWaived }) => isWaived)
+  return waived.map(
+    ({ label }) => `${label ?? 'An outage'} has a go-ahead on ${status.slo.name}, so it holds no deploy.`,
+  )
+}
+
+/** The same with a row for each decision, and with the go-aheads, for a language model. */
+export async function decisionRows(statuses: readonly SloStatus[], context: Context): Promise<string[]> {
+  const rows = statuses[0] ? await loadChannelList(context) : []
+  return statuses.flatMap((status) => {
+    const excluded = excludedFrom(status, rows).map((ref) => `${ref} is excluded from ${status.slo.name}.`)
+    return compact([overrideText(status), ...new Set(goAheadsOf(status)), ...excluded])
+  })
 }

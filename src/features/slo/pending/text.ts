@@ -6,7 +6,7 @@ import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { leftText } from '../amounts.ts'
+import { leftText, type Precision } from '../amounts.ts'
 import { shownCase } from '../estimate-text.ts'
 import type { BudgetStatus, SloStatus, UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
@@ -93,9 +93,9 @@ function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
 }
 
 /** Such as "api has 33 minutes left". */
-export function standingText(status: SloStatus): string {
+export function standingText(status: SloStatus, precision: Precision = 'chat'): string {
   const hasSomeLeft = (shownCase(status)?.status ?? status).met
-  return `${status.slo.name || 'The service'} ${hasSomeLeft ? 'has' : 'is'} ${leftText(status).toLowerCase()}`
+  return `${status.slo.name || 'The service'} ${hasSomeLeft ? 'has' : 'is'} ${leftText(status, precision).toLowerCase()}`
 }
 
 /** Names the unconfirmed outages of a budget, and gives its balance the other way. Empty if it has none. */

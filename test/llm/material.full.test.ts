@@ -1,0 +1,113 @@
+// The record as the writer gets it: a row for each SLO, incident, open action and decision, with each figure once.
+
+import { afterAll, expect, test } from 'vitest'
+import { FRIDAY, openChat } from '../support/chat.ts'
+import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+
+const model = await serveModel()
+afterAll(model.close)
+const { bot } = await openModelBot(model.env)
+const LAST_YEAR = { now: FRIDAY.now.subtract({ hours: 24 * 365 }) }
+
+async function openTeam(...typed: string[]) {
+  const chat = openChat({}, bot)
+  let threads = 0
+  const elsewhere = (line: string, more = {}) => chat.say(line, { conversation: { id: `X${threads++}` }, ...more })
+  await elsewhere('/slo set api 99.9 30d', LAST_YEAR)
+  for (const line of typed) await elsewhere(line)
+  async function materialFor(translated = 'slo ask', question = 'where do we stand?', answer = 'Fine.') {
+    model.says(calls(translated), wrote(answer))
+    const { text } = await chat.say(question)
+    return { text, material: model.requests.at(-1)?.[1]?.split('\nINPUT\n')[1] ?? '' }
+  }
+  return { ...chat, elsewhere, materialFor }
+}
+
+const times = (text: string, part: string): number => text.split(part).length - 1
+
+test('a budget stands there once, and the hold before the answer has the same figure', async () => {
+  const team = await openTeam('/slo log api 3 Nov 10:00-10:22', '/slo log api 5 Nov 09:00-09:31 13%')
+  await team.say('/slo tell name=api when=14:00-14:20')
+  const { text, material } = await team.materialFor('slo deploy name=api; slo measure what=recovery', 'can api ship?')
+  const [record = ''] = material.split('THE THREAD SO FAR')
+
+  expect(['43.2', '46 minutes', '2.8'].map((figure) => times(record, figure))).toEqual([1, 1, 1])
+  expect(material.split('WHAT NINES REPLIED')[1]).not.toMatch(/\d minutes|\d spent/)
+  expect(text).toMatch(/^Hold releases: api is over budget by 2\.8 minutes/)
+})
+
+test('each incident has one row, with its cost, the day when it stops counting and its open actions', async () => {
+  const team = await openTeam(
+    '/slo log api 3 Nov 10:00-10:22 || /slo note cause: a leak || /slo note action: cap the pool',
+    '/slo tell name=api when="2026-11-10 08:00-08:10" share=50%',
+  )
+  const { material } = await team.materialFor()
+
+  expect(/OTHER INCIDENTS\n(.*?)\n\n/s.exec(material)?.[1]?.split('\n')).toEqual([
+    'api U1 (unconfirmed): 2026-11-10 08:00 to 08:10, 50% affected, lasted 10m, cost 5 minutes, counts until 10 Dec',
+    'api #1: 2026-11-03 10:00 to 10:22, lasted 22m, cost 22 minutes, counts until 3 Dec',
+    '  cause 1: a leak',
+    '  action 1: cap the pool [open]',
+  ])
+})
+
+test('rows that have no room for their lines say so, and so does the list if rows are missing', async () => {
+  const days = Array.from({ length: 18 }, (_, at) => `/slo log api ${at + 1} Nov 10:00-10:01 note=marker`)
+  const { material } = await (await openTeam(...days)).materialFor()
+  const shown = times(material, '\napi #')
+
+  expect(shown).toBeGreaterThan(3)
+  expect(material).toContain(`(${18 - shown} more incidents left out.`)
+})
+
+test('decisions come without names or reasons', async () => {
+  const team = await openTeam(
+    '/slo log api 3 Nov 10:00-10:50',
+    '/slo log api 4 Nov 10:00-10:50',
+    '/slo exclude 1 reason="the quokka vendor"',
+    '/slo override api 6h reason="the wombat launch"',
+  )
+  const { material } = await team.materialFor()
+  const [record = ''] = material.split('THE NEW MESSAGE')
+
+  expect(record).toMatch(/Decided: An override lets api deploy until .*\nDecided: #1 is excluded from api\./)
+  expect(record).not.toMatch(/quokka|wombat|@\d/)
+})
+
+test("it says whether the policy is the team's own", async () => {
+  const team = await openTeam()
+  expect((await team.materialFor()).material).toContain('The team has set no policy.')
+
+  await team.elsewhere('/slo policy Below 25% left, only fixes ship.')
+  expect((await team.materialFor()).material).toContain(
+    `The team's own policy: "Below 25% left, only fixes ship.", a deploy needs 25% of a budget left`,
+  )
+})
+
+test('with many SLOs, the worst come first, and those that are left out are counted', async () => {
+  const names = Array.from({ length: 20 }, (_, at) => `svc${String.fromCodePoint(97 + at)}`)
+  const team = await openTeam(...names.map((name) => `/slo set ${name} 99.9 30d`), '/slo log svct 3 Nov 10:00-11:00')
+  const { material } = await team.materialFor()
+
+  expect(material).toMatch(/BUDGETS TODAY\nsvct, .*16\.8 minutes over/)
+  expect(material).toContain(`(${21 - times(material, 'minutes allowed')} more SLOs left out.`)
+})
+
+test("a what-if on a young record has no uptime, and doesn't say that it's met", async () => {
+  const team = await openTeam('/slo set shop 99.9 30d')
+  await team.say('/slo log shop 14:00-14:10')
+  const { material } = await team.materialFor('slo what-if length=20m<20m>; slo ask', 'and with 20m?')
+  const result = material.split('WHAT NINES REPLIED')[1] ?? ''
+
+  expect(result).toMatch(/23\.2 minutes left.*record only begins on 20 Nov/)
+  expect(result).not.toMatch(/met true|uptime \d|availability \d/)
+})
+
+test('an earlier answer that is cut keeps its end', async () => {
+  const team = await openTeam()
+  const long = `It was the cache. ${'Then more went wrong. '.repeat(40)}Next, restart the quokka.`
+  for (const answer of [long, 'Yes.', 'No.']) await team.materialFor('slo ask', 'and why is that?', answer)
+  const { material } = await team.materialFor()
+
+  expect(material).toMatch(/Nines: It was the cache\..{100,480}….*Next, restart the quokka\./)
+})
