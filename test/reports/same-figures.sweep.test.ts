@@ -13,15 +13,7 @@ import { runsOf } from '../support/sweeps.ts'
 const SEED = process.env.SEED ?? '1'
 const MINUTE = 60_000
 const MONTHS = ['April', 'May', 'June']
-const KINDS = [
-  'logged',
-  'unconfirmed',
-  'planned',
-  'excluded',
-  'excluded unconfirmed',
-  'overlapping',
-  'no size',
-] as const
+const KINDS = ['logged', 'unconfirmed', 'planned', 'excluded', 'excluded unconfirmed', 'no size'] as const
 
 interface Slo {
   readonly name: string
@@ -44,32 +36,46 @@ interface Outage {
   readonly from: number
   readonly length: number
   readonly share: number
-  /** The minutes at its start that an earlier one has too. */
-  readonly shared: number
+  /** The one that it overlaps, which is charged for that time first. */
+  readonly behind?: Outage | undefined
 }
 
-/** One of each kind, and three more that count. Each has a day of its own, but for the one that overlaps. */
+/** Two outages with any shares, whose last and first ten minutes are the same. They're written in any order. */
+function drawOverlap(first: Outage, kind: Outage['kind'], random: Random): Outage[] {
+  const from = first.from + (first.length - 10) * MINUTE
+  const later = { kind, from, length: 40, share: 10 * (1 + random.below(10)) }
+  const isLaterFirst = kind === 'logged' && first.kind !== 'logged'
+  const pair = isLaterFirst ? [later, { ...first, behind: later }] : [first, { ...later, behind: first }]
+  // Logging asks about an unconfirmed outage that it overlaps.
+  return first.kind === kind ? random.order(pair) : pair
+}
+
+const COUNTED = ['logged', 'unconfirmed'] as const
+
+/** One of each kind on a day of its own, and an overlap of each pair of kinds that count. */
 function drawOutages(random: Random): Outage[] {
   const days = random.order(Array.from({ length: 45 }, (_, at) => 1 + 2 * at))
-  return [...KINDS, 'logged', 'unconfirmed', 'unconfirmed'].flatMap((kind, at): Outage[] => {
-    const from = Date.UTC(2027, 3, days[at], random.pick([7, 12, 17]), 10 * random.below(6))
-    const outage = { from, length: 10 * (2 + random.below(4)), share: 10 * (1 + random.below(10)), shared: 0 }
-    if (kind !== 'overlapping') return [{ ...outage, kind: kind as Outage['kind'] }]
-    const later = { ...outage, from: from + (outage.length - 10) * MINUTE, length: 50, shared: 10 }
-    return [
-      { ...outage, kind: 'logged' },
-      { ...later, kind },
-    ]
+  const draw = (kind: Outage['kind']): Outage => ({
+    kind,
+    from: Date.UTC(2027, 3, days.pop(), random.pick([7, 12, 17]), 10 * random.below(6)),
+    length: 10 * (2 + random.below(4)),
+    share: 10 * (1 + random.below(10)),
   })
+  const overlaps = COUNTED.flatMap((first) => COUNTED.flatMap((later) => drawOverlap(draw(first), later, random)))
+  return [...KINDS.map(draw), ...overlaps]
 }
 
-const isCounted = ({ kind }: Outage): boolean => ['logged', 'unconfirmed', 'overlapping'].includes(kind)
+const isCounted = ({ kind }: Outage): boolean => COUNTED.some((each) => each === kind)
 const monthOf = ({ from }: Outage): string => MONTHS[new Date(from).getUTCMonth() - 3] ?? ''
 const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
 
-function costOf({ from, length, share, shared }: Outage, slo: Slo): number {
-  const minutes = Array.from({ length: length - shared }, (_, at) => new Date(from + (shared + at) * MINUTE))
-  return (sum(minutes.map(slo.costAt)) * share) / 100
+const shareAt = (at: number, outage: Outage | undefined): number =>
+  outage && outage.from <= at && at < outage.from + outage.length * MINUTE ? outage.share : 0
+
+function costOf(outage: Outage, slo: Slo): number {
+  const minutes = Array.from({ length: outage.length }, (_, nth) => outage.from + nth * MINUTE)
+  const added = (at: number): number => Math.max(0, outage.share - shareAt(at, outage.behind))
+  return sum(minutes.map((at) => slo.costAt(new Date(at)) * added(at))) / 100
 }
 
 /** Resolves to its number, such as "#3" or "U2". */
@@ -151,15 +157,19 @@ async function checkRows(
     expect(report.rows.get(ref), `${ref} on ${slo.name} in ${place}`).toEqual({ length: outage.length, cost })
     if (outage.share < 100 && cost > 0) expect(amountIn(row.split(' cost ')[1]), row).toBe(cost)
     const { answer } = await company.say(place, `/slo postmortem name=${slo.name} incident=${ref}`)
-    const [spent] = postmortemAnswer.parse(answer).costs
-    expect(spent?.badEvents ?? (spent?.spentSeconds ?? Number.NaN) / 60, row).toBeCloseTo(cost)
+    const { costs, markdown } = postmortemAnswer.parse(answer)
+    const [spent] = costs
+    // Its JSON leaves out other unconfirmed outages.
+    const asLogged = outage.behind?.kind === 'unconfirmed' ? costOf({ ...outage, behind: undefined }, slo) : cost
+    expect(spent?.badEvents ?? (spent?.spentSeconds ?? Number.NaN) / 60, row).toBeCloseTo(asLogged)
+    if (outage.behind && cost > 0) expect(amountIn(/of the budget \((.*)/.exec(markdown)?.[1]), markdown).toBe(cost)
   }
 }
 
 const RUNS = Array.from({ length: runsOf(10) }, (_, run) => run)
 
 test.each(RUNS)(
-  'rows add up to totals, months to their quarter, and an incident has the same figures everywhere (history %i)',
+  'rows add up to totals and months to their quarter, an incident has one cost, and logging changes no total (history %i)',
   async (run) => {
     const random = createRandom(`${SEED} ${run}`)
     const company = await openCompany({ slos: [] })
@@ -179,6 +189,10 @@ test.each(RUNS)(
     for (const { slo, outages } of histories) {
       await checkTotals([...outages.values()], slo, company)
       for (const place of [slo.place, 'leads']) await checkRows(outages, slo, place, company)
+      const before = await readReport('Q2', slo, slo.place, company)
+      for (const [ref, { kind }] of outages)
+        if (kind === 'unconfirmed') expect(await company.ask(slo.place, `/slo log ${ref}`)).toMatch(/^Logged/)
+      expect((await readReport('Q2', slo, slo.place, company)).total).toBe(before.total)
     }
   },
 )
@@ -191,15 +205,13 @@ function drawMonthly(kinds: readonly Outage['kind'][], random: Random): Outage[]
       from: Date.UTC(2027, 3 + month, 2 + 9 * at + random.below(7), 9, 10 * random.below(6)),
       length: 10 * (2 + random.below(4)),
       share: 10 * (2 + random.below(8)),
-      shared: 0,
     })),
   )
 }
 
 /** It counts 1,000 requests in each step, of which only the outages' shares fail. */
 function prometheusWith(outages: readonly Outage[]): Prometheus {
-  const failedAt = (at: number): number =>
-    10 * (outages.find(({ from, length }) => from <= at && at < from + length * MINUTE)?.share ?? 0)
+  const failedAt = (at: number): number => 10 * sum(outages.map((each) => shareAt(at, each)))
   const fake: Partial<Prometheus> = {
     check: async () => true,
     bucketProblem: async () => undefined,

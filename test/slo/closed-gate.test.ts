@@ -67,3 +67,41 @@ test.each([
     expect(await company.mayDeploy('red')).toEqual(cleared)
   },
 )
+
+test.each([
+  ['with another share', ['14:10-14:30 share=50%'], 'when="today 14:00-14:30"', '14.6'],
+  [
+    'that two logged ones cover',
+    ['14:00-14:15 share=10%', '14:15-14:30 share=10%'],
+    'when="today 14:00-14:30"',
+    '14.6',
+  ],
+  ['beside planned work', ['14:10-14:30 planned'], 'when="today 14:00-14:30"', '14.6'],
+  ['that is told again without a share', ['14:02-14:30 share=50%'], 'when="today 14:00-14:30"', '30.6'],
+])('an overlap %s leaves the same on its card, in the budget and once it is logged', async (_, logged, told, left) => {
+  const company = await openCompany()
+  for (const each of logged) await company.say('red', `/slo log checkout today ${each}`)
+  await company.say('red/b', `/slo tell name=checkout ${told}`)
+
+  expect(await company.ask('red/b', '/slo review part=card')).toContain(`${left} minutes left after it`)
+  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
+  await company.say('red/b', '/slo log')
+  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
+})
+
+test('a list has an outage that two logged ones cover, with what it adds to them', async () => {
+  const company = await openCompany()
+  for (const times of ['14:00-14:15', '14:15-14:30']) await company.say('red', `/slo log checkout today ${times} 10%`)
+  await company.say('red/b', '/slo tell name=checkout when="today 14:00-14:30" share=50%')
+
+  expect(await company.ask('red', '/slo incidents')).toMatch(/U1 on checkout: 30 minutes.* cost 12 minutes/)
+})
+
+test('an overlap with an unknown share holds deploys if logging it as a full outage would', async () => {
+  const company = await openCompany()
+  await company.say('red/a', '/slo log checkout today 14:40-15:00 share=10%')
+  await company.say('red/b', 'checkout had errors today 14:10-14:49')
+  await company.say('red/c', '/slo log checkout today 09:00-09:08')
+
+  expect(await company.ask('red', '/slo deploy')).toMatch(/^That depends on U1/)
+})

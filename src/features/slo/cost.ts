@@ -1,7 +1,7 @@
 // Works out what incidents cost: what they spent in each window of each SLO, and the balance at their start and at their end.
 //
-// Every view of an incident's cost comes from here. Costs use the SLO's own zone, and the target and window that
-// applied at the time.
+// Every view of an incident's cost comes from here, and a list's row from `spentBeside`. Costs use the SLO's own zone, and the target
+// and window that applied at the time.
 
 import type { Context } from '../../declarations/context.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -18,6 +18,7 @@ import {
   exclusiveEnd,
   inOrder,
   isCalendar,
+  isLogged,
   isUnlogged,
   objectiveUntil,
   periodAt,
@@ -40,14 +41,15 @@ import {
 import type { AssessOptions } from './pending/groups.ts'
 import type { PendingImpact } from './pending/impact.ts'
 import { likelyStatus } from './pending/load.ts'
-import { sortedPhases } from './phases.ts'
-import { RELAPSE_MS } from './same-outage.ts'
+import { isShareOpen, sortedPhases } from './phases.ts'
+import { RELAPSE_MS, sharesTimeWith } from './same-outage.ts'
+import { restsOnChat } from './seen.ts'
 import { vagueSizeOf, withSize } from './size.ts'
 import { hasVagueTimes } from './size-text.ts'
 
 /** What some incidents cost in one window of one SLO. `incidents` are only those that were asked about. */
 export interface Cost extends SloPeriod {
-  /** In seconds of budget. Time that overlaps another incident belongs to the logged one, or else to the one that started first. */
+  /** In seconds of budget, beyond what `chargedFirst` have spent at the same time. */
   readonly spent: Ratio
   /** The balances when the incidents started and ended, including whatever else had been spent by then. */
   readonly start: SloStatus
@@ -61,8 +63,8 @@ export interface Cost extends SloPeriod {
   readonly stored: SloStatus
   /** The whole burns around incidents whose times members have set. A rolling window ends with those times, and would cut them off. */
   readonly burns?: readonly Burn[]
-  /** Its balances without the channel's other unconfirmed outages, if it counts any. A typed command's JSON has these. */
-  readonly asLogged?: Pick<Cost, 'start' | 'end' | 'window'>
+  /** Its figures without the channel's other unconfirmed outages, if it counts any. A typed command's JSON has these. */
+  readonly asLogged?: Pick<Cost, 'spent' | 'start' | 'end' | 'window'>
 }
 
 /** What else has spent the budget without being logged. */
@@ -149,6 +151,37 @@ export function statusWithIncidents(
   return withIncidents(status, inOrder([...others, ...incidents]), target)
 }
 
+/** The better an incident is known, the sooner it's charged, so that no guess lowers a known cost. */
+function chargeRank(incident: Incident): number {
+  if (isLogged(incident)) return 0
+  return isShareOpen(incident) || restsOnChat(incident) ? 2 : 1
+}
+
+const byStart = (a: Incident, b: Incident): number =>
+  a.startsAt - b.startsAt || a.number - b.number || (a.endsAt ?? Infinity) - (b.endsAt ?? Infinity)
+
+/**
+ * The others that overlap these incidents, and are charged for that time first: a logged one before an unconfirmed one, and then the
+ * earlier one. So the costs of a period's incidents add up to its total.
+ */
+export function chargedFirst(incidents: readonly Incident[], all: readonly Incident[]): Incident[] {
+  const timed = incidents.filter(({ clocked }) => clocked)
+  const last = timed.toSorted(byStart).at(-1)
+  if (!last) return []
+  const rank = Math.min(...incidents.map(chargeRank))
+  return all
+    .filter((other) => other.clocked && !incidents.includes(other) && timed.some((each) => sharesTimeWith(each, other)))
+    .filter((other) => (chargeRank(other) - rank || byStart(other, last)) < 0)
+}
+
+/** The seconds of a budget that these incidents have spent, beyond those of its own incidents that are charged first. */
+export function spentBeside(incidents: readonly Incident[], budget: SloPeriod, until?: Ms): Ratio {
+  const first = chargedFirst(incidents, budget.incidents)
+  const spentBy = (some: readonly Incident[]): Ratio =>
+    computeSpending({ ...budget, incidents: inOrder(some) }, until).spent
+  return first[0] ? sub(spentBy([...first, ...incidents]), spentBy(first)) : spentBy(incidents)
+}
+
 async function loadBurnsAround(
   { slo, incidents, clock }: SloPeriod,
   window: MeasuredStatus,
@@ -217,8 +250,6 @@ async function costInWindow(asked: SloPeriod, sources: Sources): Promise<Cost | 
     ...computeSpending({ ...window, period: over, incidents: counted }, until),
   })
   const throughLast = all.slice(0, all.findLastIndex(isAskedAbout) + 1)
-  const charged = incidents.every(isUnlogged) ? all : throughLast
-  const others = charged.filter((each) => !isAskedAbout(each))
   // A rolling window moves while the incidents last, so the balance at their start includes older incidents that have left it since.
   const moved = period.kind === 'rolling' ? period.to - startsAt : 0
   const atStart = { ...period, from: period.from - moved, to: period.to - moved }
@@ -227,7 +258,7 @@ async function costInWindow(asked: SloPeriod, sources: Sources): Promise<Cost | 
   const hasBegunBy = (at: Ms, index: number) => (each: Incident, nth: number) => each.startsAt < at || nth < index
   return {
     ...of,
-    spent: sub(balance(charged, endsAt).spent, balance(others, endsAt).spent),
+    spent: spentBeside(incidents, window, endsAt),
     start: balance(
       inOrder([...gone, ...all.filter(hasBegunBy(startsAt, all.findIndex(isAskedAbout)))]),
       startsAt,
@@ -245,7 +276,7 @@ function withEarlier(cost: Cost, earlier: readonly Incident[]): Cost {
   return { ...cost, start: counted(cost.start), end: counted(cost.end), window: counted(cost.window) }
 }
 
-/** The same cost with balances that count what is unconfirmed. */
+/** The same cost with figures that count what is unconfirmed. */
 function withUnconfirmed(asLogged: Cost, { pending, earlier = [], ...options }: Unconfirmed): Cost {
   const cost = withEarlier(asLogged, earlier)
   const { start, incidents, clock } = cost
@@ -255,8 +286,10 @@ function withUnconfirmed(asLogged: Cost, { pending, earlier = [], ...options }: 
   const before = window.incidents.filter(
     (each) => each.proposed?.isOfChannel && each.startsAt < (incidents[0]?.startsAt ?? 0),
   )
+  const isOverlapped = !window.measured && chargedFirst(incidents, window.incidents).some(isUnlogged)
   return {
     ...cost,
+    spent: isOverlapped ? spentBeside(incidents, window) : cost.spent,
     start: before[0] && !start.measured ? withIncidents(start, inOrder([...start.incidents, ...before])) : start,
     end: likelyStatus(cost.end, begun, options),
     window,

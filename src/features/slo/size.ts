@@ -70,13 +70,6 @@ export const withRanges = <T extends Incident>(incident: T, phases: readonly Tol
 /** Whether nobody has told of its end. Its likely figure may still stop at its last sign. */
 export const isEndless = ({ size, endsAt }: Incident): boolean => (size ? size.ending !== 'over' : endsAt === null)
 
-export const asNothing = (incident: Incident): Incident => ({
-  ...incident,
-  endsAt: incident.startsAt,
-  phases: null,
-  failed: null,
-})
-
 /** Joins phases that may overlap or be empty. Where they overlap, the larger share counts. */
 export function joinPhases(base: Incident, given: readonly Phase[]): Incident {
   const mildestFirst = given

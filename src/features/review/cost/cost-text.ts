@@ -11,7 +11,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { amountText, isEstimated, leftText, openShareText, type Precision, partText } from '../../slo/amounts.ts'
 import { atShare, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
-import type { Cost } from '../../slo/cost.ts'
+import { type Cost, chargedFirst } from '../../slo/cost.ts'
 import {
   conditionOf,
   isUnknown,
@@ -169,7 +169,7 @@ export function costRemarks(cost: Cost): string {
 }
 
 /**
- * Explains that an incident cost less than its length because logged incidents count part of that time.
+ * Explains that an incident cost less than its length because other incidents count part of that time.
  * Returns '' if none overlaps, or if the budget is measured.
  */
 export function overlapText({ incidents, end, traffic, clock }: Cost): string {
@@ -177,13 +177,13 @@ export function overlapText({ incidents, end, traffic, clock }: Cost): string {
   const goesByTime = ({ planned, failed }: Incident): boolean => !planned && !(traffic && failed)
   const now = clock.now.epochMilliseconds
   const timedPhases = sortedPhases(incidents).filter(goesByTime)
-  const last = end.incidents.findLastIndex((each) => incidents.includes(each))
-  const owners = (incidents.every(isUnlogged) ? end.incidents : end.incidents.slice(0, last)).filter(isLogged)
-  const overlapping = sortedPhases(owners.filter((each) => !incidents.includes(each) && goesByTime(each))).filter(
-    (other) => timedPhases.some((phase) => overlapOf(incidentSpan(phase, now), incidentSpan(other, now)) > 0),
+  const overlapping = sortedPhases(chargedFirst(incidents, end.incidents).filter(goesByTime)).filter((other) =>
+    timedPhases.some((phase) => overlapOf(incidentSpan(phase, now), incidentSpan(other, now)) > 0),
   )
-  const numbers = [...new Set(overlapping.map(({ number }) => `#${number}`))]
-  return numbers.length > 0 ? ` That leaves out what ${listText(numbers.slice(0, 5))} spent at the same time.` : ''
+  const names = [
+    ...new Set(overlapping.map((each) => (isLogged(each) ? `#${each.number}` : 'another unconfirmed outage'))),
+  ]
+  return names.length > 0 ? ` That leaves out what ${listText(names.slice(0, 5))} spent at the same time.` : ''
 }
 
 /** Says what else changed the balance during the incident, so that the figures before and after add up. */

@@ -43,7 +43,7 @@ export interface IncidentQuery<Status extends IncidentStatus = IncidentStatus> {
   readonly elsewhere?: 'on-own-slos' | 'on-all-slos' | undefined
   /** Logged incidents get their lines and their detection too, which takes more queries. Unconfirmed ones always have those. */
   readonly withReviews?: boolean | undefined
-  /** As the period's budgets count them: no minute twice, with the updates that wait for a press, and with teams' copies joined. */
+  /** As the period's budgets count them: no outage twice, with the updates that wait for a press, and with teams' copies joined. */
   readonly asBudgeted?: boolean | undefined
   /** For `measured`: the budgets in which to look for burns. */
   readonly budgets?: readonly BudgetStatus[] | undefined

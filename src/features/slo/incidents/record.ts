@@ -39,7 +39,7 @@ export interface LoggedRecord extends RecordFields {
 export interface UnconfirmedRecord extends RecordFields {
   readonly status: 'unconfirmed'
   readonly slo: SloRow | undefined
-  /** Undefined without a size. In a list that is `asBudgeted`, it's only the time that no other incident has. */
+  /** Undefined without a size. */
   readonly incident: Incident | undefined
   readonly lines: readonly ReviewLine[]
   /** Its row, with its review, its channel and the figures as they were told. */

@@ -1,11 +1,12 @@
-// What each incident of a list has cost by itself. It needs no query, so it does for many incidents what `incidentCosts` does for one review.
+// Words what each incident of a list has cost. The figures are those of `incidentCosts`, without the balances that take a query each.
 
 import type { BudgetStatus, SloStatus } from '../../../declarations/domain/budget.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { equal, fromNumber, sub } from '../../../math/rational.ts'
+import { equal, fromNumber } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { amountText } from '../amounts.ts'
+import { spentBeside } from '../cost.ts'
 import { conditionOf, isUnknown, shownCost, shownSpentText } from '../estimate-text.ts'
 import { computeSpending, periodAt, periodTraffic, withSchedule } from '../ledger.ts'
 import {
@@ -21,13 +22,12 @@ import {
 import { coveredText, isUnscraped, percentText } from '../measured-text.ts'
 import { sizedIncident } from '../pending/impact.ts'
 import { costRange } from '../range.ts'
-import { sharesTimeWith } from '../same-outage.ts'
-import { type IncidentRecord, isInTotals, isOutage } from './record.ts'
+import { type IncidentRecord, incidentsOf, isInTotals, isOutage } from './record.ts'
 
 /** What a row is shown with. */
 export interface RowSetting {
   readonly clock: Clock
-  /** Its whole list. Time that two logged incidents share belongs to the one that started first, so that the rows add up. */
+  /** Its whole list, for the time that it shares with others. */
   readonly among?: readonly IncidentRecord[] | undefined
   /** With its SLO's budget, the cost is what it spent in that period. Only then does a measured SLO's incident have one. */
   readonly budgets?: readonly BudgetStatus[] | undefined
@@ -57,22 +57,17 @@ function measuredCostText(incident: Incident, status: MeasuredStatus): string {
   return spent()
 }
 
-/** The logged incidents that come before it in its list and share time with it. An unconfirmed outage has lost that time already. */
-function earlierOverlaps(record: IncidentRecord, among: readonly IncidentRecord[]): Incident[] {
-  if (record.status !== 'logged' || !record.incident.clocked) return []
-  const isIt = ({ ref, slo }: IncidentRecord): boolean => ref === record.ref && slo?.id === record.slo.id
-  return among
-    .slice(0, Math.max(0, among.findIndex(isIt)))
-    .flatMap((each) => (each.status === 'logged' && each.slo.id === record.slo.id ? each.incident : []))
-    .filter((each) => each.clocked && sharesTimeWith(each, record.incident))
+/** The other incidents of its list that count on the same budget. */
+function othersOnBudget({ ref, slo, incident }: IncidentRecord, among: readonly IncidentRecord[]): Incident[] {
+  const isIt = (other: IncidentRecord): boolean => other.incident === incident || (ref !== '' && other.ref === ref)
+  return incidentsOf(among.filter(isInTotals).filter((each) => each.slo.id === slo?.id && !isIt(each)))
 }
 
-function reportedCostText(incident: Incident, earlier: readonly Incident[], budget: SloStatus): string {
+function reportedCostText(incident: Incident, others: readonly Incident[], budget: SloStatus): string {
   const shown = shownCost([incident], budget)
   if (shown) return isUnknown(shown) ? UNKNOWN_COST : `${shownSpentText(shown)}${conditionOf(shown)}`
-  const [least, most] = costRange([...earlier, incident], budget)
-  const amount = amountText(budget, earlier[0] ? sub(most, costRange(earlier, budget)[1]) : most, 'document')
-  return equal(least, most) ? amount : `at most ${amount}`
+  const amount = amountText(budget, spentBeside([incident], { ...budget, incidents: others }), 'document')
+  return equal(...costRange([incident], budget)) ? amount : `at most ${amount}`
 }
 
 function countedPart(record: IncidentRecord, clock: Clock): Incident | undefined {
@@ -91,5 +86,5 @@ export function rowCostText(record: IncidentRecord, { clock, among = [], budgets
   if (budget && 'problem' in budget) return ''
   if (budget && isMeasured(budget)) return measuredCostText(incident, budget)
   if (slo.indicator) return ''
-  return reportedCostText(incident, earlierOverlaps(record, among), budget ?? budgetAround(slo, incident, clock))
+  return reportedCostText(incident, othersOnBudget(record, among), budget ?? budgetAround(slo, incident, clock))
 }

@@ -10,8 +10,16 @@ import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, withStore } from '../command-context.ts'
 import { computeSpending } from '../ledger.ts'
 import type { ListContext } from '../pending/channel-list.ts'
-import { remainderOf } from '../pending/groups.ts'
-import { isAccountedFor, isListed, isOnSlo, isSharedReview, isUpdate, type UnloggedOutage } from '../pending/impact.ts'
+import { addsToCovered, remainderOf } from '../pending/groups.ts'
+import {
+  isAccountedFor,
+  isListed,
+  isOnSlo,
+  isSharedReview,
+  isUpdate,
+  sizedIncident,
+  type UnloggedOutage,
+} from '../pending/impact.ts'
 import { assessBudget } from '../pending/verdict.ts'
 import { figuresKey } from '../phases.ts'
 import { SAME_OUTAGE } from '../same-outage.ts'
@@ -35,8 +43,10 @@ export async function withoutRepeats(
     const { slo, kind, incident, isElsewhere } = outage
     const here = slo && isElsewhere ? all.filter((each) => !each.isElsewhere && isOnSlo(each, slo)) : []
     const others = [...(bySlo.get(slo?.id ?? '') ?? []), ...compact(here.map((each) => each.incident))]
-    if (incident) return !remainderOf(outage, others, clock, SAME_OUTAGE)
-    return kind !== 'review' && kind !== 'sum' && isAccountedFor(outage, others, clock)
+    if (!incident) return kind !== 'review' && kind !== 'sum' && isAccountedFor(outage, others, clock)
+    if (remainderOf(outage, others, clock, SAME_OUTAGE)) return false
+    const told = sizedIncident(outage, clock.now.epochMilliseconds)
+    return !told || !addsToCovered(outage, told, others, clock)
   }
   return all.filter((each) => !isRepeat(each))
 }
@@ -71,7 +81,7 @@ export async function withLines(all: readonly UnloggedOutage[], context: ListCon
 }
 
 /**
- * Marks those as counted that are in the likely figure of these SLOs, each cut down to the time that no other incident has.
+ * Marks those as counted that are in the likely figure of these SLOs.
  * Prometheus plays no part, since a list has a measured SLO's incidents too.
  */
 export function countInPeriod(

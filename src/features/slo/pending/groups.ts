@@ -1,4 +1,7 @@
-// Sorts what is pending on a budget by how it counts, so that no minute is spent twice.
+// Sorts what is pending on a budget by how it counts.
+//
+// An outage counts whole, as it will once it's logged, and the ledger takes the largest share at each moment. Only a second account of a
+// known outage doesn't.
 
 import type { Period, SloStatus } from '../../../declarations/domain/budget.ts'
 import type { PendingImpact } from '../../../declarations/domain/pending.ts'
@@ -14,13 +17,15 @@ import { splitIntoPhases } from '../phases.ts'
 import {
   FULLY_COVERED,
   isDuring,
+  isLoggedAs,
   isWorseThan,
   LEEWAY_MS,
+  SAME_OUTAGE,
   sameness,
   sharesTimeWith,
   uncoveredPart,
 } from '../same-outage.ts'
-import { asNothing, isEndless, joinPhases, type SizedIncident, sizeOutage } from '../size.ts'
+import { isEndless, joinPhases, type SizedIncident, sizeOutage } from '../size.ts'
 import { hasVagueShare } from '../size-text.ts'
 import { mayLieInGap } from '../unplaced.ts'
 import { withCorrectionsPlaced, withoutUpdated } from './corrections.ts'
@@ -36,7 +41,7 @@ export interface AssessOptions {
 
 /**
  * Only the first group is in the likely figure.
- * - `counted`: outages, cut down to the time that no known incident covers
+ * - `counted`: outages of their own, even if they overlap a known one
  * - `duplicates`: outages that may repeat a known one
  * - `uncounted`: doubts, corrections, and anything of unknown size
  * - `margins`: the few minutes that another report of a known outage adds
@@ -102,21 +107,6 @@ export function remainderOf(
   return told && uncoveredPart(told, known, clock, same)
 }
 
-/** What is left of an outage beside these incidents, at each end of its range too. */
-function uncoveredWithSize(told: SizedIncident, others: readonly Incident[], clock: Clock): Incident | undefined {
-  const part = uncoveredPart(told, others, clock, FULLY_COVERED)
-  // Without a time of day, it's either the same as another or apart from all.
-  if (!part || !told.clocked) return part
-  const timed = others.filter(({ clocked }) => clocked)
-  const cut = (bound: Incident): Incident => uncoveredPart(bound, timed, clock, FULLY_COVERED) ?? asNothing(bound)
-  const { size } = told
-  const estimate = size.estimate && cut(size.estimate)
-  return {
-    ...part,
-    size: { ...size, estimate, certain: cut(size.certain), least: cut(size.least), most: cut(size.most) },
-  }
-}
-
 /**
  * Whether a report may repeat another incident, though its times can't prove that: "20 minutes on Monday" may be
  * Monday's 14:00-14:30. It also may if its thread was joined to another incident on a guess (`isJoined`).
@@ -134,42 +124,80 @@ function mayBeDuplicate(
   return !isApart && ofChannel.some(matchesByDayAlone)
 }
 
-/** The ledger settles a share for its own channel. Between any other two accounts, the larger one may be right. */
-function claimsLargerShare(impact: PendingImpact, told: SizedIncident, rivals: readonly Incident[]): boolean {
-  if (!told.clocked || told.failed || hasVagueShare(told.size.phases)) return false
+/** A range of shares claims its low end, and an unknown share nothing. */
+function statesLargerShare(told: SizedIncident, other: Incident): boolean {
+  const stated = hasVagueShare(told.size.phases) ? told.size.certain : told
+  const hasTimes = told.clocked && other.clocked && stated.endsAt !== stated.startsAt
+  return Boolean(hasTimes) && !told.failed && isWorseThan(stated, other)
+}
+
+/** Whether an outage is one of its own, and costs more, although these incidents have most of its time. */
+export function addsToCovered(
+  impact: PendingImpact,
+  told: SizedIncident,
+  known: readonly Incident[],
+  clock: Clock,
+): boolean {
+  if (!told.clocked || !hasReview(impact)) return false
+  const outages = known.filter((each) => each.clocked && !each.planned && sharesTimeWith(told, each))
+  if (impact.isApart)
+    return outages.some((each) => (told.failed ? told.failed !== each.failed : isWorseThan(told, each)))
+  return !known.some((each) => isLoggedAs(told, each, clock)) && outages.some((each) => statesLargerShare(told, each))
+}
+
+const asUnconfirmed = (incident: Incident): Incident => ({
+  ...incident,
+  proposed: { instead: incident.proposed?.instead ?? [], isOfChannel: true },
+})
+
+type Placed = [Group, PendingImpact]
+
+/** A second account of a known outage only counts in the worst case, as far as it claims more. Undefined if it doesn't. */
+function placeRepeat(
+  impact: PendingImpact,
+  told: SizedIncident,
+  rivals: readonly Incident[],
+  clock: Clock,
+): Placed | undefined {
+  const whole = { ...impact, incident: told }
+  // The ledger settles a share for its own channel. Between any other two accounts, the larger one may be right.
   const isElsewhere = isListed(impact) && impact.isElsewhere
-  return rivals.some((each) => (each.proposed?.isOfChannel || isElsewhere) && each.clocked && isWorseThan(told, each))
+  if (rivals.some((each) => (each.proposed?.isOfChannel || isElsewhere) && statesLargerShare(told, each)))
+    return ['uncounted', { ...whole, doubt: 'smaller-share' }]
+
+  // As when 14:00-14:50 is reported, and 14:02-14:49 is known. The known times settle its ranges.
+  const margin = uncoveredPart(told, rivals, clock, FULLY_COVERED)
+  if (margin)
+    return ['margins', { ...impact, incident: { ...asUnconfirmed(margin), size: undefined, ranges: undefined } }]
+
+  // A report that waits for a yes mustn't hide an outage that stands without it.
+  const confirmed = rivals.filter((each) => !waitsInThread(each))
+  const standsAlone = hasReview(impact) && uncoveredPart(told, confirmed, clock)
+  return impact.isPartial || standsAlone ? ['uncounted', whole] : undefined
 }
 
 /**
- * Returns an impact's group, and the impact as that group counts it. Undefined if other incidents cover it.
- * @param rivals the known incidents whose time it can't spend again
+ * Returns an impact's group, and the impact as that group counts it. Undefined if it adds nothing.
+ * @param rivals the known incidents that it may be another account of
  */
 function placeImpact(
   impact: PendingImpact,
   told: SizedIncident,
   rivals: readonly Incident[],
   { clock, measured }: SloStatus,
-): [Group, PendingImpact] | undefined {
-  const whole = { ...impact, incident: told }
-  if (claimsLargerShare(impact, told, rivals)) return ['uncounted', { ...whole, doubt: 'smaller-share' }]
+): Placed | undefined {
+  // A correction, or an outage that goes on, is news even if most of its time is known.
+  const isCovered = !uncoveredPart(told, rivals, clock, impact.open || isEndless(told) ? FULLY_COVERED : SAME_OUTAGE)
+  if (isCovered && !addsToCovered(impact, told, rivals, clock)) return placeRepeat(impact, told, rivals, clock)
 
-  const part = uncoveredWithSize(told, rivals, clock)
-  if (!part) {
-    // A report that waits for a yes mustn't hide an outage that stands without it.
-    const confirmed = rivals.filter((each) => !waitsInThread(each))
-    const standsAlone = hasReview(impact) && uncoveredPart(told, confirmed, clock)
-    return impact.isPartial || standsAlone ? ['uncounted', whole] : undefined
-  }
-
-  const incident = { ...part, proposed: { instead: told.proposed?.instead ?? [], isOfChannel: true } }
-  // As when 14:00-14:50 is reported, and 14:02-14:49 is known. The known times settle its ranges.
-  const addsOnlyMargin = !impact.open && !isEndless(told) && !uncoveredPart(told, rivals, clock)
-  if (addsOnlyMargin) return ['margins', { ...impact, incident: { ...incident, size: undefined, ranges: undefined } }]
   // Adding an incident would drop what a what-if has supposed on top of the measurements.
   const isSupposed = measured && sign(measured.supposed) !== 0
-  if (impact.doubt || !(hasReview(impact) || isUpdate(impact)) || isSupposed) return ['uncounted', whole]
-  return [mayBeDuplicate(impact, rivals, clock) ? 'duplicates' : 'counted', { ...impact, incident }]
+  if (impact.doubt || !(hasReview(impact) || isUpdate(impact)) || isSupposed)
+    return ['uncounted', { ...impact, incident: told }]
+  return [
+    mayBeDuplicate(impact, rivals, clock) ? 'duplicates' : 'counted',
+    { ...impact, incident: asUnconfirmed(told) },
+  ]
 }
 
 /** Ranks reports of one outage, and the highest counts. Times of day beat a rough length, and then people's words beat a model's count. */

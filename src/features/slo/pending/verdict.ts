@@ -5,12 +5,12 @@ import { compare, mul, type Ratio, ratio, sign, sub, toNumber } from '../../../m
 import type { Incident } from '../../../store/slos.ts'
 import { isUpperBound, withoutProposals } from '../assumptions.ts'
 import { staysInMaintenance } from '../hours/placing.ts'
-import { type BudgetStatus, inOrder, isLogged, type SloStatus } from '../ledger.ts'
+import { type BudgetStatus, inOrder, type SloStatus } from '../ledger.ts'
 import { isMeasured, withIncidents } from '../measured.ts'
 import { measuredTrouble, type Trouble } from '../measured-text.ts'
-import { haveSamePhases, isShareOpen } from '../phases.ts'
+import { haveSamePhases } from '../phases.ts'
 import { atBound, costRange, rangeOf } from '../range.ts'
-import { isDuring, sharesTimeWith } from '../same-outage.ts'
+import { isDuring } from '../same-outage.ts'
 import { closelySeen } from '../seen-budget.ts'
 import { isEndless, isUncertain } from '../size.ts'
 import { mayLieInGap, unplacedOutages } from '../unplaced.ts'
@@ -88,27 +88,6 @@ function findDisputed(measured: readonly PendingImpact[], { clock }: SloStatus):
     .find(({ incident }) => incident?.size.ending === 'running')
 }
 
-/**
- * An outage only counts outside the times of a logged incident. If it was told with a larger share, its card counts those times too. Such
- * outages are returned whole if that decides the verdict.
- */
-function decidingOverlaps(
-  all: readonly PendingImpact[],
-  counted: readonly PendingImpact[],
-  likely: SloStatus,
-): PendingImpact[] {
-  const keys = counted.filter(isListed).map(({ key }) => key)
-  const whole = all.filter(isListed).flatMap((each): PendingImpact | [] => {
-    const { incident, key } = each
-    if (!incident?.clocked || incident.endsAt === null || !hasReview(each) || !keys.includes(key)) return []
-    const overlaps = (other: Incident) => isLogged(other) && !other.planned && sharesTimeWith(incident, other)
-    if (incident.size?.isVague || isShareOpen(incident) || !likely.incidents.some(overlaps)) return []
-    const proposed = { instead: [], isOfChannel: true } as const
-    return { ...each, incident: { ...incident, size: undefined, ranges: undefined, proposed } }
-  })
-  return whole[0] && hasEnough(likely) && !hasEnough(withImpacts(likely, whole)) ? whole : []
-}
-
 /** Works out the best, likely and worst case of a budget, given all that is pending, and why they differ. Pure. */
 export function assessBudget(
   logged: SloStatus,
@@ -119,10 +98,9 @@ export function assessBudget(
     pending.filter((each) => concernsBudget(each, logged)),
     (each) => (isMeasuredInstead(each, logged) ? 'measured' : 'open'),
   )
-  const { counted, duplicates, uncounted, margins: edges } = groupImpacts(logged, open, options)
+  const { counted, duplicates, uncounted, margins } = groupImpacts(logged, open, options)
   const doubts = uncounted.filter(({ isOnlyMentioned }) => !isOnlyMentioned)
   const likely = withImpacts(logged, counted)
-  const margins = [...edges, ...decidingOverlaps(open, counted, likely)]
   const outages = [...counted, ...duplicates, ...margins]
 
   // A change that waits for a yes, or an update, may raise or lower the cost. So each version is weighed.
