@@ -23,6 +23,8 @@ interface Slo {
   costAt(time: Date): number
 }
 
+type Team = Pick<Slo, 'name' | 'place'>
+
 const isAtWork = (time: Date): boolean => time.getUTCDay() % 6 > 0 && time.getUTCHours() >= 8 && time.getUTCHours() < 18
 
 const SLOS: readonly Slo[] = [
@@ -79,7 +81,7 @@ function costOf(outage: Outage, slo: Slo): number {
 }
 
 /** Resolves to its number, such as "#3" or "U2". */
-async function write(outage: Outage, { name, place }: Pick<Slo, 'name' | 'place'>, { ask }: Company): Promise<string> {
+async function write(outage: Outage, { name, place }: Team, { ask }: Company): Promise<string> {
   const { kind, from, length, share } = outage
   const [start = '', end = ''] = [from, from + length * MINUTE].map((at) => new Date(at).toISOString())
   const when = `${start.slice(0, 10)} ${start.slice(11, 16)}-${end.slice(11, 16)}`
@@ -210,15 +212,16 @@ function drawMonthly(kinds: readonly Outage['kind'][], random: Random): Outage[]
 }
 
 /** It counts 1,000 requests in each step, of which only the outages' shares fail. */
-function prometheusWith(outages: readonly Outage[]): Prometheus {
-  const failedAt = (at: number): number => 10 * sum(outages.map((each) => shareAt(at, each)))
+function prometheusWith(histories: readonly { team: Team; outages: readonly Outage[] }[]): Prometheus {
   const fake: Partial<Prometheus> = {
     check: async () => true,
     bucketProblem: async () => undefined,
     recordedFigure: async () => undefined,
     breakdown: () => Promise.reject(new NoData('It has no series.')),
     sliceSteps: async () => [],
-    async steps(_indicator, _objective, { from, to }) {
+    async steps(indicator, _objective, { from, to }) {
+      const { outages = [] } = histories.find(({ team }) => JSON.stringify(indicator).includes(`${team.name}_`)) ?? {}
+      const failedAt = (at: number): number => 10 * sum(outages.map((each) => shareAt(at, each)))
       const first = Math.floor(from / STEP_MS)
       return Array.from({ length: Math.ceil(to / STEP_MS) - first }, (_, nth) => {
         const start = (first + nth) * STEP_MS
@@ -229,27 +232,24 @@ function prometheusWith(outages: readonly Outage[]): Prometheus {
   return fake as Prometheus
 }
 
-test.each(RUNS)('so do burns, whether they are logged, unconfirmed or only measured (history %i)', async (run) => {
-  const outages = drawMonthly(['logged', 'unconfirmed', 'only measured'], createRandom(`${SEED} burns ${run}`))
-  const company = await openCompany({ slos: [], measures: prometheusWith(outages) })
-  company.team.setClock('03-01 09:00')
-  await company.save('blue', 'api')
-  await company.say('blue', '/slo connect name:api errors:failed_total total:requests_total')
-  company.team.setClock('07-01 09:00')
-  for (const outage of outages.filter(({ kind }) => kind !== 'only measured'))
-    await write(outage, { name: 'api', place: 'blue' }, company)
+const TEAMS = [
+  { name: 'api', place: 'blue' },
+  { name: 'uploads', place: 'amber' },
+] as const
+
+async function checkBurns(outages: readonly Outage[], { name, place }: Team, company: Company): Promise<void> {
   const percentOf = (some: readonly Outage[], days: number): number =>
     sum(some.map(({ length, share }) => length * share)) / (days * 1.44)
   const expectRounded = (text: string | undefined, percent: number): void =>
     expect(Math.abs(amountIn(text) - percent), `${text} for ${percent}`).toBeLessThan(1)
 
-  const quarter = await readCells('Q2', 'api', 'blue', company)
-  const list = await company.ask('blue', '/slo incidents Q2')
+  const quarter = await readCells('Q2', name, place, company)
+  const list = await company.ask(place, `/slo incidents name=${name} period=Q2`)
   expectRounded(quarter.used, percentOf(outages, 91))
   expect(quarter.rows).toHaveLength(outages.length)
   for (const [at, month] of MONTHS.entries()) {
     const [own, days] = [outages.filter((each) => monthOf(each) === month), month === 'May' ? 31 : 30]
-    const { used, rows } = await readCells(month, 'api', 'blue', company)
+    const { used, rows } = await readCells(month, name, place, company)
     expectRounded(used, percentOf(own, days))
     expect(rows).toEqual(quarter.rows.slice(3 * at, 3 * at + 3))
     for (const [nth, outage] of own.entries()) {
@@ -258,49 +258,82 @@ test.each(RUNS)('so do burns, whether they are logged, unconfirmed or only measu
       expect(amountIn(length)).toBe(outage.length)
       expectRounded(cost, percentOf([outage], days))
       if (outage.kind === 'only measured') expect(list).toContain(`${outage.share}% of requests · cost ${cost}`)
-      else expect(await company.ask('blue', `/slo review part=card incident=${ref}`)).toContain(`Took ${cost}`)
+      else expect(await company.ask(place, `/slo review part=card incident=${ref}`)).toContain(`Took ${cost}`)
     }
   }
+}
+
+test.each(RUNS)('so do burns, whether they are logged, unconfirmed or only measured (history %i)', async (run) => {
+  const random = createRandom(`${SEED} burns ${run}`)
+  const histories = TEAMS.map((team) => ({
+    team,
+    outages: drawMonthly(['logged', 'unconfirmed', 'only measured'], random),
+  }))
+  const company = await openCompany({ slos: [], measures: prometheusWith(histories) })
+  company.team.setClock('03-01 09:00')
+  for (const { name, place } of TEAMS) {
+    await company.save(place, name)
+    await company.say(place, `/slo connect name:${name} errors:${name}_failed_total total:requests_total`)
+  }
+  company.team.setClock('07-01 09:00')
+  for (const { team, outages } of histories)
+    for (const outage of outages.filter(({ kind }) => kind !== 'only measured')) await write(outage, team, company)
+
+  for (const { team, outages } of histories) await checkBurns(outages, team, company)
 })
 
 /** Has a watch read an outage on its day, with a share of 10% at least and its own at most. */
-async function writeVague({ from, length, share }: Outage, { team }: Company): Promise<void> {
+async function writeVague({ from, length, share }: Outage, { name, place }: Team, { team }: Company): Promise<void> {
   const timeAt = (minutes: number): string =>
     new Date(from + minutes * MINUTE).toISOString().slice(5, 16).replace('T', ' ')
   const [start, end] = [0, length].map((minutes) => timeAt(minutes).slice(6))
-  await team.say(timeAt(60), `uploads fail for some people from ${start} to ${end}`, {
-    place: 'amber',
+  await team.say(timeAt(60), `${name} failed for some people from ${start} to ${end}`, {
+    place,
     thread: `${from}`,
   })
   team.model.reads(finds({ outages: [`${start}-${end} 10%..${share}%`] }), '{}')
   await team.tickAt(timeAt(76), timeAt(91))
 }
 
+async function checkVague(outages: readonly Outage[], { name, place }: Team, company: Company): Promise<void> {
+  const list = await company.ask(place, `/slo incidents name=${name} period=Q2`)
+  for (const period of [...MONTHS, 'Q2']) {
+    const own = outages.filter((each) => [monthOf(each), 'Q2'].includes(period))
+    const { used, rows } = await readCells(period, name, place, company)
+    const least = sum(own.map(({ length }) => length / 10))
+    const most = sum(own.map(({ length, share }) => (length * share) / 100))
+    expect(used).toContain(`${least} to ${most}`)
+    expect(rows).toHaveLength(own.length)
+    for (const [at, outage] of own.entries()) {
+      const [ref, , , seen, cost] = rows[at] ?? []
+      expect([seen, cost]).toEqual([`${outage.length} minutes, share unknown`, 'unknown'])
+      expect(list).toContain(`${ref} on ${name}: ${seen}`)
+      if (period === 'Q2') expect(await company.ask(place, `/slo postmortem ${ref}`)).toContain('an unknown share')
+    }
+  }
+}
+
 test.each(RUNS)(
   "a vague outage has the same cost everywhere, and a period's range is its outages' (history %i)",
   async (run) => {
-    const outages = drawMonthly(['vague', 'vague'], createRandom(`${SEED} vague ${run}`))
+    const random = createRandom(`${SEED} vague ${run}`)
+    // The teams take turns, since their watches share a clock.
+    const all = drawMonthly(['vague', 'vague', 'vague'], random)
+    const teamOf = (outage: Outage): Team => TEAMS[all.indexOf(outage) % 2 ? 0 : 1]
     const company = await openCompany({ slos: [] })
     company.team.setClock('04-01 09:00')
-    await company.save('amber', 'uploads')
-    await company.say('amber', '/slo watch')
-    for (const outage of outages) await writeVague(outage, company)
+    for (const { name, place } of TEAMS) {
+      await company.save(place, name)
+      await company.say(place, '/slo watch')
+    }
+    for (const outage of all) await writeVague(outage, teamOf(outage), company)
     company.team.setClock('07-01 09:00')
 
-    const list = await company.ask('amber', '/slo incidents Q2')
-    for (const period of [...MONTHS, 'Q2']) {
-      const own = outages.filter((each) => [monthOf(each), 'Q2'].includes(period))
-      const { used, rows } = await readCells(period, 'uploads', 'amber', company)
-      const least = sum(own.map(({ length }) => length / 10))
-      const most = sum(own.map(({ length, share }) => (length * share) / 100))
-      expect(used).toContain(`${least} to ${most}`)
-      expect(rows).toHaveLength(own.length)
-      for (const [at, outage] of own.entries()) {
-        const [ref, , , seen, cost] = rows[at] ?? []
-        expect([seen, cost]).toEqual([`${outage.length} minutes, share unknown`, 'unknown'])
-        expect(list).toContain(`${ref} on uploads: ${seen}`)
-        if (period === 'Q2') expect(await company.ask('amber', `/slo postmortem ${ref}`)).toContain('an unknown share')
-      }
-    }
+    for (const team of TEAMS)
+      await checkVague(
+        all.filter((each) => teamOf(each) === team),
+        team,
+        company,
+      )
   },
 )
