@@ -38,6 +38,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
   },
   ledger: async () => (await import('./ledger.ts')).benchLedger(),
   teams: async () => (await import('./teams.ts')).benchTeams(),
+  lists: async () => (await import('./lists.ts')).benchLists(),
   similar: async () => (await import('./similar.ts')).benchSimilar(),
   documents: async () => (await import('./documents.ts')).benchDocuments(),
   report: async () => (await import('./report.ts')).benchReport(),
