@@ -162,6 +162,10 @@ export interface Thread {
   readonly scenario?: Scenario | undefined
   /** The reviews that the thread has moved on from, each with its day and the call that leads back. */
   readonly earlier?: readonly { readonly day: string; readonly call: Call }[] | undefined
+  /** Its reviews that were joined to other unconfirmed ones, the latest last, so that Undo can lead back. */
+  readonly joinedReviews?:
+    | readonly { readonly review: string; readonly to: string; readonly isContinued?: true | undefined }[]
+    | undefined
   /** What it was reviewing before a sentence had another incident shown. A change then has to say which of the two it's for. */
   readonly beforeLook?: Subject | undefined
   /** For a retro: the review that it continues, and the platform's id of the thread in which that outage was handled. */

@@ -4,14 +4,14 @@ import { describe, expect, test } from 'vitest'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 
 /** #1 has a thread and a cause. Each message comes a second after the last. */
-async function withIncident() {
+async function withIncident(first = '/slo log api 09:05-09:10') {
   const chat = openChat()
   let seconds = 0
   const who = (id: string) => ({ conversation: { id }, now: FRIDAY.now.add({ seconds: seconds++ }) })
   const say = (thread: string, said: string) => chat.say(said, who(thread))
   const press = (thread: string, token: string) => chat.press(token, who(thread))
   await say('aside', '/slo set api 99.9 30d')
-  await say('own', '/slo log api 09:05-09:10')
+  await say('own', first)
   await say('own', '/slo note cause: the disk filled up')
   return { chat, say, press }
 }
@@ -94,4 +94,50 @@ test("the old Undo of logging an incident doesn't remove the one that it was joi
 
   expect((await press('other', logged.tokenOf('Undo'))).answer.type).toBe('refusal')
   expect(await chat.spent('api')).toBe(15)
+})
+
+describe.each(['aside', 'own', 'other'])('two unconfirmed outages that are joined in the thread %s', (where) => {
+  async function withJoined() {
+    const all = await withIncident('/slo tell name=api when=09:05-09:10')
+    await all.say('other', '/slo tell name=api when=10:00-10:10')
+    await all.say('other', '/slo note fix: a restart')
+    const joined = await all.say(where, '/slo join U1, U2')
+    const timesIn = async (thread: string) =>
+      [...new Set((await all.say(thread, '/slo review part=card')).text.match(/\d\d:\d\d/g))].sort()
+    return { ...all, joined, timesIn }
+  }
+  const WHOLE = ['09:05', '09:10', '10:00', '10:10']
+
+  test('go on as one in both threads, also once that is logged', async () => {
+    const { chat, say, timesIn } = await withJoined()
+    await say('other', '/slo note lesson: watch the disk')
+    expect(await timesIn('other')).toEqual(WHOLE)
+    expect((await say('own', '/slo review')).answer.lines).toMatchObject([{}, {}, { text: 'watch the disk' }])
+
+    await say('own', '/slo log')
+
+    expect(await timesIn('other')).toEqual(WHOLE)
+    expect(await chat.spent('api')).toBe(15)
+  })
+
+  test('follow a second join, and its Undo', async () => {
+    const { say, press, timesIn } = await withJoined()
+    await say('third', '/slo tell name=api when=08:00-08:01')
+    const [third] = (await say('third', '/slo review part=card')).text.match(/U\d/) ?? []
+    const again = await say('third', `/slo join ${third}, U1`)
+    expect(await timesIn('other')).toEqual(['08:00', '08:01', ...WHOLE])
+
+    await press('third', again.tokenOf('Undo'))
+    expect(await timesIn('other')).toEqual(WHOLE)
+  })
+
+  test('go back to their own threads with Undo', async () => {
+    const { say, press, joined, timesIn } = await withJoined()
+
+    await press(where, joined.tokenOf('Undo'))
+
+    expect(await timesIn('own')).toEqual(['09:05', '09:10'])
+    expect(await timesIn('other')).toEqual(['10:00', '10:10'])
+    expect((await say('other', '/slo review')).answer.lines).toMatchObject([{ text: 'a restart' }])
+  })
 })

@@ -17,6 +17,7 @@ import { joinIncidents } from '../editing/incident-subcommands.ts'
 import { editReply } from '../editing/save-and-reply.ts'
 import { planRemoval } from '../editing/start-over.ts'
 import type { Edit } from '../record/edits.ts'
+import { leadToJoined } from '../record/follow-join.ts'
 import { loadReview } from '../record/load.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 
@@ -108,6 +109,7 @@ async function joinNumbered(numbers: readonly string[], raw: Raw, context: Conte
   // The others only go once their phases are safe, so a crash in between loses nothing.
   const { thread, awaits, ...reply } = await editReply(home, edits, there, extras)
   for (const removal of removals) await withStore(context, ({ reviews }) => reviews.commit(removal))
+  for (const { key } of logged[0] ? [] : others) await leadToJoined(key.review, home, context)
   const undos = compact([...removals.map(({ undo }) => undo && withArguments(undo, { subject: '' })), thread?.undo])
   const undo = homeCall('undo-all', { calls: printJson(undos) })
   return withParts({ ...reply, thread: { undo }, hasOtherReviews: true }, ranked('first', context.button('Undo', undo)))

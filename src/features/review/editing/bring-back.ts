@@ -20,6 +20,7 @@ import { nextRevisionColumns } from '../../slo/history.ts'
 import { isUnderReview, otherService } from '../facts/told-outage.ts'
 import type { Edit } from '../record/edits.ts'
 import { addLine, changedSince } from '../record/edits.ts'
+import { leadBackFromJoined } from '../record/follow-join.ts'
 import { loadReview, readUnlogged, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
@@ -135,7 +136,8 @@ export const bringBack = subcommand({
     const restored = subjectToRestore(values, context)
     if (!restored && lines.length + unlogged.length === 0) throw nothingToBringBack()
     const subject = restored ?? (thread.subject?.review === key.review ? thread.subject : undefined)
-    const needsThread = asker.conversation && lines.some(({ incident }) => incident === null)
+    // Lines that come back with their outage can be reached by its number.
+    const needsThread = asker.conversation && !unlogged[0] && lines.some(({ incident }) => incident === null)
     if (needsThread && !subject) throw changedSince()
 
     const removal = restored && (await planRemoval(context))
@@ -148,6 +150,7 @@ export const bringBack = subcommand({
       if (!isStored) throw changedSince()
       await reviews.touch(key, asker.now.epochMilliseconds)
     })
+    if (unlogged[0]) await leadBackFromJoined(key.review, context)
 
     const counts = countsText(unlogged, lines)
     const what = restored ? `the earlier review${counts && ` with its ${counts}`}` : counts || 'what I had removed'

@@ -1,11 +1,14 @@
 // Lets a thread go on with the incident that its own was joined to somewhere else, and go back if that join is undone.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Subject } from '../../../declarations/thread.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Subject, Thread } from '../../../declarations/thread.ts'
 import { joinedTo } from '../../../store/revisions.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import type { UnloggedIncident } from '../../../values/review/unlogged.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
+import type { Review } from './review.ts'
 
 /** The number of the incident that has this one's time now, which may be its own. Undefined if that was removed or moved. */
 async function findWhole(number: number | undefined, slo: SloRow, store: Store): Promise<number | undefined> {
@@ -56,4 +59,48 @@ export async function followJoins(
   const kept = own.filter((number) => followed.every(({ from }) => from !== number))
   const incidents = [...new Set([...kept, ...followed.map(({ to }) => to)])]
   return { ...subject, slo: slo.name, incidents, joins: followed[0] && followed }
+}
+
+/** Changes each thread that mentions a review. `change` returns undefined for one that stays as it is. */
+function changeThreads(
+  review: string,
+  change: (thread: Thread) => Thread | undefined,
+  context: Context,
+): Promise<void> {
+  const here = placeKey(context.asker)
+  const changeRow = (row = '{"version":3}'): string => {
+    const thread: Thread = JSON.parse(row)
+    return JSON.stringify({ ...thread, ...change(thread) })
+  }
+  return withStore(context, async ({ threads, reviews }) => {
+    const at = context.asker.now.epochMilliseconds
+    for (const { thread } of await threads.naming(here, review))
+      await reviews.commit({ thread: { key: { ...here, thread }, at, change: changeRow } })
+  })
+}
+
+/** Lets a review's threads go on with the unconfirmed review that it was joined to. A join to a logged incident needs none of this. */
+export function leadToJoined(review: string, { key, subject: home }: Review, context: Context): Promise<void> {
+  function lead({ subject, joinedReviews = [] }: Thread): Thread | undefined {
+    if (subject?.review !== review) return undefined
+    const { incidents, hasOthers } = home
+    return {
+      subject: { ...subject, review: key.review, incidents, hasOthers, isContinued: true },
+      joinedReviews: [...joinedReviews, { review, to: key.review, isContinued: subject.isContinued }],
+    }
+  }
+  return changeThreads(review, lead, context)
+}
+
+/** Gives those threads their own review back, unless they have moved on. */
+export function leadBackFromJoined(review: string, context: Context): Promise<void> {
+  function leadBack({ subject, joinedReviews = [] }: Thread): Thread | undefined {
+    const last = joinedReviews.at(-1)
+    if (last?.review !== review || subject?.review !== last.to) return undefined
+    return {
+      subject: { ...subject, review, incidents: [], hasOthers: undefined, isContinued: last.isContinued },
+      joinedReviews: joinedReviews.slice(0, -1),
+    }
+  }
+  return changeThreads(review, leadBack, context)
 }
