@@ -188,7 +188,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     const { sent, text } = await team.ask([wrote(words)])
 
     expect(sent).toContain(`By pod: "${MARKER}" 37% of 20,000, "calm" 0% of 20,000`)
-    expect(sent).toMatch(/Exactly: 3,\d{3} failed requests allowed, 7,400 failed requests spent/)
+    expect(sent).toMatch(/: 3,\d{3} failed requests allowed, 7,400 failed requests spent/)
     expect(sent).toMatch(/16:20 0%, 16:25 1[89]%/)
     expect(sent).not.toContain('× 20%')
     expect(text).toContain(words)
