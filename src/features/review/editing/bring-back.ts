@@ -20,7 +20,7 @@ import { nextRevisionColumns } from '../../slo/history.ts'
 import { isUnderReview, otherService } from '../facts/told-outage.ts'
 import type { Edit } from '../record/edits.ts'
 import { addLine, changedSince } from '../record/edits.ts'
-import { leadBackFromJoined } from '../record/follow-join.ts'
+import { backFromJoined, leadBackFromJoined } from '../record/follow-join.ts'
 import { loadReview, readUnlogged, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
@@ -135,7 +135,8 @@ export const bringBack = subcommand({
     const { key, lines, unlogged } = await withStore(context, (store) => restoredRows(values, context, store))
     const restored = subjectToRestore(values, context)
     if (!restored && lines.length + unlogged.length === 0) throw nothingToBringBack()
-    const subject = restored ?? (thread.subject?.review === key.review ? thread.subject : undefined)
+    const own = backFromJoined(thread, key.review)?.subject ?? thread.subject
+    const subject = restored ?? (own?.review === key.review ? own : undefined)
     // Lines that come back with their outage can be reached by its number.
     const needsThread = asker.conversation && !unlogged[0] && lines.some(({ incident }) => incident === null)
     if (needsThread && !subject) throw changedSince()

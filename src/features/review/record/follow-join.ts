@@ -92,15 +92,15 @@ export function leadToJoined(review: string, { key, subject: home }: Review, con
   return changeThreads(review, lead, context)
 }
 
-/** Gives those threads their own review back, unless they have moved on. */
-export function leadBackFromJoined(review: string, context: Context): Promise<void> {
-  function leadBack({ subject, joinedReviews = [] }: Thread): Thread | undefined {
-    const last = joinedReviews.at(-1)
-    if (last?.review !== review || subject?.review !== last.to) return undefined
-    return {
-      subject: { ...subject, review, incidents: [], hasOthers: undefined, isContinued: last.isContinued },
-      joinedReviews: joinedReviews.slice(0, -1),
-    }
+/** What changes in such a thread once its own review is back. Undefined for any other, and if it has moved on. */
+export function backFromJoined({ subject, joinedReviews = [] }: Thread, review: string): Thread | undefined {
+  const last = joinedReviews.at(-1)
+  if (last?.review !== review || subject?.review !== last.to) return undefined
+  return {
+    subject: { ...subject, review, incidents: [], hasOthers: undefined, isContinued: last.isContinued },
+    joinedReviews: joinedReviews.slice(0, -1),
   }
-  return changeThreads(review, leadBack, context)
 }
+
+export const leadBackFromJoined = (review: string, context: Context): Promise<void> =>
+  changeThreads(review, (thread) => backFromJoined(thread, review), context)
