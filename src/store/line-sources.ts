@@ -27,6 +27,8 @@ export interface LineReading {
   /** Of the line as the reading left it. A person's line has none. */
   readonly digest?: string | undefined
   readonly from?: readonly LineSource[] | undefined
+  /** Where its text states an outage's values in words, each under its `saidKey`. */
+  readonly states?: readonly { readonly of: string; readonly from: number; readonly to: number }[] | undefined
   /** A reading has closed it, so if it's open again, somebody has reopened it. False if a reading has reopened it. */
   readonly hasClosed?: boolean | undefined
   /** The time of the last message that has changed it through another team's copy. */
@@ -47,6 +49,13 @@ export function lineDigest({ text, happenedAt, done, owner, due, ticket, removed
 
 /** Whether a line is as a reading has left it. */
 export const isReadLine = (line: ReviewLine): boolean => readingOf(line).digest === lineDigest(line)
+
+/** The words in which these lines state a value. A line that somebody has changed no longer counts. */
+export const wordsStating = (value: string, lines: readonly ReviewLine[]): string[] =>
+  lines.flatMap((line) => {
+    const place = readingOf(line).states?.find(({ of }) => of === value)
+    return place && isReadLine(line) ? line.text.slice(place.from, place.to) : []
+  })
 
 export const sourcesOf = (line: Pick<ReviewLine, 'reading'>): readonly LineSource[] => readingOf(line).from ?? []
 

@@ -447,7 +447,7 @@ describe('a what-if on a young record', () => {
     expect(await ask('20m')).toMatch(/^That depends on any outage before 1 May, when my record begins\. 23 minutes/)
     team.model.says(calls('slo what-if another=50m'))
     expect(await ask('50m')).toMatch(/^No\./)
-    await team.send('/slo log checkout 5m on 2027-03-01')
+    team.setClock('06-15 09:00')
     team.model.says(calls('slo what-if another=20m'))
     expect(await ask('20m')).toMatch(/^Yes\./)
   })
@@ -473,7 +473,9 @@ describe('a value in words', () => {
   ])('%s, quoted as "%s", is priced: %s', async (share, said, isPriced) => {
     const { card } = await told(`14:04-14:54 ${share}`, talk, said)
 
-    expect(card.includes(`(50 minutes at ${share}). I took the share from how people put it.\nTook`)).toBe(isPriced)
+    const words = said.replace(' | | ', '')
+
+    expect(card.includes(`(50 minutes at ${share}). I took the share from “${words}”.\nTook`)).toBe(isPriced)
     expect(card.includes('Nobody has said what share failed')).toBe(!isPriced)
   })
 

@@ -1,14 +1,18 @@
 // Words what people saw of an outage: its times, its length and its share.
 
+import { quoted } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
+import { withoutMentions } from '../../format/mentions.ts'
 import { type Amount, aboutAmounts, amountsText, pairText } from '../../format/numbers.ts'
+import { listText } from '../../format/text.ts'
 import { ratio } from '../../math/rational.ts'
-import type { Ms } from '../../store/schema.ts'
+import { wordsStating } from '../../store/line-sources.ts'
+import type { Ms, ReviewLine } from '../../store/schema.ts'
 import type { Size } from '../../store/slos.ts'
 import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { clockText } from './incident-time.ts'
-import { isAssumedFull, type SeenPhase, seenLength, seenPhase } from './seen.ts'
+import { isAssumedFull, type SeenPhase, saidKey, seenLength, seenPhase } from './seen.ts'
 
 /** Up to three hours it stays in minutes, because people compare it with their budget. */
 export const lengthAmounts = (length: Ms): Amount[] =>
@@ -130,18 +134,27 @@ export function firstSeenAt(size: Size): Ms {
   return first?.start ?? first?.reportedAt ?? size.phases[0]?.from ?? size.most.startsAt
 }
 
-/** Says which figures nobody has typed, with a space before it. Empty if there are none. */
-function saidText({ phases }: Size): string {
-  const said = phases.flatMap((phase) => phase.said ?? [])
-  const which = compact([
-    said.some((value) => value !== 'percent') && 'the timing',
-    said.includes('percent') && 'the share',
-  ])
-  return which[0] ? ` I took ${which.join(' and ')} from how people put it.` : ''
+/** Says which figures nobody has typed, and from which words they come, with a space before it. Empty if there are none. */
+function saidText({ phases }: Size, lines: readonly ReviewLine[]): string {
+  const said = phases.flatMap((phase) =>
+    (phase.said ?? []).map((value) => ({
+      what: value === 'percent' ? 'the share' : 'the timing',
+      words: wordsStating(saidKey(phase, value), lines).at(-1),
+    })),
+  )
+  const clauses = [...Map.groupBy(said, ({ what }) => what)].map(([what, values]) => {
+    const quotes = new Set(values.flatMap(({ words }) => (words ? quoted(withoutMentions(words), words.length) : [])))
+    return `${what} from ${listText([...quotes]) || 'how people put it'}`
+  })
+  return clauses[0] ? ` I took ${clauses.join(', and ')}.` : ''
 }
 
-/** Such as "Seen from 14:04 to 14:54 (50 minutes at 40%), and it may have begun earlier." The reader has to know its day. */
-export const seenText = (size: Size, zone: string): string => `${figuresText(size, zone)}${saidText(size)}`
+/**
+ * Such as "Seen from 14:04 to 14:54 (50 minutes at 40%), and it may have begun earlier." The reader has to know its day.
+ * @param lines those that the reader may see, for the words behind its values
+ */
+export const seenText = (size: Size, zone: string, lines: readonly ReviewLine[] = []): string =>
+  `${figuresText(size, zone)}${saidText(size, lines)}`
 
 function figuresText(size: Size, zone: string): string {
   const seenAt = firstSeenAt(size)

@@ -44,6 +44,10 @@ export function withoutGuesses<T extends ToldPhase>(phase: T, given: readonly Gu
   }
 }
 
+/** Links a value to the line that has its words. It no longer fits once the value has changed. */
+export const saidKey = (phase: ToldPhase, value: NonNullable<ToldPhase['said']>[number]): string =>
+  `${value} ${phase[value]}`
+
 /** The phase as if people had typed what they said in words. */
 function asSaid(phase: ToldPhase): ToldPhase {
   const { said, isEstimate } = phase

@@ -20,6 +20,7 @@ import {
   sourcesOf,
 } from './material.ts'
 import { FOR_MODEL, type Shown, type Written, type WrittenLine } from './request.ts'
+import { withQuotesInLines } from './said.ts'
 import { readOutage } from './usable-outage.ts'
 
 /** The part of a message that the model copied, or all of the message if it doesn't have that part. */
@@ -113,9 +114,10 @@ export function decodeReply(
   ])
   const idOf = (name: string): string => ids.get(name) ?? (ids.set(name, randomUUID()).get(name) as string)
   const words = [...shown.items.map(({ text, body = text }) => body), ...people].join('\n').toLowerCase()
-  const material: Material = { ...shown, clock, mayWord, words, idOf, problems: [] }
+  const material: Material = { ...shown, clock, mayWord, words, idOf, problems: [], quotes: [] }
   const outages = written.outages.flatMap((each) => readOutage(each, material) ?? [])
-  const lines = withoutRepeats((written.lines ?? []).flatMap((each) => readLine(each, material) ?? []))
+  const read = withoutRepeats((written.lines ?? []).flatMap((each) => readLine(each, material) ?? []))
+  const lines = withQuotesInLines(read, material)
   const about = [...shown.outages, ...outages].find(({ id }) => id === ids.get(written.about))?.id
   // Lists name a review's first cause, which shouldn't be a mere factor.
   const findings: Findings = {

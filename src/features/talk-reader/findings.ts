@@ -70,11 +70,22 @@ export interface TalkOutage extends Figures {
   readonly mayRepeat?: ReadMark['mayRepeat']
 }
 
+/** A member's words for a value that the scanner can't read. */
+export interface ValueQuote {
+  /** The id of its outage. */
+  readonly outage: string
+  /** The value, as its `saidKey`. */
+  readonly of: string
+  readonly words: string
+  readonly source: Said
+}
+
 export interface TalkLine extends SuggestedLine {
   readonly id: string
   /** The id of its outage. Empty for the thread's own review. */
   readonly outage: string
   readonly isDropped?: boolean
+  readonly quotes?: readonly ValueQuote[] | undefined
   readonly sources: readonly Said[]
 }
 

@@ -18,7 +18,7 @@ import { readTalk } from './read.ts'
 
 export type Preview = Required<Pick<ImportPreview, 'facts' | 'proposals' | 'scope'>>
 
-export const toProposal = ({ id, outage, isDropped, sources, ...line }: TalkLine): SuggestedLine => line
+export const toProposal = ({ id, outage, isDropped, sources, quotes, ...line }: TalkLine): SuggestedLine => line
 
 function factsOf(outage: TalkOutage, review: Review): IncidentFact[] {
   const { phases, rough, detected, severity, lead, service } = outage

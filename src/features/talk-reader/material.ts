@@ -7,7 +7,7 @@ import { listText } from '../../format/text.ts'
 import type { Ms } from '../../store/schema.ts'
 import { isStop } from '../../values/scan/words.ts'
 import { saidAt } from '../review/imports/message-quotes.ts'
-import type { Said } from './findings.ts'
+import type { Said, ValueQuote } from './findings.ts'
 import { parseTime } from './phases.ts'
 import { FOR_MODEL, pseudonym, type Shown } from './request.ts'
 
@@ -27,6 +27,8 @@ export interface Material extends Shown {
   readonly words: string
   /** Collects what the model is asked for once more. */
   readonly problems: Problem[]
+  /** Collects the quotes that back a value. */
+  readonly quotes: ValueQuote[]
   /** The id of an item that the model has named, which may be a new one. */
   idOf(name: string): string
 }

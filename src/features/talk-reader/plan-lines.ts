@@ -2,6 +2,7 @@
 
 import { isReadLine, type LineReading, lineDigest, readingOf } from '../../store/line-sources.ts'
 import type { ReviewLine } from '../../store/schema.ts'
+import { findExactly } from '../../values/review/quoting.ts'
 import { findSameLine, proposalToDrafts } from '../review/imports/preview.ts'
 import type { Edit, LineChange, LineDraft } from '../review/record/edits.ts'
 import type { Findings, Said, TalkLine } from './findings.ts'
@@ -17,9 +18,18 @@ const print = (reading: LineReading): string => JSON.stringify(reading)
 const sourcesOf = ({ sources }: TalkLine): NonNullable<LineReading['from']> =>
   sources.map(({ at, author, editedAt }) => ({ at, by: author, edited: editedAt }))
 
+const placesOfQuotes = ({ quotes }: TalkLine, { text }: LineDraft): LineReading['states'] =>
+  quotes?.flatMap(({ of, words }) => {
+    const range = findExactly(words, text)
+    return range ? { of, ...range } : []
+  })
+
 function addEdits(found: TalkLine, { review }: Draft): Edit[] {
   const from = sourcesOf(found).slice(-MOST_SOURCES)
-  const withReading = (line: LineDraft): LineDraft => ({ ...line, reading: print({ digest: lineDigest(line), from }) })
+  const withReading = (line: LineDraft): LineDraft => ({
+    ...line,
+    reading: print({ digest: lineDigest(line), from, states: placesOfQuotes(found, line) }),
+  })
   return proposalToDrafts(found, review).map((line): Edit => ({ op: 'add-line', line: withReading(line) }))
 }
 
@@ -43,7 +53,13 @@ function changeEdits(found: TalkLine, line: ReviewLine, draft: Draft): Edit[] {
   const digest = lineDigest({ ...line, ...set })
   const from = [...new Map([...(old.from ?? []), ...sourcesOf(found)].map((each) => [each.at, each])).values()]
   const hasClosed = set.done === undefined || set.done === line.done ? old.hasClosed : set.done === 1
-  const reading = print({ digest, from: from.slice(-MOST_SOURCES), hasClosed, copiedAt: old.copiedAt })
+  const reading = print({
+    digest,
+    from: from.slice(-MOST_SOURCES),
+    hasClosed,
+    copiedAt: old.copiedAt,
+    states: old.states,
+  })
   return digest === old.digest ? [] : [{ op: 'change-line', id: line.id, set: { ...set, reading } }]
 }
 

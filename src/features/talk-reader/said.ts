@@ -1,15 +1,18 @@
 // Marks the values that the scanner can't find, but for which the model quotes a member's words, as in "nothing goes through".
 //
-// The quote is only checked. It isn't kept, because an outage's figures outlive its messages, and reach other channels.
+// The quote is kept in a line of the review, and not with the figures. Those outlive their messages, and reach other channels.
 
+import { randomUUID } from 'node:crypto'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { ToldPhase } from '../../store/slos.ts'
-import { findExactly } from '../../values/review/quoting.ts'
+import { clausesAt, findExactly } from '../../values/review/quoting.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { sharesIn } from '../../values/scan/shares.ts'
-import { isGuessed } from '../slo/seen.ts'
-import type { TalkPhase } from './findings.ts'
+import { itemToProposal } from '../review/imports/message-quotes.ts'
+import { isGuessed, saidKey } from '../slo/seen.ts'
+import type { Said, TalkLine, TalkPhase, ValueQuote } from './findings.ts'
+import type { Material } from './material.ts'
 import { inUsualSpelling, parseEnd, parseShare, parseStart, type WrittenPhase } from './phases.ts'
 import type { Evidence } from './usable-phases.ts'
 
@@ -58,15 +61,17 @@ function isSingleGuess(phase: ToldPhase, value: Value): boolean {
   return isGuess && typeof phase[value] === 'number' && range[value] === undefined
 }
 
+function membersMessageWith(quote: string, sources: readonly Said[]): Said | undefined {
+  if (quote === '' || quote.length > LONGEST_QUOTE) return undefined
+  return sources.find(({ ownWords, isForeign }) => !isForeign && ownWords && findExactly(quote, ownWords))
+}
+
+/** Also adds the quotes that it accepts to the material's. */
 export function withSaidMarked(
   phases: readonly TalkPhase[],
   written: readonly WrittenPhase[],
-  { sources, known, material }: Evidence,
+  { id, sources, known, material }: Evidence,
 ): TalkPhase[] {
-  const isMembers = (quote: string): boolean =>
-    quote !== '' &&
-    quote.length <= LONGEST_QUOTE &&
-    sources.some(({ ownWords, isForeign }) => !isForeign && ownWords && findExactly(quote, ownWords))
   const quoted = written
     .filter(({ said }) => said)
     .map((each) => ({ ...valuesOf(each, material.clock), quotes: quotesOf(each) }))
@@ -76,10 +81,36 @@ export function withSaidMarked(
         other[value] === phase[value] && (phases.length === 1 || other.from === phase.from)
       // The model isn't shown its earlier quotes, so it can't repeat them.
       if (known?.phases.some((old) => old.said?.includes(value) && isSame(old))) return true
-      const quote = quoted.find(isSame)?.quotes[value] ?? ''
-      return isMembers(quote) && !hasOtherValue(quote, value, phase)
+      const words = quoted.find(isSame)?.quotes[value] ?? ''
+      const source = membersMessageWith(words, sources)
+      if (!source || hasOtherValue(words, value, phase)) return false
+      material.quotes.push({ outage: id, of: saidKey(phase, value), words, source })
+      return true
     }
     const said = VALUES.filter((value) => isSingleGuess(phase, value) && isSaid(value))
     return said.length > 0 ? { ...phase, said } : phase
   })
+}
+
+/** A line with the clauses of one message that have these quotes. */
+function lineOf(quotes: readonly ValueQuote[], zone: string): TalkLine[] {
+  const [{ outage, source }] = quotes as [ValueQuote]
+  const { isToNines, isForeign, ownWords = '', ...item } = source
+  const ranges = quotes.flatMap(({ words }) => findExactly(words, ownWords) ?? [])
+  const range = { from: Math.min(...ranges.map(({ from }) => from)), to: Math.max(...ranges.map(({ to }) => to)) }
+  const line = itemToProposal({ ...item, text: clausesAt(ownWords, range) }, 'impact', zone)
+  return isToNines ? [] : [{ ...line, id: randomUUID(), outage, sources: [source], quotes }]
+}
+
+/** Gives each quote to a new line that has its words from the same message, or else to a line of its own. */
+export function withQuotesInLines(lines: readonly TalkLine[], { quotes, lines: known, clock }: Material): TalkLine[] {
+  const fresh = lines.filter((line) => !line.isDropped && !line.isWorded && !known.some(({ id }) => id === line.id))
+  const byLine = Map.groupBy(quotes, ({ outage, words, source }) =>
+    fresh.find((line) => line.outage === outage && line.at === source.at && findExactly(words, line.text)),
+  )
+  const left = Map.groupBy(byLine.get(undefined) ?? [], ({ outage, source }) => `${outage} ${source.at}`)
+  return [
+    ...lines.map((line) => (byLine.has(line) ? { ...line, quotes: byLine.get(line) } : line)),
+    ...[...left.values()].flatMap((same) => lineOf(same, clock.zone)),
+  ]
 }

@@ -139,12 +139,12 @@ export function readOutage(written: WrittenOutage, material: Material): TalkOuta
   const known = material.outages.find((each) => each.id === id)
   const complain = (sentence: string): void =>
     void material.problems.push({ id: written.id, part: 'figures', sentence })
-  const sources = findSources(written, { known, material, complain })
+  const sources = findSources(written, { id, known, material, complain })
   if (sources.length === 0) return undefined
   if (written.state === 'withdrawn')
     return known && { ...known, isWithdrawn: true, sources, isForeign: areForeign(sources) }
   if (written.state === 'planned' && isStillToCome(written.phases, material.clock)) return undefined
-  const evidence = { known, sources, material, complain }
+  const evidence = { id, known, sources, material, complain }
   return {
     id,
     sources,

@@ -17,6 +17,7 @@ import { inUsualSpelling, parseEnd, parsePhases, parseShare, parseStart, type Wr
 
 /** What one outage's values are checked against. */
 export interface Evidence {
+  readonly id: string
   readonly material: Material
   readonly sources: readonly Said[]
   /** The record's outage with that id. */

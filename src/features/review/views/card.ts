@@ -104,7 +104,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
   const size = chatSizeOf(incident, now.epochMilliseconds)
-  if (size) return compact([seenText(size, zone), detailTexts(incident).join(' · ')]).join(' ')
+  if (size) return compact([seenText(size, zone, review.lines), detailTexts(incident).join(' · ')]).join(' ')
   const first = review.incidents[0]?.startsAt ?? startsAt
   const milestones = [
     [startsAt, 'started'],
@@ -273,7 +273,9 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
 
 function untimedLine(review: Review): string {
   const [size] = sizesOf(review)
-  return size ? seenText(size, review.clock.zone) : knownFactsText(toldOutageOf(review).facts, review.clock)
+  return size
+    ? seenText(size, review.clock.zone, review.lines)
+    : knownFactsText(toldOutageOf(review).facts, review.clock)
 }
 
 export const card = subcommand({
