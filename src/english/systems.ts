@@ -8,7 +8,7 @@ import type { ScannedKind } from '../declarations/values.ts'
 import { toldIn } from '../features/concepts/answer.ts'
 import { parseQuestion } from '../features/concepts/question.ts'
 import { findSystemAnswer } from '../features/concepts/system-answer.ts'
-import { asksInPassing, readSystemQuestion } from '../features/concepts/system-question.ts'
+import { asksInPassing, readSystemQuestion, systemsCompared } from '../features/concepts/system-question.ts'
 import { answerCall } from '../replies/calls.ts'
 import { followsTerm, LONGEST, MOST } from './concepts.ts'
 import type { Intent } from './intent.ts'
@@ -75,6 +75,7 @@ function asksForPage(text: string, readerContext: ReaderContext): boolean {
   const asked = readSystemQuestion({ question }, library)
   const isFree = !thread.question && !isReview(thread) && (!thread.answered || followsTerm(readerContext))
   if (asked && !asked.terms) return isFree || question.aspect === 'definition'
+  if ((isFree || question.asks) && systemsCompared({ question }, library).length > 0) return true
   const isCompared = question.aspect === 'difference' || (isFree && !asked)
   return isCompared && COMPARISONS.includes(library.look(text).type)
 }

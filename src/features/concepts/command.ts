@@ -225,7 +225,8 @@ function show(
   wanted: EntryPart | 'answer',
   context: Context,
 ): Promise<ConceptReply> {
-  const general = (): Promise<ConceptReply> => showFound(typed, found, wanted, context)
+  const general = (instead?: string): Promise<ConceptReply> =>
+    showFound(instead ?? typed, instead ? context.library.look(instead) : found, wanted, context)
   const isName = found.type === 'entry' && found.matched !== 'search'
   const isQuestion = wanted === 'answer' || (wanted === 'card' && !isName)
   return isQuestion

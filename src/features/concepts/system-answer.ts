@@ -68,12 +68,18 @@ interface Candidate {
   readonly body: ReadonlySet<string>
 }
 
+const termsOfText = cachePerObject((passage: Passage) => new Set(termsOf(unmarkedText(passage.text), [])))
+
 const pointsOf = (system: System): Candidate[] =>
   passagesOf(system).flatMap((passage) => {
     if (!(passage.section in VOCABULARY)) return []
     const { cues, situation } = VOCABULARY[passage.section as Point]
     const text = unmarkedText(passage.text)
-    return { passage, cues: stemsOf(cues), body: new Set([...stemsOf(`${situation} ${text}`), ...termsOf(text, [])]) }
+    return {
+      passage,
+      cues: stemsOf(cues),
+      body: new Set([...stemsOf(`${situation} ${text}`), ...termsOfText(passage)]),
+    }
   })
 
 /** An entry's written answers, once for each system that they're about. */
@@ -84,8 +90,7 @@ function writtenOf(entry: Entry, library: Library): (Candidate & { readonly syst
     if (passage.question === undefined) return []
     const systems = systemsOf(passage.question)
     const cues = termsOf(passage.question, systems)
-    const body = new Set(termsOf(unmarkedText(passage.text), []))
-    return systems.map((system) => ({ system, passage, cues, body }))
+    return systems.map((system) => ({ system, passage, cues, body: termsOfText(passage) }))
   })
 }
 
@@ -99,7 +104,7 @@ const candidatesOf = cachePerObject((library: Library) => {
 
 interface Query {
   readonly terms: readonly string[]
-  readonly isTask: boolean
+  readonly aspect: AspectName | undefined
   weigh(terms: readonly string[]): number
   /** How much of the query these terms of it are, from 0 to 1. */
   shareOf(terms: readonly string[]): number
@@ -112,7 +117,7 @@ function toQuery(terms: readonly string[], aspect: AspectName | undefined, libra
   const needed = terms.filter((term) => isTopical(term) && !/^\d+$/.test(term))
   return {
     terms,
-    isTask: OF_TASKS.includes(aspect),
+    aspect,
     weigh,
     shareOf: (some) => weigh(some) / weigh([...new Set([...some, ...needed])]),
   }
@@ -132,8 +137,13 @@ interface Match extends Overlap {
 }
 
 /** How well a point fits, as the share of a written question that would score the same. 0 if it doesn't. */
-const fitOfPoint = ({ asked, answered }: Overlap, { isTask }: Query): number =>
-  asked.length > 0 || (!isTask && answered.length >= LEAST_IN_SITUATION) ? POINT_SHARE : 0
+function fitOfPoint({ passage }: Candidate, { asked, answered }: Overlap, { terms, aspect }: Query): number {
+  if (asked.length > 0) return POINT_SHARE
+  if (OF_TASKS.includes(aspect)) return 0
+  // A text with all of its terms settles a question of yes or no.
+  const isSaidWhole = !aspect && terms.length > 1 && terms.every((term) => termsOfText(passage).has(term))
+  return isSaidWhole || answered.length >= LEAST_IN_SITUATION ? POINT_SHARE : 0
+}
 
 /** The share of a written question that was asked, raised for an exact fit. 0 if it's another question. */
 function fitOfWritten({ passage, cues }: Candidate, { asked }: Overlap, { terms, weigh, shareOf }: Query): number {
@@ -153,7 +163,8 @@ function match(candidate: Candidate, query: Query): Match | undefined {
   const asked = query.terms.filter((term) => cues.includes(term))
   const answered = query.terms.filter((term) => body.has(term) && !asked.includes(term))
   const overlap = { asked, answered }
-  const fit = passage.question === undefined ? fitOfPoint(overlap, query) : fitOfWritten(candidate, overlap, query)
+  const fit =
+    passage.question === undefined ? fitOfPoint(candidate, overlap, query) : fitOfWritten(candidate, overlap, query)
   if (fit === 0) return undefined
   return { ...overlap, passage, score: fit * (query.weigh(asked) + IN_ANSWER * query.weigh(answered)) }
 }
@@ -195,10 +206,10 @@ function chooseForSeveral(bySystem: readonly (readonly Match[])[]): Match[] {
   return lengthOf(points) <= MOST_WORDS ? points : points.map(withoutSetting)
 }
 
-/** The words of `synchronous_commit` are in many passages that say nothing of that setting. */
-const speaksOfSettings = ({ question = '', text }: Passage, settings: readonly string[]): boolean =>
+/** The words of `synchronous_commit` are in many passages that aren't about that setting. */
+const speaksOfSettings = ({ question, text }: Passage, settings: readonly string[]): boolean =>
   settings.length === 0 ||
-  settingsIn(`${question} ${unmarkedText(text)}`).some((name) => settings.some((asked) => name.includes(asked)))
+  settingsIn(question ?? unmarkedText(text)).some((name) => settings.some((asked) => name.includes(asked)))
 
 /** Empty unless the library has an answer on those very systems. */
 export function systemPassages(

@@ -5,6 +5,7 @@ import { cachePerObject } from '../../runtime/recent.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { isFraming } from './asked-name.ts'
+import type { AspectName } from './aspects.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'
 import type { Library } from './library.ts'
 import { parseQuestion, stemsOf } from './question.ts'
@@ -96,9 +97,32 @@ export function asksInPassing(text: string): boolean {
   return hasModal || text.split(', ').some((clause) => parseQuestion(clause).asks)
 }
 
+const OF_INTRODUCTION: readonly (AspectName | undefined)[] = ['definition', 'simpler', 'purpose']
+
+/** The system of "what's etcd for?", also if a remark follows: "what's etcd for, I only know its name". */
+function systemToIntroduce(text: string, library: Library): System | undefined {
+  const [first = '', ...remarks] = text.split(', ')
+  const { aspect, subject } = parseQuestion(first)
+  const [system, other] = library.systemsIn(first)
+  if (!system || other || !OF_INTRODUCTION.includes(aspect)) return undefined
+  const isAboutName = subject.every((stem) => nameStemsOf(system).includes(stem))
+  return isAboutName && !remarks.some((remark) => parseQuestion(remark).asks) ? system : undefined
+}
+
+/** The systems whose difference is asked for, of which "it" may be the thread's. Empty unless there are several. */
+export function systemsCompared({ question: { text, aspect }, told }: Inquiry, library: Library): readonly System[] {
+  if (aspect !== 'difference') return []
+  const named = library.systemsIn(text)
+  const before = told && named.length === 1 && plainWords(text).includes('it') ? systemsTold(told, library) : []
+  const systems = [...new Set([...before, ...named])]
+  return systems.length > 1 && systems.length <= MOST_SYSTEMS ? systems : []
+}
+
 /** Undefined if it's about no system, or is as vague as "is Kafka down?". */
 export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQuestion | undefined {
   const { question, told } = inquiry
+  const introduced = systemToIntroduce(question.text, library)
+  if (introduced) return { systems: [introduced], terms: undefined }
   const systems = systemsMeant(inquiry, library)
   if (systems.length === 0 || systems.length > MOST_SYSTEMS || asksForStatus(question.text, library)) return undefined
   const isNamed = library.systemsIn(question.text).length > 0

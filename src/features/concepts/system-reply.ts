@@ -1,11 +1,11 @@
 // Words the answer to a question about a real system, and has the thread remember the question for "what about Mongo?".
 
-import { isSystem, unmarkedText } from '../../content/entry.ts'
+import { isSystem, type System, unmarkedText } from '../../content/entry.ts'
 import type { Context } from '../../declarations/context.ts'
 import { note, withParts } from '../../declarations/parts.ts'
 import { bold, spans } from '../../declarations/reply.ts'
 import { listText } from '../../format/text.ts'
-import { correctSpelling } from './answer.ts'
+import { correctSpelling, findAnswer } from './answer.ts'
 import { answerReply, noAnswer } from './answer-reply.ts'
 import type { ConceptReply } from './answer-types.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'
@@ -13,19 +13,22 @@ import { versionNote } from './cards.ts'
 import type { Library } from './library.ts'
 import type { Passage } from './passages.ts'
 import { parseQuestion } from './question.ts'
-import { systemPassages } from './system-answer.ts'
+import { findSystemAnswer, systemPassages } from './system-answer.ts'
 import { neighboursIn } from './system-names.ts'
-import { asksInPassing, readSystemQuestion, type SystemQuestion } from './system-question.ts'
+import { asksInPassing, readSystemQuestion, type SystemQuestion, systemsCompared } from './system-question.ts'
+
+/** The lookups that are a whole comparison already. */
+const COMPARISONS = ['pair', 'several']
 
 /**
  * @param general makes the reply from the rest of the library. It's used if the text isn't about a system, or if nothing
- *   on that system answers it.
+ *   on that system answers it. It can look up another text instead.
  */
 export async function systemReply(
   typed: string,
   told: ShownEntries | undefined,
   context: Context,
-  general: () => Promise<ConceptReply>,
+  general: (instead?: string) => Promise<ConceptReply>,
 ): Promise<ConceptReply> {
   const { library } = context
   const found = library.look(typed)
@@ -34,6 +37,11 @@ export async function systemReply(
   const question = parseQuestion(typed)
   const inquiry = { question: library.systemsIn(typed)[0] ? question : correctSpelling({ question }, library), told }
   const asked = readSystemQuestion(inquiry, library)
+  const compared = COMPARISONS.includes(found.type) ? [] : systemsCompared(inquiry, library)
+  if (compared.length > 0 && !hasAnswerOnAll(inquiry, compared, library)) {
+    const table = await general(compared.map(({ id }) => id).join(' vs '))
+    return withParts(table, note('I can only compare how they handle partitions, writes and reads.'))
+  }
   if (!asked) return general()
   // Whoever only tells what they're seeing wants a diagnosis, in which the system is the setting.
   const diagnosis = question.isSymptom && !question.asks && !asksInPassing(typed) ? await general() : undefined
@@ -44,6 +52,12 @@ export async function systemReply(
   const terms = asked.terms?.filter(library.answers().knows)
   const term = { ids: systems, shown: [], ...reply.thread?.term, asked: { systems, terms } }
   return { ...reply, thread: { ...reply.thread, term } }
+}
+
+function hasAnswerOnAll(inquiry: Inquiry, systems: readonly System[], library: Library): boolean {
+  const passages = [...findSystemAnswer(inquiry, library), findAnswer(inquiry, library).best?.passage ?? []].flat()
+  const covered = passages.flatMap(({ entries, question = '' }) => [...entries, ...library.systemsIn(question)])
+  return systems.every((system) => covered.includes(system))
 }
 
 function fromEntries(inquiry: Inquiry, asked: SystemQuestion, context: Context): ConceptReply | undefined {
