@@ -51,6 +51,8 @@ type Plan<O extends Options> = (
   raw: Raw,
 ) => Promise<ScheduleInput | undefined> | ScheduleInput | undefined
 
+const LEADS: Partial<Record<ScheduleAction, string>> = { resume: 'The quiz is on.', set: 'Set.' }
+
 const SETTINGS = ['time', 'zone', 'days', 'topics', 'level', 'revealTime'] as const
 
 /** The settings that a new schedule replaces, or all of them if there is to be none. */
@@ -103,7 +105,7 @@ export function scheduleSubcommand<const O extends Options>(
         schedule,
         context,
         [
-          text(bold(act === 'resume' ? 'The quiz is on.' : act === 'set' ? 'Set.' : 'Done.'), ` ${said}`),
+          text(bold(LEADS[act] ?? 'Done.'), ` ${said}`),
           ...(problem === undefined ? [] : [text(bold("I can't post here yet."), ` ${problem}`)]),
         ],
         { offer },

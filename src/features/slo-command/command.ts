@@ -267,19 +267,25 @@ export const sloWithReviews = command({
   },
   proposals: {
     ...proposals,
-    withConditions: async (reply, candidate, context): Promise<Reply> =>
-      withOwnLogButton(await proposals.withConditions(reply, candidate, context), candidate.call, context),
+    async withConditions(reply, candidate, context): Promise<Reply> {
+      const conditional = await proposals.withConditions(reply, candidate, context)
+      return withOwnLogButton(conditional, candidate.call, context)
+    },
   },
   waitingRows,
   findAmendments,
   overhearing: withThreadBurns(overhearing),
-  keepOutages: async (changes, call, context) =>
-    (await followJudged(context, () => keepOutages(changes, call, context))) ?? {},
+  async keepOutages(changes, call, context) {
+    const kept = await followJudged(context, () => keepOutages(changes, call, context))
+    return kept ?? {}
+  },
   async afterChange(reply, context): Promise<Reply> {
     const { asker, watcher } = context
     if (reply.answer.type === 'incident') await watcher?.afterLog(asker.workspace, placeOf(asker), asker.now)
-    const told = await withMissingSlo(withToldAt(reply, context), context)
-    return withWatchOffer(await withCard(told, context), context)
+    const stamped = withToldAt(reply, context)
+    const hinted = await withMissingSlo(stamped, context)
+    const carded = await withCard(hinted, context)
+    return withWatchOffer(carded, context)
   },
   afterReport,
   followCall,

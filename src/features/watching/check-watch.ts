@@ -59,7 +59,14 @@ export function startCheck(team: Team): WatchCheck {
     return other !== undefined
   }
 
+  async function obstacleAtHome(): Promise<EndReason | undefined> {
+    const home = await describe(place)
+    if (!home || home.isArchived) return 'gone'
+    return home.isShared ? 'shared' : undefined
+  }
+
   async function obstacleInSource(watch: WatchRow): Promise<EndReason | undefined> {
+    if (isPattern(watch)) return undefined
     const channel = await describe(watch.source)
     if (!channel) return 'gone'
     if (channel.isShared) return 'shared'
@@ -67,15 +74,15 @@ export function startCheck(team: Team): WatchCheck {
     return (await followRename(watch, channel)) ? undefined : 'renamed'
   }
 
-  async function obstacleTo(watch: WatchRow, orderedBy = watch.setBy): Promise<EndReason | undefined> {
-    const home = await describe(place)
-    if (!home || home.isArchived) return 'gone'
-    if (home.isShared) return 'shared'
-    const inSource = isPattern(watch) ? undefined : await obstacleInSource(watch)
-    if (inSource) return inSource
+  async function obstacleInSlos({ source }: WatchRow): Promise<EndReason | undefined> {
     const slos = await ownSlos(team)
-    if (watch.source === place && slos.length === 0) return 'no-slo'
-    if (watch.source !== place && !slos.some(({ shared }) => shared === OPEN)) return 'closed'
+    if (source === place) return slos.length === 0 ? 'no-slo' : undefined
+    return slos.some(({ shared }) => shared === OPEN) ? undefined : 'closed'
+  }
+
+  async function obstacleTo(watch: WatchRow, orderedBy = watch.setBy): Promise<EndReason | undefined> {
+    const obstacle = (await obstacleAtHome()) ?? (await obstacleInSource(watch)) ?? (await obstacleInSlos(watch))
+    if (obstacle) return obstacle
     return (await hasLeft(watch.setBy)) || (await hasLeft(orderedBy)) ? 'left' : undefined
   }
 

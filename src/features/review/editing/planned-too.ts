@@ -21,7 +21,8 @@ export const plannedToo = subcommand({
   async run(args, context, raw): Promise<Reply> {
     await checkMember(context)
     function findBoth({ incidents }: Review): [ReviewedIncident, ReviewedIncident] {
-      const [work, gained] = [args.work, args.gained].map((key) => incidents.find((each) => timesKey(each) === key))
+      const work = incidents.find((each) => timesKey(each) === args.work)
+      const gained = incidents.find((each) => timesKey(each) === args.gained)
       if (work?.planned !== 1 || !gained || gained.planned) throw changedSince()
       return [work, gained]
     }

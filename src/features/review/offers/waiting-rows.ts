@@ -201,9 +201,13 @@ async function isOnlySum(call: Call | undefined, context: Context): Promise<bool
 const givesFigure = ({ raw: { incident, name, ...values } }: Call): boolean =>
   Object.values(values).some((value) => /\d/.test(value))
 
+/** A correction with a figure, on which Nines has asked more than yes or no. */
+const isUnclearEdit = ({ call, isPublic, isConfirmation }: Asking): boolean =>
+  isPublic && !isConfirmation && call?.form === 'edit' && givesFigure(call)
+
 async function saveAskedBack(question: QuestionBack, asking: Asking, context: Context): Promise<string | undefined> {
   const { proposal, mayBeFailing } = question
-  const { call, isPublic, isConfirmation } = asking
+  const { call, isPublic } = asking
   const { thread } = context
   if (await isOnlySum(call, context)) return undefined
   if (mayBeFailing) return saveFailingQuestion(mayBeFailing, context)
@@ -211,8 +215,8 @@ async function saveAskedBack(question: QuestionBack, asking: Asking, context: Co
   if (named) return named
   if (proposal && isCorrection(proposal, thread)) return isPublic ? saveProposed(proposal, context) : undefined
   const afterLook = await changeAfterLook(question, context)
-  const isUnclearEdit = isPublic && !isConfirmation && !afterLook && call?.form === 'edit' && givesFigure(call)
-  const costliest = isUnclearEdit && (await saveCostliestCorrection(question, context).catch(unlessUnfit))
+  const costliest =
+    !afterLook && isUnclearEdit(asking) && (await saveCostliestCorrection(question, context).catch(unlessUnfit))
   if (costliest) return costliest
   const report = afterLook ?? reportIn(question, await clockOf(context))
   const audience = isPublic && (await mayList(context)) ? 'channel' : 'thread'
