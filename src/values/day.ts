@@ -38,7 +38,8 @@ export function isoDay(text: string): Day | undefined {
   return year ? calendarDay(Number(year), Number(month), Number(day)) : undefined
 }
 
-const WEEKDAY = '(mon(?:day)?|tue(?:s|sday)?|wed(?:s|nesday)?|thu(?:rs?|rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?)'
+export const WEEKDAY =
+  '(mon(?:day)?|tue(?:s|sday)?|wed(?:s|nesday)?|thu(?:rs?|rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?)'
 const NAMED_MONTH = `(${MONTH})`
 const NTH = String.raw`(\d\d?)(?:st|nd|rd|th|\.)?`
 const YEAR = String.raw`(?: (\d{4}))?`

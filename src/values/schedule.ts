@@ -4,7 +4,7 @@ import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { bareAnswer } from './answer.ts'
 import { DAY_MINUTES, minutesOf, TIME, timeOfDayText, WITHOUT_COLON } from './clock-time.ts'
-import { DAYS } from './day.ts'
+import { DAYS, WEEKDAY } from './day.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { spotOfMatch } from './spots.ts'
 
@@ -18,8 +18,7 @@ const NAMES: readonly (readonly [RegExp, readonly Day[]])[] = [
   [/^(?:(?:on )?(?:week|work|working|business) ?days?|every (?:week|work) ?day)$/, WEEKDAYS],
   [/^(?:(?:on |at )?(?:the )?weekends?)$/, WEEKEND],
 ]
-const DAY =
-  /^(?:on )?(mon(?:day)?|tue(?:s|sday)?|wed(?:s|nesday)?|thu(?:r|rs|rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?)s?$/
+const DAY = new RegExp(`^(?:on )?${WEEKDAY}s?$`)
 
 /**
  * The days that a text names, from Monday to Sunday, each once. Undefined where it is no list of days.

@@ -2,7 +2,7 @@
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { countText } from '../format/numbers.ts'
-import { readNumber } from './scan/numbers.ts'
+import { readNumber, TWO_TO_TEN } from './scan/numbers.ts'
 import { compile, matchesOf } from './scan/patterns.ts'
 import { isStop } from './scan/words.ts'
 
@@ -34,8 +34,8 @@ export type SystemToken =
   | { readonly kind: 'target'; readonly text: string }
   | { readonly kind: 'word'; readonly text: string }
 
-const COUNT = String.raw`\d+|two|three|four|five|six|seven|eight|nine|ten`
-const NINES = String.raw`(?:\d+(?:\.\d+)?|one|two|three|four|five|six|seven|eight|nine|ten)[ -](?:nines|9['’]?s)`
+const COUNT = String.raw`\d+|${TWO_TO_TEN}`
+const NINES = String.raw`(?:\d+(?:\.\d+)?|one|${TWO_TO_TEN})[ -](?:nines|9['’]?s)`
 const COPIES =
   'replicas?|copies|nodes?|instances?|servers?|machines?|vms?|regions?|zones?|azs?|hosts?|boxes|pods?|databases?|dbs?|units?|disks?|links?|data ?centers?|data ?centres?'
 /** Several of these are different things, all of them needed. */

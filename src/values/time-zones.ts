@@ -4,6 +4,7 @@
 // repeats in autumn does it say which of the two is meant.
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
+import { IANA_AREAS } from './scan/times.ts'
 
 /** Each list is parted by commas. If regions share a name, it means the asker's own, or else the first. */
 interface Region {
@@ -201,7 +202,7 @@ const NAMES = [...new Set(ENTRIES.flatMap(({ name, column }) => (column === 'pla
 export const ABBREVIATION = `(?:${NAMES.filter((name) => !WORDS.includes(name)).join('|')})(?![a-zà-ž\\d])`
 /** "14:02 UTC - 14:49" is a range, so only a plus may have a space after it. */
 export const UTC_OFFSET = String.raw`(?:UTC|GMT) ?(?:\+ ?|[−-])[01]?\d(?::?[034][05])?(?!\d|:\d)`
-export const IANA_NAME = String.raw`(?:Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Etc|Europe|Indian|Mexico|Pacific|US)(?:\/(?:GMT[+-]\d\d?|[a-z_]+(?:-au-prince|-sablon|-nera)?)){1,2}`
+export const IANA_NAME = String.raw`(?:${IANA_AREAS})(?:\/(?:GMT[+-]\d\d?|[a-z_]+(?:-au-prince|-sablon|-nera)?)){1,2}`
 /** What can only be a zone if it stands behind a clock time. "14:02-08:00" is a range, so a bare minus needs seconds before it. */
 export const ZONE_NAME = String.raw`(?:${UTC_OFFSET}|${IANA_NAME}|(?!(?:UTC|GMT)[−-]\d\d?(?![\d:]| ?[ap]m))${ABBREVIATION}(?:(?: standard| daylight)? time\b)?|\+[01]\d:?[034][05](?!\d)|(?<=:\d\d:\d\d(?:\.\d+)? ?)-[01]\d:?[03]0(?![\d:]))`
 

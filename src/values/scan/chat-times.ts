@@ -20,24 +20,23 @@ import {
   wordsOf,
 } from './chat-words.ts'
 import { UNIT, unitOf } from './lengths.ts'
-import { numberOf } from './numbers.ts'
+import { numberOf, ONE_TO_TWELVE } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
 import { AFTER_ZONE, LONGEST_ZONE } from './respell.ts'
 
 const NOON = DAY_MINUTES / 2
-const HOUR = 'one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve'
-const MINUTE = `(?:twenty|thirty|forty|fifty)(?:[- ](?:${HOUR}))?|fifteen|ten`
+const MINUTE = `(?:twenty|thirty|forty|fifty)(?:[- ](?:${ONE_TO_TWELVE}))?|fifteen|ten`
 /** "From ten to five" and "10 to 11" are ranges, but "at 10 to 5" and "from ten to five until six" aren't. */
 const TO_HOUR = String.raw`quarter|(?:(?<!from )|(?=\w+ to \w+ (?:to|till?|until) ))(?:five|ten|twenty(?:[- ]five)?)|(?<=(?:at|since|till?|until|by) )(?:5|10|20|25)`
-const SHIFT = String.raw`(?:a )?(?:(?<past>quarter|half|${MINUTE}|${HOUR}|[12]?\d)(?:(?: min(?:ute)?s?)? past|(?<=quarter) after)|(?<to>${TO_HOUR}) (?:to|(?<=quarter )(?:till?|before)))`
+const SHIFT = String.raw`(?:a )?(?:(?<past>quarter|half|${MINUTE}|${ONE_TO_TWELVE}|[12]?\d)(?:(?: min(?:ute)?s?)? past|(?<=quarter) after)|(?<to>${TO_HOUR}) (?:to|(?<=quarter )(?:till?|before)))`
 const CLOCK = [
   '(?:12 )?(?<named>noon|midday|midnight)',
   String.raw`(?<hour>\d\d?)(?:(?<mark>[:.hu]| h | uhr |,(?=\d\dh)|)(?<minute>[0-5]\d)(?:(?<second>:[0-5]\d)(?:\.\d{1,9})?)?)?`,
-  `(?<hour>${HOUR})(?:[ -](?<spoken>${MINUTE}))?`,
+  `(?<hour>${ONE_TO_TWELVE})(?:[ -](?<spoken>${MINUTE}))?`,
 ].join('|')
 const SUFFIX = String.raw`(?<ish>[ -]?ish)?(?:(?<oclock> ?o['’ ]?clock| uhr)|(?<hours> ?(?:h|hr?s)\b|(?:u|mn)\b))?(?<half>${MERIDIEM}|(?<=:\d\d)[ap]\b)?(?:[ -]?ish)?(?: ?(?<zone>${ZONE_NAME}))?(?<part> (?:in the|of the|of|at|that) ${DAY_PART})?`
 const TIMES = new RegExp(
-  String.raw`(?<![a-zà-ž\d#$€£/]|\d[.,:'’]|\b[a-z]{1,20}(?<!\b(?:noon|midnight|[ap]m|${ABBREVIATION}))[-_])(?:(?:${SHIFT} |(?<past>half)[ -]|(?!${SHIFT}\b))(?:${CLOCK})${SUFFIX}|${SHIFT}|(?:xx)?:(?<alone>[0-5]\d))(?![a-zà-ž\d%ª]|[.,:'’/]\d|(?<!\d{4}|[:.h]\d\d)-00(?!:)| and (?:a )?(?:half|quarter)(?! (?:past|to|${HOUR}|\d))|-${UNIT})`,
+  String.raw`(?<![a-zà-ž\d#$€£/]|\d[.,:'’]|\b[a-z]{1,20}(?<!\b(?:noon|midnight|[ap]m|${ABBREVIATION}))[-_])(?:(?:${SHIFT} |(?<past>half)[ -]|(?!${SHIFT}\b))(?:${CLOCK})${SUFFIX}|${SHIFT}|(?:xx)?:(?<alone>[0-5]\d))(?![a-zà-ž\d%ª]|[.,:'’/]\d|(?<!\d{4}|[:.h]\d\d)-00(?!:)| and (?:a )?(?:half|quarter)(?! (?:past|to|${ONE_TO_TWELVE}|\d))|-${UNIT})`,
   'gi',
 )
 

@@ -29,8 +29,9 @@ const SCALES: Readonly<Record<string, number>> = {
   trillion: 1e12,
 }
 
-const UNDER_TWENTY =
-  'zero|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|fifteen|sixteen|seventeen|eighteen|nineteen'
+export const TWO_TO_TEN = 'two|three|four|five|six|seven|eight|nine|ten'
+export const ONE_TO_TWELVE = `one|${TWO_TO_TEN}|eleven|twelve`
+const UNDER_TWENTY = `zero|${ONE_TO_TWELVE}|thirteen|fourteen|fifteen|sixteen|seventeen|eighteen|nineteen`
 const TENS = 'twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety'
 const ONE_WORD = `(?:(?:${TENS})(?:[- ](?:one|two|three|four|five|six|seven|eight|nine)(?![a-zà-ž]))?|${UNDER_TWENTY}|(?:a |half a )?dozen)`
 /** "twenty-five", "one hundred and ten", "a thousand", "three million" */

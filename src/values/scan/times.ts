@@ -28,7 +28,9 @@ export const DAY = String.raw`(?:\d{4}-\d{2}-\d{2}(?!\d)|(?:${WEEKDAY},? )?(?:\d
 const MERIDIEM = String.raw`\s?(?:[ap]m(?![a-zà-ž])|[ap]\.m\.)`
 /** Impossible times are found too, so that they can be refused. "99:25" is a credit tier. */
 const CLOCK = String.raw`(?<![\d.])[0-8]?\d:\d\d(?::\d\d)?(?![\d%]|:\d)(?:${MERIDIEM})?`
-export const ZONE = String.raw`(?:\s?(?:Z|UTC|GMT|WET|CES?T|BST|WEST|EES?T|E[SD]T|C[SD]T|M[SD]T|P[SD]T|ET|PT|JST|IST|ICT|SGT|MSK|BRT|AE[SD]T)(?:\s?[+-]\d{1,2}(?::?\d\d)?)?(?![a-zà-ž\d])| ?\+\d{2}:?\d{2}(?!\d)| (?:Eastern|Pacific|Central|local)(?: time)?(?![a-zà-ž])| (?:Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Etc|Europe|Indian|Mexico|Pacific|US)(?:\/[a-z_]+){1,2}| Uhr)`
+export const IANA_AREAS =
+  'Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Etc|Europe|Indian|Mexico|Pacific|US'
+export const ZONE = String.raw`(?:\s?(?:Z|UTC|GMT|WET|CES?T|BST|WEST|EES?T|E[SD]T|C[SD]T|M[SD]T|P[SD]T|ET|PT|JST|IST|ICT|SGT|MSK|BRT|AE[SD]T)(?:\s?[+-]\d{1,2}(?::?\d\d)?)?(?![a-zà-ž\d])| ?\+\d{2}:?\d{2}(?!\d)| (?:Eastern|Pacific|Central|local)(?: time)?(?![a-zà-ž])| (?:${IANA_AREAS})(?:\/[a-z_]+){1,2}| Uhr)`
 /** A time of day that can't be taken for anything else. */
 export const TIME = String.raw`(?:${CLOCK}|\d{1,2}${MERIDIEM}|(?:noon|midday|midnight)(?![a-zà-ž]))`
 const HOUR = String.raw`\d{1,2}(?![\d:.,]|\s?%|[a-zà-ž]|-[a-zà-ž])`
