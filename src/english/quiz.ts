@@ -93,7 +93,7 @@ const PAUSE_FORMS = ['pause', 'skip', 'omit', 'off']
 const BEFORE_OCCASION = wordSet('on for over during')
 /** These say for whom, or for no particular time. */
 const NO_OCCASION = wordSet(
-  'the coming now while bit moment time being ever channel team everyone everybody hold pause once day please',
+  'the coming off just only now while bit moment time being ever channel team everyone everybody hold pause once day please',
 )
 
 /** The "on Good Friday" or "on bank holidays" of a pause whose call has no such date. A weekday in it isn't this week's. */
@@ -101,17 +101,23 @@ function unreadOccasion({ unquotedText }: Message, { raw }: Call): string | unde
   const used = Object.values(raw).flatMap(words)
   const isKnown = (word: string): boolean =>
     used.includes(word) || [NO_OCCASION, QUIZ_WORDS, BEFORE_DATES].some((set) => set.has(word))
+  const isWeekday = (word = ''): boolean => used.includes(word) && readDays(word) !== undefined
+  /** "Friday after Thanksgiving", or "Good Friday" where a date would stand. */
+  function qualifiesWeekday(lead: string, [first = '', second]: readonly string[]): boolean {
+    if (isWeekday(lead)) return ['after', 'before'].includes(first)
+    const leadsDate = [BEFORE_DATES, QUIZ_WORDS, PAUSE_VERBS].some((set) => set.has(lead))
+    return leadsDate && isWeekday(second) && !isKnown(first)
+  }
   function isOccasion(phrase: string): boolean {
     const [lead = '', ...said] = words(phrase)
-    const weekday = said.findIndex((word) => used.includes(word) && readDays(word))
-    if (!BEFORE_OCCASION.has(lead)) return false
     // With a date of its own, as in "on 3 May for the offsite", the rest is only the reason.
-    if (used[0]) return weekday === 1 && !isKnown(said[0] ?? '')
+    if (used[0]) return qualifiesWeekday(lead, said)
     const first = said.find((word) => !isStop(word))
-    return first !== undefined && !isKnown(first)
+    return BEFORE_OCCASION.has(lead) && first !== undefined && !isKnown(first)
   }
   const clauses = unquotedText.split(/[,.;?!](?: |$)/).map((clause) => clause.split(' '))
-  return clauses.flatMap((said) => said.map((_, at) => said.slice(at).join(' '))).find(isOccasion)
+  const found = clauses.flatMap((said) => said.map((_, at) => said.slice(at).join(' '))).find(isOccasion)
+  return found && QUIZ_WORDS.has(words(found)[0] ?? '') ? found.slice(found.indexOf(' ') + 1) : found
 }
 
 function refuseOccasion(message: Message, call: Call): void {

@@ -9,15 +9,23 @@ test.each([
   'We blew the budget by 20 min',
   `${SAVED}We blew the budget by 20 min`,
   'what does 99.9% allow? || We blew the budget by 20 min',
+  "99.9, we're 20 minutes over budget",
+  '99.9, we went 20 min over the error budget, what now?',
+  'SLO 99.9, 40 seconds of writes were lost, what is left?',
+  'SLO 99.9, we dropped 30 seconds worth of orders, what is left?',
   'SLO 99.9, we missed it by 20 minutes',
   'SLO 99.9, we lost about 40 seconds of writes, what is left?',
 ])('“%s” is asked about', async (messages) => {
   expect((await openChat().say(messages)).text).toContain('How long was it down in all?')
 })
 
-test.each(['99.9, we lost 20 minutes of uptime, what is left?', '99.9, we were hit by 20 minutes of downtime'])(
-  'but “%s” is an outage',
-  async (message) => expect((await openChat().say(message)).answer).toMatchObject({ spentSeconds: 1200 }),
+test.each([
+  '99.9, we lost 20 minutes of uptime, what is left?',
+  '99.9, we were hit by 20 minutes of downtime',
+  'with a 99.9 SLO, is 20 minutes over budget?',
+  '99.9, down 20 minutes over the weekend, budget left?',
+])('but “%s” is an outage', async (message) =>
+  expect((await openChat().say(message)).answer).toMatchObject({ spentSeconds: 1200 }),
 )
 
 test("short outages can't be left out", async () => {
@@ -44,11 +52,38 @@ test.each([
   expect((await openChat().say(messages)).text).not.toContain("I can't leave out")
 })
 
-test.each(['No quiz on Good Friday', 'skip the quiz on bank holidays', 'pause the quiz for Diwali'])(
-  '“%s” asks for dates',
-  async (message) => {
-    const { text, labels } = await openChat().say(`/quiz daily 09:00 weekdays || ^${message}`)
-    expect(text).toContain('I have no calendar of holidays')
-    expect(labels).not.toContain('Yes')
-  },
+test.each([
+  'No quiz on Good Friday',
+  'no quiz good friday',
+  'pause the quiz from Good Friday to Easter Monday',
+  'no quiz on the Friday after Thanksgiving',
+  'skip the quiz on bank holidays',
+  'pause the quiz for Diwali',
+])('“%s” asks for dates', async (message) => {
+  const { text, labels } = await openChat().say(`/quiz daily 09:00 weekdays || ^${message}`)
+  expect(text).toContain('I have no calendar of holidays')
+  expect(labels).not.toContain('Yes')
+})
+
+test.each(['no quiz Monday', 'skip the quiz this Monday', 'skip the quiz on Monday for the offsite'])(
+  'but “%s” names a day',
+  async (message) =>
+    expect((await openChat().say(`/quiz daily 09:00 weekdays || ^${message}`)).text).toMatch(/Mon,? 23 Nov/),
+)
+
+const REVIEWED = `${SAVED}api was down today 14:02-14:30, all users || `
+
+test.each([
+  'we lost about 40 seconds of writes because the replica was behind',
+  '40 seconds of writes were lost because the replica was behind',
+  'the replica was behind so we lost the last 2 minutes of orders',
+])("“%s” isn't taken for the outage's cause", async (message) => {
+  const { text, labels } = await openChat().say(`${REVIEWED}${message}`)
+  expect(text).toContain('Unsorted note')
+  expect(labels).toEqual(expect.arrayContaining(["It's the impact", "It's the cause"]))
+})
+
+test.each(['api is at 2% errors, when do we run out?', 'at 2% errors, how long does the budget last?'])(
+  "“%s” is a burn rate in an outage's thread too",
+  async (message) => expect((await openChat().say(`${REVIEWED}${message}`)).text).toContain('Burn rate 20'),
 )

@@ -21,6 +21,7 @@ import {
 import { mention } from '../../format/mentions.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'
+import { AMOUNT_LOST } from '../../values/outage/roles.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
@@ -125,8 +126,14 @@ function lineOfOldDetection({ kind, text }: MessagePart, facts: Facts, review: R
 }
 
 /** The chance from which a part is kept as its kind. Praise and a further cause are false facts if they're misread. */
-const leastChance = (kind: PartKind, review: Review): number =>
-  kind === 'well' || kind === 'lucky' ? OPENS : kind === 'cause' && linesOfKind(review, 'cause')[0] ? 0.8 : LIKELY
+function leastChance({ kind, from, to }: MessagePart, { review, message }: Tagged): number {
+  if (kind === 'well' || kind === 'lucky') return OPENS
+  if (kind !== 'cause') return LIKELY
+  // In "we lost 40 seconds of writes because the replica was behind", that may only be the cause of the loss.
+  if (message.report.roles.some(({ rule, value }) => rule === AMOUNT_LOST && value.from >= from && value.to <= to))
+    return SURE
+  return linesOfKind(review, 'cause')[0] ? 0.8 : LIKELY
+}
 
 /** "No it wasn't" is about the cause or the guess that was just named, unlike "no it wasn't that bad". */
 function denialCalls(text: string, { review: { lines }, thread }: Tagged): Call[] {
@@ -234,7 +241,7 @@ function sortedPart(
   const line = LINES[kind] ?? (isUsed ? undefined : kindWithoutSlot(part))
   // The record has a fact's values, and they may yet be corrected there.
   if (!line) return chatValuesIn(text)[0] || kind === 'open' ? sorted(undefined) : undefined
-  if (chance < leastChance(kind, review)) return sorted('unsorted')
+  if (chance < leastChance(part, tagged)) return sorted('unsorted')
   // A denial may go on to give its reasons.
   if (kind === 'note' && words(text)[0] === 'no') return sorted(line, denialCalls(text, tagged))
   const old =

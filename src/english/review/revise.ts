@@ -34,6 +34,7 @@ import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { mayAskToWrite, NOT_OVER, ORDERS_LOG } from '../slo/log.ts'
 import { wouldCall } from '../slo/what-if.ts'
+import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { BY_DAYTIME, pointedAt, reviewFor } from '../topic/incident.ts'
 import { CORRECTS, ENDED, hasOwnTarget, isSameSlo, tellsFurther, threadIncident, threadSlo } from '../topic/subject.ts'
 
@@ -227,7 +228,9 @@ export const CORRECT: Intent = {
   catches: '/slo set api 99.9 || log 20 minutes || my bad, make it 25 minutes',
   leaves: '/slo set api 99.9 || log 20 minutes || the meeting was 25 minutes',
   async propose(message, readerContext) {
-    const call = mayAskToWrite(message) && !message.targets[0] && (await correction(message, readerContext))
+    // "At 2% errors, when do we run out?" brings its value for a calculation.
+    const isSum = message.asks && partsOf(message.text).some(({ kind, chance }) => kind === 'sum' && chance >= LIKELY)
+    const call = mayAskToWrite(message) && !message.targets[0] && !isSum && (await correction(message, readerContext))
     return call ? { call } : undefined
   },
 }

@@ -57,6 +57,16 @@ const SHARES = ['percent', 'part'] as const
 export const AMOUNT_LOST = 'an amount that was lost'
 export const UNKNOWN_DIFFERENCE = 'a difference of unknown size'
 const SPENT_BY_OUTAGES = words('uptime availability service traffic time budget error our the downtime')
+const LOSING = words('lost lose loses losing dropped')
+const BEYOND = words('over above beyond past')
+const LIMITS = words('budget allowance limit slo sla target')
+
+/** "We're 20 minutes over budget", but not the question "is 20 minutes over budget?" or "down 20 minutes over the weekend". */
+function isBeyondLimit({ before, after }: Beside): boolean {
+  const [next = '', ...rest] = words(after).slice(0, 4)
+  const isAsked = ['is', 'was', 'would'].includes(words(before)[0] ?? '')
+  return BEYOND.includes(next) && rest.some((word) => LIMITS.includes(word)) && !isAsked && !TROUBLE.test(before)
+}
 
 /** Beside an outage, these add it to the earlier ones. "Up again" and "too long" don't. */
 export const ADDS = /\b(?:also|as well|too(?! \w)|(?<!\b(?:up|back|start|check|try) )again)\b/i
@@ -176,8 +186,9 @@ export const ROLE_RULES: readonly RoleRule[] = [
     catches: 'we lost about 40 seconds of writes',
     leaves: 'we lost about 40 seconds of uptime',
     holds({ before, after, typed }) {
-      const [of, what = ''] = words(after)
-      return !typed && words(before).slice(-3).includes('lost') && of === 'of' && !SPENT_BY_OUTAGES.includes(what)
+      const [of, what = '', ...rest] = words(after).filter((word) => word !== 'worth')
+      const isLost = [...words(before).slice(-3), ...rest.slice(0, 2)].some((word) => LOSING.includes(word))
+      return !typed && isLost && of === 'of' && !SPENT_BY_OUTAGES.includes(what) && !TROUBLE.test(what)
     },
   },
   {
@@ -186,9 +197,13 @@ export const ROLE_RULES: readonly RoleRule[] = [
     role: 'doubt',
     catches: 'sorry, off by 5 minutes',
     leaves: '10 minutes, followed by 5 minutes',
-    holds: ({ value, before, after }) =>
-      /(?<!followed|hit) by $/i.test(before) ||
-      (isShare(value) && /^ (?:longer|shorter|more|less|fewer|worse|faster|slower)\b/i.test(after)),
+    holds(beside) {
+      const { value, before, after, typed } = beside
+      if (/(?<!followed|hit) by $/i.test(before)) return true
+      return isShare(value)
+        ? /^ (?:longer|shorter|more|less|fewer|worse|faster|slower)\b/i.test(after)
+        : !typed && isBeyondLimit(beside)
+    },
   },
   {
     name: 'a difference',
