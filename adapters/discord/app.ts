@@ -136,9 +136,10 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
     },
 
     // Counted, so that stopping waits for posts too.
-    post: (place, reply, key, workspace = '', { thread, conversation } = { thread: '', conversation: '' }) =>
+    post: (place, reply, key, workspace = '', within = { thread: '', conversation: '' }) =>
       inFlight.run(async () => {
-        const posted = await posts.post(thread || place, reply, key, workspace)
+        const { thread, conversation } = within
+        const posted = await posts.post(thread || place, reply, key, workspace, within)
         // In a channel, only the link tells which conversation a button belongs to.
         const ids = posted.outcome === 'posted' && conversation && !thread ? posted.reference.split('/').slice(1) : []
         for (const id of ids) await links.link({ workspace, place, now: Temporal.Now.instant() }, id, conversation)

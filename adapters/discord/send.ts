@@ -123,6 +123,8 @@ export function createPosts(
     try {
       return await createOne(target, request, nonce)
     } catch (error) {
+      if (isRefused(error, RESTJSONErrorCodes.CannotReplyWithoutPermissionToReadMessageHistory))
+        return createOne({ ...target, replyTo: undefined }, request, nonce)
       if (!isRefused(error, RESTJSONErrorCodes.CannotSendMessagesInNonTextChannel)) throw error
       const post = await beginPost(rest, target.channel, target.title, request)
       if (!post) throw error

@@ -236,7 +236,6 @@ export interface KnownCalls {
     answer: Words<'choice post question seed topics level count only answered right'>
     board: 'span'
     change: Words<'time zone days topics level'>
-    'close-at': 'time'
     complain: 'which'
     daily: Words<'time zone days topics'>
     'leave-out': 'topics'
@@ -249,6 +248,7 @@ export interface KnownCalls {
     pause: Words<'until during'>
     practice: Words<'topics level count'>
     privacy: 'choice'
+    reveal: 'time'
     skip: 'day'
     stuck: 'post'
     undo: Words<'before since day'>

@@ -25,6 +25,9 @@ interface PostFilter {
   readonly limit?: number
 }
 
+/** The key of a reveal, which goes into a closed question's thread, is this and the id of that question's post. */
+export const REVEAL_PREFIX = 'reveal/'
+
 /** 132 bits of a hash: the same post has the same id on every replica, and two posts never share one. */
 export function postId(workspace: string, place: string, key: string): string {
   return createHash('sha256')
@@ -67,9 +70,12 @@ export function storedPosts(db: Db) {
       posts.find({ workspace, place, key }).then(Boolean),
     removeSkipped: (workspace: string, id: string): Promise<boolean> =>
       posts.remove({ workspace, id, state: 'skipped' }),
-    /** The posts of a place, newest first by when they were due. */
+    /** The questions of a place, newest first by when they were due. */
     ofPlace(workspace: string, place: string, { state, since, limit }: PostFilter = {}): Promise<Post[]> {
-      let query = posts.select({ workspace, place, ...(state && { state }) }).orderBy('dueAt', 'desc')
+      let query = posts
+        .select({ workspace, place, ...(state && { state }) })
+        .where('key', 'not like', `${REVEAL_PREFIX}%`)
+        .orderBy('dueAt', 'desc')
       if (since !== undefined) query = query.where('dueAt', '>=', since)
       if (limit !== undefined) query = query.limit(limit)
       return query.execute()

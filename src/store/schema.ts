@@ -113,7 +113,7 @@ export type PostState = 'due' | 'claimed' | 'posted' | 'skipped' | 'unknown' | '
 export interface Post extends InPlace {
   /** 22 letters, digits, "-" and "_" made of workspace, place and key: short enough for a button or a nonce. */
   readonly id: string
-  /** The local date 'YYYY-MM-DD' of a daily post, or any name of one that was asked for. Unique in a place. */
+  /** The local date 'YYYY-MM-DD' of a daily post, or any name of a reveal or of a post that was asked for. Unique in a place. */
   readonly key: string
   readonly state: PostState
   readonly reason: string | null

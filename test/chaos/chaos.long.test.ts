@@ -14,7 +14,10 @@ describe('daily posts, with replicas killed and answers lost', () => {
   let tally: Tally
   beforeAll(async () => {
     let drawn = 0
-    tally = await chaos(KILLED, (seed) => (drawn++ % CALM_EVERY === 0 ? CALM : draw(seed)))
+    let kills = 0
+    tally = await chaos(KILLED, (seed) =>
+      drawn++ % CALM_EVERY === 0 ? CALM : draw(seed, KILLS[kills++ % KILLS.length]),
+    )
     console.log(told(tally))
   }, LONGEST_MS)
 

@@ -8,8 +8,11 @@ import type { StoreConfig } from '../../src/store/config.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
 import { bankOf } from '../quiz/small.ts'
 
-/** claimed: the row is there. marked: the request is about to leave. answered: the platform has answered. recorded: the row says so. */
-export type SelfKill = 'claimed' | 'marked' | 'answered' | 'recorded'
+/**
+ * claimed: the row is there. marked: the request is about to leave. answered: the platform has answered. recorded: the row says so.
+ * closed: the question is over, and its thread hasn't got the answer yet.
+ */
+export type SelfKill = 'claimed' | 'marked' | 'answered' | 'recorded' | 'closed'
 export type Platform = 'slack' | 'discord'
 
 export type Told =
@@ -65,6 +68,7 @@ function mortal(store: Store): Store {
         const [, , , to] = given
         if (moved && typeof to.sendingAt === 'number') dieAt('marked')
         if (moved && to.state === 'posted') dieAt('recorded')
+        if (moved && to.state === 'revealed') dieAt('closed')
         return moved
       },
     },

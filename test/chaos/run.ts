@@ -11,7 +11,7 @@ import { type Child, raise } from './children.ts'
 import { FAULTS, type Fault, isUnclear, type Platforms } from './platform.ts'
 import type { Platform, SelfKill } from './replica.ts'
 
-export const KILLS = ['claimed', 'marked', 'sent', 'done', 'answered', 'recorded', 'random'] as const
+export const KILLS = ['claimed', 'marked', 'sent', 'done', 'answered', 'recorded', 'random', 'closed'] as const
 /** sent: the platform has the request. done: and has posted it. The others as the replica has them. */
 type Kill = (typeof KILLS)[number]
 
@@ -45,17 +45,23 @@ const ZONES = ['Europe/Berlin', 'America/New_York', 'Asia/Kolkata', 'Pacific/Auc
 const STEPS = [0, 2, 5, 8, 12, 30, 61, 64, 70, 80, 100, 125, 127, 160, 185, 215, 305, 310, 620, 1300, 2600, 5200, 7300]
 const OVER = new Set(['posted', 'revealed', 'skipped', 'unknown'])
 
-/** What goes wrong, drawn for a run; the same for the same seed. */
-export function draw(seed: string): Trial {
+/** Draws the faults that come with a kill, the same for the same seed. */
+export function draw(seed: string, kill: Trial['kill']): Trial {
   const random = createRandom(seed)
   const faulty = random.below(2) === 0
   return {
-    kill: random.pick(KILLS),
+    kill,
     faults: PLACES.map(() => (faulty ? [pickFault(random), pickFault(random)] : [])),
   }
 }
 const pickFault = (random: Random): Fault | 'none' => random.pick(['none', 'none', 'none', ...FAULTS])
 export const CALM: Trial = { kill: undefined, faults: PLACES.map(() => []) }
+const KILLED_ON_CLOSING: Trial = { ...CALM, kill: 'closed' }
+/** The seconds that a second day lasts at least. A killed replica's claims are only taken over after a minute. */
+const LEAST_STEPS = new Map([
+  [CALM, 12],
+  [KILLED_ON_CLOSING, 70],
+])
 
 export interface Lane {
   /** `killed`: a process died in it. */
@@ -116,7 +122,8 @@ export async function openLane(given: {
     world.happened.length = 0
     const { killed, caught } = await day(workspace, places, first, trial, random)
     for (const place of places) world.faults.delete(place)
-    await day(workspace, places, second, CALM, random)
+    // The first day's questions close on the second.
+    const closing = await day(workspace, places, second, trial.kill === 'closed' ? KILLED_ON_CLOSING : CALM, random)
     for (const place of places) {
       const unclear = world.happened.some((each) => each.place === place && isUnclear(each.fault))
       days.push(await judge(workspace, place, first, trial, false, unclear || caught.has(place)))
@@ -124,7 +131,7 @@ export async function openLane(given: {
     }
     await store.removeWorkspace(workspace)
     from = second.at.add({ hours: 3 })
-    return { days, killed }
+    return { days, killed: killed || closing.killed }
   }
 
   /** `killed`: a process died. `caught`: the places that were between claim and recorded answer then. */
@@ -142,7 +149,9 @@ export async function openLane(given: {
       await fill()
       const now = at.epochMilliseconds + step * 1000 + random.below(900)
       world.now = now
-      const self = ['claimed', 'marked', 'answered', 'recorded'].includes(kill ?? '') ? (kill as SelfKill) : undefined
+      const self = ['claimed', 'marked', 'answered', 'recorded', 'closed'].includes(kill ?? '')
+        ? (kill as SelfKill)
+        : undefined
       world.onPost =
         kill === 'sent' || kill === 'done'
           ? (sender, before) => {
@@ -165,7 +174,7 @@ export async function openLane(given: {
         kill = undefined
       }
       const rows = (await postsOf(store, workspace, places)).filter(({ key }) => key === date)
-      const steady = trial === CALM ? step >= 12 : done.every(Boolean)
+      const steady = done.every(Boolean) && step >= (LEAST_STEPS.get(trial) ?? 0)
       if (steady && rows.length === places.length && rows.every(({ state }) => OVER.has(state))) break
     }
     return { killed, caught }
@@ -223,7 +232,9 @@ export function broken(day: Day): string | undefined {
   if (day.reveals > 1) return `${day.reveals} answers in one thread`
   if (state === 'posted' || state === 'revealed') {
     if (visible === 0) return 'said to be posted, and is not there'
-    return !quiet && !revealed ? 'never revealed' : undefined
+    if (quiet) return undefined
+    if (!revealed) return 'never revealed'
+    return day.reveals === 0 ? 'no answer in its thread' : undefined
   }
   if (!excused) return `${state} (${reason}) without a cause`
   if (reason === null) return `${state} without a reason`

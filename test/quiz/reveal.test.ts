@@ -4,7 +4,19 @@ import { expect, test } from 'vitest'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { openStore } from '../../src/store/store.ts'
 import { emptyStore } from '../support/world.ts'
-import { DAY, daily, HOUR, NINE, openPlatform, plus, replica, SECOND } from './fake-platform.ts'
+import {
+  DAY,
+  daily,
+  HOUR,
+  MINUTE,
+  NINE,
+  openPlatform,
+  PLACE,
+  plus,
+  replica,
+  SECOND,
+  WORKSPACE,
+} from './fake-platform.ts'
 import { at, labelsOf, openQuizWorld } from './world.ts'
 
 const EARLY = { now: at('2026-11-23T06:00:00Z') }
@@ -29,7 +41,7 @@ test('a question closes on its own day, and its thread gets the answer, the vote
 
   const [reveal] = world.replies
   expect(world.replies.map(plainReply)).toEqual([
-    expect.stringMatching(/^The answer is [A-D]: .*A: 2 · B: 1 · C: 1 · D: 1/s),
+    expect.stringMatching(/^The answer to Monday's question is [A-D]: .*A: 2 · B: 1 · C: 1 · D: 1/s),
   ])
   expect(JSON.stringify(reveal)).not.toMatch(/Quokka|P\d/)
   expect(labelsOf(reveal ?? { blocks: [] })).toEqual([expect.stringMatching(/^More: /)])
@@ -83,4 +95,49 @@ test('two replicas and a restart reveal once, also after a rate limit, and an ol
   await replica(store, platform, 'c').tick(plus(DAY + HOUR))
   expect(platform.replies.map(({ below }) => below)).toEqual([platform.messages[0]?.reference])
   await store.close()
+})
+
+/** A question that was posted on Monday, and a clock that counts from when it closes. */
+async function aboutToClose() {
+  const [store, platform] = [await openStore(emptyStore()), openPlatform()]
+  await store.schedules.put(daily({ revealTime: '16:00' }))
+  await replica(store, platform, 'a').tick(NINE)
+  /** Each tick is another process's. */
+  const tick = (ms: number, on = store) => replica(on, platform, `at-${ms}`).tick(plus(7 * HOUR + ms))
+  return { store, platform, tick, [Symbol.asyncDispose]: () => store.close() }
+}
+
+test.each([0, 1, 2])('a process that dies after %i writes of closing a question loses no reveal', async (writes) => {
+  await using quiz = await aboutToClose()
+  const { posts } = quiz.store
+  let left = writes
+  const unlessDead = <Result>(write: () => Promise<Result>) =>
+    left-- < 0 ? Promise.reject(new Error('dead')) : write()
+  await quiz.tick(0, {
+    ...quiz.store,
+    posts: {
+      ...posts,
+      claim: (post) => unlessDead(() => posts.claim(post)),
+      updateIf: (...given) => unlessDead(() => posts.updateIf(...given)),
+    },
+  })
+  expect(quiz.platform.replies).toEqual([])
+
+  for (const ms of [2 * MINUTE, 4 * MINUTE]) await quiz.tick(ms)
+  expect(quiz.platform.replies).toHaveLength(1)
+  expect((await posts.ofPlace(WORKSPACE, PLACE)).map(({ state }) => state)).toEqual(['revealed'])
+})
+
+test.each([
+  ['after a rate limit', { outcome: 'later', seconds: 30 }, 10 * MINUTE, 1],
+  ['after a refusal', { outcome: 'refused', reason: 'not_in_channel', place: true }, 10 * MINUTE, 1],
+  ['not if it may have arrived', { outcome: 'unknown', reason: 'timeout' }, 10 * MINUTE, 0],
+  ['not hours later', { outcome: 'later', seconds: 30 }, 3 * HOUR, 0],
+] as const)('the next process sends a reveal again: %s', async (_, outcome, later, count) => {
+  await using quiz = await aboutToClose()
+  quiz.platform.nextReplies.push(outcome)
+  for (const ms of [0, later, later + HOUR]) await quiz.tick(ms)
+
+  expect(quiz.platform.replies).toHaveLength(count)
+  expect(await quiz.store.schedules.get(WORKSPACE, PLACE)).toMatchObject({ failures: 0 })
 })

@@ -81,8 +81,8 @@ export const ALIASES: readonly Alias[] = [
     choices: { 'For me': '/quiz practice', 'For everybody': '/quiz now', 'Every day': '/quiz resume' },
   })),
 
-  alias([SET, ['reveal', 'close'], ['at', ''], TIME], (time) => quizCall('close-at', { time })),
-  alias(['reveal', [WITH_NEXT, ...TURN_OFF]], () => quizCall('close-at', { time: WITH_NEXT })),
+  alias([SET, ['reveal', 'close'], ['at', ''], TIME], (time) => quizCall('reveal', { time })),
+  alias(['reveal', [WITH_NEXT, ...TURN_OFF]], () => quizCall('reveal', { time: WITH_NEXT })),
   alias([SET, 'time'], () => quizCall('move')),
   alias([SET, 'time', ['to', ''], TIME], (time) => quizCall('change', { time })),
   alias([SET, ['time', 'schedule', 'start'], ['at', ''], TIME, REST], (time, rest) => `/quiz change ${time} ${rest}`),

@@ -9,16 +9,15 @@ const EXAMPLE = '/quiz reveal 16:00'
 export const WITH_NEXT = 'next'
 
 const closingTime: ValueKind<string> = {
-  name: 'time',
+  ...timeOfDay,
   expects: 'a time of day such as 16:00, or "next"',
   example: EXAMPLE,
   read: (given, ...rest) => (given === WITH_NEXT ? given : timeOfDay.read(given, ...rest)),
 }
 
-export const closeAt = scheduleSubcommand(
+export const reveal = scheduleSubcommand(
   {
     about: "Sets when a day's question closes and its answer is revealed",
-    hidden: 'plumbing',
     options: { time: needed(closingTime, 'A later time of the same day, or "next" to wait for the next question') },
     example: EXAMPLE,
   },

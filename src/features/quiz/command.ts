@@ -11,7 +11,7 @@ import { change, daily, leaveOut, level, move, off, omit, pause, resume, show, s
 import { board, boardAnswer, me, reachedAnswer, topics, topicsAnswer } from './command-people.ts'
 import { mistakes, next, noMistakesAnswer, practice } from './command-practice.ts'
 import { privacy, privacyAnswer } from './command-privacy.ts'
-import { closeAt } from './command-reveal.ts'
+import { reveal } from './command-reveal.ts'
 import { complain, offerLevel, stuck, why, whyAnswer } from './command-why.ts'
 import { questionShown } from './messages.ts'
 import { scheduleAnswer } from './schedule-reply.ts'
@@ -57,13 +57,13 @@ export const quiz = command({
     skip,
     off,
     level,
+    reveal,
     privacy,
     answer,
     change,
     move,
     omit,
     'leave-out': leaveOut,
-    'close-at': closeAt,
     why,
     complain,
     next,

@@ -19,9 +19,10 @@ import {
 import { plural } from '../../format/numbers.ts'
 import { chart } from '../../replies/blocks.ts'
 import { reportCall } from '../../replies/calls.ts'
+import { isDaily } from './due.ts'
 import { type LetteredOption, letteredOptions, MIN_PLAYERS, type QuizQuestion } from './questions.ts'
 import type { Recap } from './recap.ts'
-import { recapBlocks, rightShare, toButton } from './recap-blocks.ts'
+import { recapBlocks, rightShare, toButton, weekdayOf } from './recap-blocks.ts'
 
 export const questionShown = z.strictObject({
   type: z.literal('quiz-question'),
@@ -127,6 +128,7 @@ export function revealMessage(given: {
 
 /** For the question's thread once it's over. An edit notifies nobody, and this is where a team talks it over. It names nobody. */
 export function threadRevealMessage(given: {
+  readonly post: { readonly key: string }
   readonly question: QuizQuestion
   readonly counts: readonly number[]
   readonly answered: number
@@ -136,9 +138,11 @@ export function threadRevealMessage(given: {
   const right = options.find((option) => option.right)
   const votes = options.map(({ letter }, at) => `${letter}: ${counts[at] ?? 0}`).join(' · ')
   const { term, concept } = question
+  // On Discord it stands in the channel, often just below the next question.
+  const lead = isDaily(given.post) ? `The answer to ${weekdayOf(given)}'s question is ` : 'The answer is '
   return {
     blocks: [
-      ...(right ? [text('The answer is ', bold(`${right.letter}: ${right.text}`), '\n', right.why)] : []),
+      ...(right ? [text(lead, bold(`${right.letter}: ${right.text}`), '\n', right.why)] : []),
       text(fewAnswersText(answered) ?? `${describeCounts(options, counts, answered)} The votes were ${votes}.`),
       ...buttons([term && toButton(`More: ${term}`, conceptCall('show', { term: concept }))]),
     ],

@@ -122,8 +122,7 @@ const LATEST_FOR_USUAL = '13:00'
 
 /** Offers to close questions on their own day, so that the team can talk about the answer while it's fresh. */
 export const sameDayButton = ({ time }: ScheduleInput, context: Context): Maybe<Button> =>
-  time <= LATEST_FOR_USUAL &&
-  context.button(`Reveal at ${USUAL_CLOSING}`, quizCall('close-at', { time: USUAL_CLOSING }))
+  time <= LATEST_FOR_USUAL && context.button(`Reveal at ${USUAL_CLOSING}`, quizCall('reveal', { time: USUAL_CLOSING }))
 
 export function scheduleReply(
   act: ScheduleAction,

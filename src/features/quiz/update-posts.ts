@@ -11,9 +11,11 @@ import { DAY_MS } from '../../values/time.ts'
 import { type PostingServices, questionOf } from './bank.ts'
 import { revealTime } from './due.ts'
 import { createEditLimit } from './edit-limit.ts'
-import { questionMessage, revealMessage, threadRevealMessage } from './messages.ts'
+import { questionMessage, revealMessage } from './messages.ts'
+import type { QuizQuestion } from './questions.ts'
 import { findRecap } from './recap.ts'
 import { weekBlock } from './recap-blocks.ts'
+import { loadVotes, revealKey, type Votes } from './reveal.ts'
 import { gradeOfChannel, updateCard } from './spaced-repetition.ts'
 
 /** Between two edits of one message, in milliseconds. */
@@ -31,22 +33,20 @@ const NO_LEASE = { claimedBy: null, claimedAt: null } as const
 const isSameMessage = (one: string | null, other: string | null): boolean =>
   one !== null && other !== null && (`${one}/`.startsWith(`${other}/`) || `${other}/`.startsWith(`${one}/`))
 
+/** Where a closed question's answer stands, or why it couldn't be shown. */
+function closingState({ ref }: Post, edited: EditOutcome): Pick<Post, 'reason' | 'ref'> {
+  if (edited.outcome === 'posted') return { reason: null, ref: edited.reference }
+  return { reason: `not revealed: ${'reason' in edited ? edited.reason : 'busy'}`, ref }
+}
+
 export function createPostUpdater(given: PostingServices) {
   const { store, bank, poster, replica, log } = given
-  const { posts, schedules, answers } = store
+  const { posts, schedules } = store
   const limit = createEditLimit(store.claims)
-  /** The reveals that a platform has asked to be sent later. They're lost if the process ends, since the question shows its answer anyway. */
-  let putOff: { readonly at: Ms; readonly post: Post; readonly reply: Reply }[] = []
 
   /** Updates a post and ends the lease, if this replica still has it. */
   const release = ({ workspace, id, claimedAt }: Post, to: Partial<Post>): Promise<Post | undefined> =>
     posts.updateIf(workspace, id, { state: 'posted', claimedBy: replica, claimedAt }, { ...to, ...NO_LEASE })
-
-  const answersTo = async (post: Post): Promise<{ counts: readonly number[]; answered: number }> => {
-    const chosen = await answers.counts(post.workspace, post.id)
-    const counts = [0, 1, 2, 3].map((optionIndex) => chosen.find(({ option }) => option === optionIndex)?.count ?? 0)
-    return { counts, answered: counts.reduce((sum, count) => sum + count, 0) }
-  }
 
   async function edit(post: Post, reply: Reply, now: Ms): Promise<EditOutcome> {
     const edited = await poster
@@ -57,24 +57,26 @@ export function createPostUpdater(given: PostingServices) {
   }
 
   /** Leases and edits each post that is free. One that fails doesn't stop the others. `due` is the time that's put off if the rate limit is reached. */
-  async function updateEach(
+  function updateEach<Result>(
     waiting: readonly Post[],
     now: Ms,
     due: 'revealAt' | 'editAt',
-    update: (leased: Post, now: Ms) => Promise<unknown>,
-  ): Promise<void> {
-    await pLimit(CONCURRENT_EDITS).map(waiting, async ({ workspace, id, claimedAt, editAt, revealAt }) => {
-      if (claimedAt !== null && claimedAt > now - LEASE_MS) return
+    update: (leased: Post, now: Ms) => Promise<Result>,
+  ): Promise<(Result | undefined)[]> {
+    return pLimit(CONCURRENT_EDITS).map(waiting, async ({ workspace, id, claimedAt, editAt, revealAt }) => {
+      if (claimedAt !== null && claimedAt > now - LEASE_MS) return undefined
       try {
         const expected = { state: 'posted', claimedAt, editAt, revealAt } as const
         const leased = await posts.updateIf(workspace, id, expected, { claimedBy: replica, claimedAt: now })
-        if (!leased) return
+        if (!leased) return undefined
         // After the lease, so that no permit is taken for an edit that another replica makes.
         const until = await limit.take(workspace, now)
-        await (until === undefined ? update(leased, now) : release(leased, { [due]: until }))
+        if (until === undefined) return await update(leased, now)
+        await release(leased, { [due]: until })
       } catch (error) {
         log('error', 'a post could not be brought up to date; it is tried again', error)
       }
+      return undefined
     })
   }
 
@@ -82,18 +84,6 @@ export function createPostUpdater(given: PostingServices) {
   async function postAnew({ workspace, place, key }: Post, reply: Reply): Promise<EditOutcome> {
     const posted = await poster.post(workspace, place, reply, `${key}/answer`)
     return posted.outcome === 'unknown' ? { outcome: 'refused', reason: posted.reason } : posted
-  }
-
-  /** Only the replica that has closed the question gets here, so it goes out at most once. */
-  async function postInThread(post: Post, reply: Reply, now: Ms): Promise<void> {
-    const { workspace, place, key, ref, revealedAt } = post
-    const within = { thread: '', conversation: '', below: ref ?? '' }
-    const posted = await poster
-      .post(workspace, place, reply, `${key}/reveal`, within)
-      .catch((error: Error): EditOutcome => ({ outcome: 'unknown', reason: error.message }))
-    if (posted.outcome === 'later' && now - (revealedAt ?? 0) <= REVEAL_WITHIN_MS)
-      putOff.push({ at: now + posted.seconds * 1000, post, reply })
-    else if (posted.outcome !== 'posted') log('warn', `an answer wasn't posted in its thread (${posted.outcome})`)
   }
 
   /** When to try a reveal again. Undefined if it worked, was refused, or has been failing for too long. */
@@ -104,45 +94,63 @@ export function createPostUpdater(given: PostingServices) {
     return now - dueAt <= REVEAL_WITHIN_MS ? now + wait : undefined
   }
 
-  async function reveal(post: Post, now: Ms): Promise<unknown> {
-    const question = questionOf(post, bank)
-    const end = (to: Partial<Post>) => release(post, { state: 'revealed', revealedAt: now, editAt: null, ...to })
-    if (!question) return end({ reason: 'the question is gone' })
-
+  async function showAnswer(post: Post, question: QuizQuestion, votes: Votes, now: Ms): Promise<EditOutcome> {
     const { week } = await findRecap(given, post)
-    const show = async (count: Awaited<ReturnType<typeof answersTo>>, ref = post.ref): Promise<EditOutcome> => {
-      const reply = revealMessage({ question, ...count, after: week && weekBlock(week, post) })
-      const edited = await edit({ ...post, ref }, reply, now)
-      // An archived thread lets nobody change its messages, and a new one opens it again.
-      return edited.outcome === 'refused' && edited.place ? postAnew(post, reply) : edited
+    const reply = revealMessage({ question, ...votes, after: week && weekBlock(week, post) })
+    const edited = await edit(post, reply, now)
+    // An archived thread lets nobody change its messages, and a new one opens it again.
+    return edited.outcome === 'refused' && edited.place ? postAnew(post, reply) : edited
+  }
+
+  const end = (post: Post, to: Partial<Post>, now: Ms): Promise<Post | undefined> =>
+    release(post, { state: 'revealed', revealedAt: now, editAt: null, ...to })
+
+  /** Resolves to the reveal for the question's thread, if this replica has to send one. */
+  async function close(post: Post, now: Ms): Promise<Post | undefined> {
+    const question = questionOf(post, bank)
+    if (!question) {
+      await end(post, { reason: 'the question is gone' }, now)
+      return undefined
     }
-    const shown = await answersTo(post)
-    const edited = await show(shown)
+    const votes = await loadVotes(store, post)
+    const edited = await showAnswer(post, question, votes, now)
     const revealAt = await retryTime(post, edited, now)
-    if (revealAt !== undefined) return release(post, { revealAt })
-    const reason = edited.outcome === 'posted' ? null : `not revealed: ${'reason' in edited ? edited.reason : 'busy'}`
-    const ref = edited.outcome === 'posted' ? edited.reference : post.ref
+    if (revealAt !== undefined) {
+      await release(post, { revealAt })
+      return undefined
+    }
+    const { reason, ref } = closingState(post, edited)
     if (reason !== null) log('warn', `a post was ${reason}`)
-    const closed = await end({ reason, ref, shown: shown.answered })
-    if (!closed) return
-    // Answers that came while the message was edited are shown too.
-    const final = await answersTo(post)
-    if (final.answered !== shown.answered && reason === null) await show(final, ref)
-    // If the reference has changed, the answer was just posted anew.
-    if (reason === null && isSameMessage(ref, post.ref))
-      await postInThread(closed, threadRevealMessage({ question, ...final }), now)
-    const grade = gradeOfChannel(final.counts[question.options.findIndex(({ right }) => right)] ?? 0, final.answered)
-    return grade && updateCard(store, post, question.topic, grade, now)
+    // If the reference has changed, the answer was just posted anew. The claim comes first, so a kill after closing can't lose it.
+    const reveal = reason === null && isSameMessage(ref, post.ref) ? await claimReveal(post, now) : undefined
+    const closed = await end(post, { reason, ref, shown: votes.answered }, now)
+    if (closed) await settle(closed, question, now)
+    return reveal
+  }
+
+  /** Undefined if an earlier try has claimed it. The scheduler then takes it over. */
+  function claimReveal(post: Post, now: Ms): Promise<Post | undefined> {
+    const { workspace, place } = post
+    const claim = { state: 'claimed', claimedBy: replica, claimedAt: now } as const
+    return posts.claim({ workspace, place, key: revealKey(post), dueAt: now, ...claim })
+  }
+
+  /** Shows the answers that came while the message was edited, and grades the channel on the question's topic. */
+  async function settle(closed: Post, question: QuizQuestion, now: Ms): Promise<void> {
+    const votes = await loadVotes(store, closed)
+    if (votes.answered !== closed.shown && closed.reason === null) await showAnswer(closed, question, votes, now)
+    const grade = gradeOfChannel(votes.counts[question.options.findIndex(({ right }) => right)] ?? 0, votes.answered)
+    if (grade) await updateCard(store, closed, question.topic, grade, now)
   }
 
   async function updateCount(post: Post, now: Ms): Promise<void> {
     const { workspace, id, shown } = post
     const question = questionOf(post, bank)
-    const { answered } = await answersTo(post)
+    const { answered } = await loadVotes(store, post)
     if (!question || answered === shown) {
       await release(post, { editAt: null })
       // An answer that came since the count found `editAt` still set, so it did not set it.
-      if (question && (await answersTo(post)).answered !== answered)
+      if (question && (await loadVotes(store, post)).answered !== answered)
         await posts.updateIf(workspace, id, { state: 'posted', editAt: null }, { editAt: now + EDIT_EVERY_MS })
       return
     }
@@ -161,12 +169,10 @@ export function createPostUpdater(given: PostingServices) {
   }
 
   return {
-    /** Reveals the answers of questions that are over. */
-    async revealAnswers(now: Ms): Promise<void> {
-      const due = putOff.filter(({ at }) => at <= now)
-      putOff = putOff.filter(({ at }) => at > now)
-      for (const { post, reply } of due) await postInThread(post, reply, now)
-      await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', reveal)
+    /** Closes the questions that are over. Resolves to their reveals, which this replica has claimed and has to send. */
+    async closeQuestions(now: Ms): Promise<Post[]> {
+      const reveals = await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', close)
+      return reveals.filter((each) => each !== undefined)
     },
     /** Shows how many people have answered. Questions that are over are revealed, not counted. */
     async updateCounts(now: Ms): Promise<void> {
