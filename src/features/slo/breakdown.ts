@@ -102,6 +102,36 @@ async function readBreakdown(slo: SloRow, asked: AskedSpan, context: Context, wa
   }
 }
 
+interface Stored {
+  readonly found: SloBreakdown
+  /** Nothing that Prometheus gets later can change it. */
+  readonly isFinal: boolean
+  /** It can stand in, even if the outage's times have been corrected a little since Prometheus forgot it. */
+  readonly fits: boolean
+}
+
+async function loadStored(slo: SloRow, asked: TimeSpan, context: Context): Promise<Stored | undefined> {
+  const row = await withStore(context, ({ breakdowns }) => breakdowns.during(slo, asked.from, asked.to))
+  if (!row || row.indicator !== slo.indicator) return undefined
+  const found = JSON.parse(row.result) as SloBreakdown
+  const isSame = row.startsAt === asked.from && row.endsAt === asked.to
+  const longer = Math.max(found.to - found.from, asked.to - asked.from)
+  return {
+    found,
+    isFinal: isSame && row.at - Math.max(asked.to, found.to) >= FINAL_AFTER_MS,
+    fits: isSame || overlapOf(found, asked) >= 0.8 * longer,
+  }
+}
+
+async function save(slo: SloRow, { from, to }: TimeSpan, found: SloBreakdown, context: Context): Promise<void> {
+  const { workspace, place, id, indicator } = slo
+  const at = context.asker.now.epochMilliseconds
+  const row = { workspace, place, slo: id, indicator: indicator ?? '', startsAt: from, endsAt: to, at }
+  await asUpkeep(() =>
+    withStore(context, ({ breakdowns }) => breakdowns.put({ ...row, result: JSON.stringify(found) })),
+  )
+}
+
 /**
  * An outage's breakdown is stored once it's over, and outlasts Prometheus' data. Rejects with NoData. The caller has to check `seesSeries`.
  * @param waitMs limits each wait for Prometheus, for a reply that prefers the stored one. Without it, Prometheus is always asked.
@@ -112,28 +142,17 @@ export async function loadBreakdown(
   context: Context,
   waitMs?: number,
 ): Promise<SloBreakdown> {
-  const now = context.asker.now.epochMilliseconds
-  const { from: startsAt, to: endsAt } = asked
-  if (!asked.isOutage || endsAt >= now) return readBreakdown(slo, asked, context, waitMs)
-  const { workspace, place, id, indicator } = slo
-  const row = await withStore(context, ({ breakdowns }) => breakdowns.during(slo, startsAt, endsAt))
-  const stored = row && row.indicator === indicator ? (JSON.parse(row.result) as SloBreakdown) : undefined
-  const isSame = row?.startsAt === startsAt && row.endsAt === endsAt
-  const isFinal = row && stored && isSame && row.at - Math.max(endsAt, stored.to) >= FINAL_AFTER_MS
-  if (isFinal && waitMs !== undefined) return stored
+  const isOver = asked.isOutage && asked.to < context.asker.now.epochMilliseconds
+  if (!isOver) return readBreakdown(slo, asked, context, waitMs)
+  const stored = await loadStored(slo, asked, context)
+  if (stored?.isFinal && waitMs !== undefined) return stored.found
   try {
     const found = await readBreakdown(slo, asked, context, waitMs)
-    if (isFinal) return found
-    const fresh = { workspace, place, slo: id, indicator: indicator ?? '', startsAt, endsAt, at: now }
-    await asUpkeep(() =>
-      withStore(context, ({ breakdowns }) => breakdowns.put({ ...fresh, result: JSON.stringify(found) })),
-    )
+    if (!stored?.isFinal) await save(slo, asked, found, context)
     return found
   } catch (error) {
-    // Its times may have been corrected a little since Prometheus forgot it.
-    const longer = stored ? Math.max(stored.to - stored.from, endsAt - startsAt) : 0
     const takesStored = error instanceof (waitMs === undefined ? MissingData : NoData)
-    if (takesStored && stored && (isSame || overlapOf(stored, asked) >= 0.8 * longer)) return stored
+    if (takesStored && stored?.fits) return stored.found
     throw error
   }
 }

@@ -64,7 +64,7 @@ export function countsText(status: MeasuredStatus, bad: number, total: number): 
 /** Follows "the budget" in a cost, if that's only the budget of a part of its window. It has a space before it. */
 export function coveredText(covered: Ms | undefined): string {
   if (covered === undefined) return ''
-  const unit = covered > 2 * DAY_MS ? DAY_MS : covered > 2 * HOUR_MS ? HOUR_MS : STEP_MS
+  const unit = [DAY_MS, HOUR_MS].find((each) => covered > 2 * each) ?? STEP_MS
   return ` for the ${tookText(Math.max(1, Math.round(covered / unit)) * unit)} with data`
 }
 
