@@ -5,10 +5,11 @@ import { LRUCache } from 'lru-cache'
 import type { TimeSpan } from '../declarations/domain/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../values/time.ts'
+import { inEverySpelling } from './buckets.ts'
 import type { Client, Series } from './client.ts'
 import { averageQuery, differenceQueries, increaseQuery, resetsQuery, STEP_MS } from './indicator.ts'
 import { type CounterIndicator, type Recount, recount } from './recount.ts'
-import { MARGIN_MS } from './samples.ts'
+import { countOf, MARGIN_MS } from './samples.ts'
 
 /** A series that ended or began, with its last or first value. `at` is the end of that step. */
 export interface Edge {
@@ -106,6 +107,21 @@ function bytesOf(entry: Chunk | Recount, key: string): number {
 const isIncomplete = (entry: Chunk | Recount): boolean =>
   'steps' in entry ? !entry.steps[0] || entry.steps.some(({ sampled }) => !sampled) : entry.values.includes(Number.NaN)
 
+/** What's read of a span may change, until it's old enough. A new version is read again. */
+function versionOf(span: TimeSpan, now: Ms, freshMs: Ms): string {
+  const age = now - span.to
+  if (age < LATE_MS) return `${floorTo(now, freshMs)}+${freshMs}`
+  return age < RECENT.ageMs ? 'recent' : 'final'
+}
+
+/** Zero keeps it for as long as there's room. */
+function keptMsOf(entry: Chunk | Recount, now: Ms, freshMs: Ms): Ms {
+  const age = now - entry.to
+  if (age < LATE_MS) return freshMs
+  if (age < RECENT.ageMs) return RECENT.keptMs
+  return isIncomplete(entry) ? GAP_KEPT_MS : 0
+}
+
 export type Chunks = ReturnType<typeof createChunks>
 
 export function createChunks(client: Client, mostBytes: number) {
@@ -123,27 +139,36 @@ export function createChunks(client: Client, mostBytes: number) {
     fetch: () => Promise<T>,
     freshMs = FRESH_MS,
   ): Promise<T> {
-    const age = now - span.to
-    const version = age < LATE_MS ? `${floorTo(now, freshMs)}+${freshMs}` : age < RECENT.ageMs ? 'recent' : 'final'
-    const key = [span.from, span.to, version, what].join(' ')
+    const key = [span.from, span.to, versionOf(span, now, freshMs), what].join(' ')
     const known = cache.get(key) ?? fetching.get(key)
     if (known) return known as T | Promise<T>
     const fetched = fetch()
     fetching.set(key, fetched)
     try {
       const entry = await fetched
-      const keptMs = version === 'recent' ? RECENT.keptMs : isIncomplete(entry) ? GAP_KEPT_MS : 0
-      cache.set(key, entry, { ttl: age < LATE_MS ? freshMs : keptMs })
+      cache.set(key, entry, { ttl: keptMsOf(entry, now, freshMs) })
       return entry
     } finally {
       fetching.delete(key)
     }
   }
 
+  /** Only a late sample can change finished steps, and counting samples takes one selector where differences take eight. */
+  async function differencesIfChanged(selector: string, span: TimeSpan, now: Ms): Promise<Chunk> {
+    const samples = await countOf(client, 'sum', inEverySpelling(selector), { ...span, from: span.from - STEP_MS })
+    const fetch = () => fetchChunk(client, 'differences', selector, span)
+    return cached(`${samples} samples ${selector}`, span, now, fetch, STEP_MS)
+  }
+
   return {
     bytes: (): number => cache.calculatedSize,
-    get: (method: Method, selector: string, span: TimeSpan, now: Ms): Promise<Chunk> =>
-      cached(`${method} ${selector}`, span, now, () => fetchChunk(client, method, selector, span)),
+    /** @param isPolled it will probably be asked for again within minutes, which makes up for one more request now */
+    get(method: Method, selector: string, span: TimeSpan, now: Ms, isPolled = false): Promise<Chunk> {
+      const countsFirst = isPolled && method === 'differences' && now - span.to < LATE_MS
+      return cached(`${method} ${selector}`, span, now, () =>
+        countsFirst ? differencesIfChanged(selector, span, now) : fetchChunk(client, method, selector, span),
+      )
+    },
     recount(indicator: CounterIndicator, span: TimeSpan, now: Ms): Promise<Recount> {
       const what = `recount ${JSON.stringify([indicator.kind, indicator.selector, indicator.total])}`
       const latest = floorTo(now, FRESH_MS)

@@ -46,16 +46,28 @@ const isAtLimit = (warning: unknown, fields: Fields): boolean =>
 const labels = z.record(z.string(), z.string())
 const isPoint = (each: unknown): boolean =>
   Array.isArray(each) && typeof each[0] === 'number' && typeof each[1] === 'string'
-/** A schema for each sample would take twice as long as parsing the JSON. */
-const pointList = z.custom<[seconds: number, value: string][]>((all) => Array.isArray(all) && all.every(isPoint))
-const matrix = z.object({
-  result: z.array(
-    z.union([
-      z.object({ histograms: z.tuple([z.unknown()], z.unknown()) }),
-      z.object({ metric: labels, values: pointList }),
-    ]),
-  ),
-})
+const isText = (each: unknown): boolean => typeof each === 'string'
+
+interface SentSeries {
+  readonly metric: Labels
+  readonly values: readonly (readonly [seconds: number, value: string])[]
+  readonly histograms?: unknown
+}
+
+const hasHistograms = ({ histograms }: Partial<SentSeries>): boolean =>
+  Array.isArray(histograms) && histograms.length > 0
+
+function isSeries(sent: unknown): boolean {
+  const series: Partial<SentSeries> = sent ?? {}
+  if (hasHistograms(series)) return true
+  const { metric, values } = series
+  return (
+    metric instanceof Object && Object.values(metric).every(isText) && Array.isArray(values) && values.every(isPoint)
+  )
+}
+
+/** A schema for each series and sample would take twice as long as parsing the JSON. */
+const matrix = z.object({ result: z.array(z.custom<SentSeries>(isSeries)) })
 const rule = z.object({ name: z.string(), query: z.string(), labels: labels.nullish() })
 const groups = z.object({ groups: z.array(z.object({ rules: z.array(rule) })) })
 const envelope = z.object({
@@ -102,9 +114,25 @@ async function readBody({ body }: Response, { responseBytes, samples }: Limits):
     chunks.push(chunk)
   }
   const text = Buffer.concat(chunks).toString()
-  // A sample is [time,"value"].
-  if (text.split('"]', samples + 2).length > samples + 1) throw new TooLarge(`${countText(samples)} samples`)
+  // A sample is [time,"value"], and takes eight bytes at least.
+  if (bytes > 8 * samples && text.split('"]', samples + 2).length > samples + 1)
+    throw new TooLarge(`${countText(samples)} samples`)
   return text
+}
+
+/** Throws if the server warns that a part may be missing. */
+function completeData(body: string, fields: Fields): unknown {
+  const { data, warnings, isPartial } = envelope.parse(JSON.parse(body))
+  if (isPartial || !(warnings ?? []).every((each) => isHint(each) || isAtLimit(each, fields)))
+    throw new NoData('Prometheus warns that its answer may be incomplete.')
+  return data
+}
+
+function refusalFor(error: unknown, { aborted }: AbortSignal): NoData {
+  if (error instanceof NoData) return error
+  if (error instanceof SyntaxError || error instanceof z.ZodError)
+    return new NoData("I got an answer that isn't from Prometheus, maybe a login page.")
+  return new NoData(aborted ? "Prometheus didn't answer in time." : "I can't reach Prometheus.")
 }
 
 /** Thanos and VictoriaMetrics answer with what they have unless they're told not to. Prometheus ignores both. */
@@ -146,17 +174,9 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
     pending.add(request)
     if (isClosed) request.abort()
     try {
-      const { data, warnings, isPartial } = envelope.parse(
-        JSON.parse(await inTurn(send, method, path, fields, request.signal)),
-      )
-      if (isPartial || !(warnings ?? []).every((each) => isHint(each) || isAtLimit(each, fields)))
-        throw new NoData('Prometheus warns that its answer may be incomplete.')
-      return shape.parse(data)
+      return shape.parse(completeData(await inTurn(send, method, path, fields, request.signal), fields))
     } catch (error) {
-      if (error instanceof NoData) throw error
-      if (error instanceof SyntaxError || error instanceof z.ZodError)
-        throw new NoData("I got an answer that isn't from Prometheus, maybe a login page.")
-      throw new NoData(request.signal.aborted ? "Prometheus didn't answer in time." : "I can't reach Prometheus.")
+      throw refusalFor(error, request.signal)
     } finally {
       clearTimeout(timer)
       pending.delete(request)
@@ -167,7 +187,7 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
 
   async function askSeries(path: 'query' | 'query_range', fields: Labels): Promise<readonly Series[]> {
     return (await ask('POST', path, fields, matrix)).result.map((series) => {
-      if ('histograms' in series) throw new NoData(NATIVE_HISTOGRAM)
+      if (hasHistograms(series)) throw new NoData(NATIVE_HISTOGRAM)
       const points = series.values.map(([at, value]) => [Math.round(at * 1000), Number(value)] as const)
       return { labels: series.metric, points: points.filter(([, value]) => Number.isFinite(value)) }
     })

@@ -21,6 +21,8 @@ export interface Counter {
   readonly isNew: boolean
 }
 
+type Point = SampledSeries['points'][number]
+
 const USUAL_SCRAPE_MS = 60_000
 
 /** The usual time between two samples of a series. */
@@ -31,23 +33,29 @@ export function scrapeIntervalOf({ series }: Samples): Ms {
   return intervals[Math.floor(intervals.length / 2)] ?? USUAL_SCRAPE_MS
 }
 
+const countedSince = (before: number, value: number): number => (value < before ? value : value - before)
+
 const riseOf = (from: Ms, before: number, to: Ms, value: number): Rise =>
   value < before ? { from, to, count: value, isReset: true } : { from, to, count: value - before }
 
+/** Every verdict during a burn runs this for each sample, and taking a point apart as [at, value] is slow. */
 function risesBetween({ points }: SampledSeries): Rise[] {
-  return points.slice(1).map(([to, value], nth) => {
-    const [from, before] = points[nth] as readonly [Ms, number]
-    return riseOf(from, before, to, value)
-  })
+  const rises: Rise[] = []
+  let before: Point | undefined
+  for (const point of points) {
+    if (before) rises.push(riseOf(before[0], before[1], point[0], point[1]))
+    before = point
+  }
+  return rises
 }
 
 /** The largest first value that a new series can have counted since it began: ten minutes of all requests. */
 export function mostAtFirstOf(total: Samples): number {
   let perMs = 0
-  for (const series of total.series) {
-    const rises = risesBetween(series)
-    const length = (rises.at(-1)?.to ?? 0) - (rises[0]?.from ?? 0)
-    if (length > 0) perMs += rises.reduce((sum, { count }) => sum + count, 0) / length
+  for (const { points } of total.series) {
+    const length = (points.at(-1)?.[0] ?? 0) - (points[0]?.[0] ?? 0)
+    const count = points.reduce((sum, [, value], nth) => sum + countedSince(points[nth - 1]?.[1] ?? value, value), 0)
+    if (length > 0) perMs += count / length
   }
   return 2 * STEP_MS * perMs
 }
@@ -65,13 +73,12 @@ export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
   const ends = samples.series.flatMap(({ points }) => points.slice(-1)).filter(([at]) => at < samples.to - interval)
 
   function firstRise({ points, earlier }: SampledSeries, next: Rise | undefined): Rise | undefined {
-    const [at, value] = points[0] as readonly [Ms, number]
+    const [at, value] = points[0] as Point
     if (at <= samples.from) return undefined
     if (earlier !== undefined) return riseOf(samples.from - MARGIN_MS, earlier, at, value)
     // A pod that is really new has counted about as much at its first scrape as at its second.
     const mayBeOlder = value > 3 * (next?.count ?? 0)
-    const isOwnEnd = ([end, last]: readonly [Ms, number]): boolean =>
-      end < at && at - end <= STEP_MS && continues(value, last)
+    const isOwnEnd = ([end, last]: Point): boolean => end < at && at - end <= STEP_MS && continues(value, last)
     const renamed = mayBeOlder ? ends.find(isOwnEnd) : undefined
     if (renamed) return riseOf(...renamed, at, value)
     return value <= mostAtFirst ? { from: at - interval, to: at, count: value } : undefined

@@ -24,7 +24,7 @@ import { createChunks, FRESH_MS, floorTo } from './chunks.ts'
 import { createClient, LIMITS, type Limits, NoData } from './client.ts'
 import type { PrometheusConfig } from './config.ts'
 import { discover } from './discover.ts'
-import { readExactSteps } from './exact-steps.ts'
+import { createStepReader } from './exact-steps.ts'
 import { type Indicator, recordedFigureQuery, STEP_MS } from './indicator.ts'
 import { openLookups } from './lookups.ts'
 import { badSelector } from './promql.ts'
@@ -46,6 +46,7 @@ export const tooSlow = (): NoData => new NoData('Prometheus is taking a while. A
 export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS): Connection {
   const client = createClient(config, limits)
   const chunks = createChunks(client, limits.cacheBytes)
+  const readExactSteps = createStepReader(chunks)
   const lookups = openLookups(config, limits)
   const inTime = <T>(work: Promise<T>, waitMs = limits.answerMs): Promise<T> =>
     within(waitMs, work).catch((error: unknown) => {
@@ -83,7 +84,7 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
   async function steps(indicator: Indicator, objective: Objective, span: TimeSpan, now: Ms): Promise<readonly Step[]> {
     const problem = await bucketProblem(indicator, span)
     if (problem) throw new NoData(problem)
-    return readExactSteps(chunks, indicator, objective, span, now)
+    return readExactSteps(indicator, objective, span, now)
   }
 
   // One at a time, so that they leave connections for the gate, and only one has its samples in memory.

@@ -4,7 +4,7 @@ import type { Counts, Minute, TimeSpan } from '../declarations/domain/prometheus
 import type { Ms } from '../store/schema.ts'
 import { type Client, NoData, TooLarge } from './client.ts'
 import { type Counter, countersOf, mostAtFirstOf, scrapeIntervalOf } from './counters.ts'
-import { type Indicator, STEP_MS } from './indicator.ts'
+import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
 import { MARGIN_MS, readSamples, type Samples } from './samples.ts'
 
 const MINUTE_MS = 60_000
@@ -23,6 +23,8 @@ export interface Recount extends TimeSpan {
   readonly steps: readonly RecountedStep[]
   /** In a minute, if it reaches until now. */
   readonly rateNow?: Counts | undefined
+  /** It reaches until now, and the steps' own queries could add nothing to its last step. */
+  readonly hasWholeLastStep?: boolean
 }
 
 const cut = ({ from, to }: TimeSpan, length: Ms): TimeSpan[] =>
@@ -84,11 +86,30 @@ const REFUSALS: readonly (number | undefined)[] = [400, 403, 404, 405, 422]
 const isRefused = (error: unknown): boolean =>
   error instanceof TooLarge || (error instanceof NoData && REFUSALS.includes(error.status))
 
-function recountOf({ kind }: CounterIndicator, part: Samples, all: Samples, span: TimeSpan): Recount {
+/** Whether no series begins or comes back in a step. What those had counted before takes the steps of the whole window. */
+function hasOnlyKnownSeries({ series }: Samples, step: TimeSpan): boolean {
+  return series.every(({ points }) => {
+    const before = points.findLast(([at]) => at <= step.from)
+    return before !== undefined && (before === points.at(-1) || before[0] > step.from - STEP_MS)
+  })
+}
+
+const hasSampleIn = ({ series }: Samples, step: TimeSpan): boolean =>
+  series.some(({ points }) => (points.at(-1)?.[0] ?? 0) > step.from)
+
+function isWhole(step: TimeSpan, { selector }: CounterIndicator, part: Samples, all: Samples): boolean {
+  // Thinned samples end up to five minutes early.
+  if (part.thinnedTo || all.thinnedTo) return false
+  // A missing series of errors means none. A missing bucket means no data.
+  const hasData = hasSampleIn(all, step) && (hasSampleIn(part, step) || !isBucket(selector))
+  return hasData && hasOnlyKnownSeries(part, step) && hasOnlyKnownSeries(all, step)
+}
+
+function recountOf(indicator: CounterIndicator, part: Samples, all: Samples, span: TimeSpan): Recount {
   const mostAtFirst = mostAtFirstOf(all)
   const [ofPart, ofAll] = [countersOf(part, mostAtFirst), countersOf(all, mostAtFirst)]
   const [selected, total] = [tally(ofPart, span), tally(ofAll, span)]
-  const counts = (some = 0, total = 0): Counts => ({ bad: kind === 'good' ? total - some : some, total })
+  const counts = (some = 0, total = 0): Counts => ({ bad: indicator.kind === 'good' ? total - some : some, total })
   const minutes = cut(span, MINUTE_MS).map((each, nth) => ({
     ...each,
     ...counts(selected.minutes[nth], total.minutes[nth]),
@@ -105,7 +126,8 @@ function recountOf({ kind }: CounterIndicator, part: Samples, all: Samples, span
     counts(perMinute(ofPart, span.to - length), perMinute(ofAll, span.to - length))
   // A scrape may be a little late.
   const latest = rateOver(Math.max(MINUTE_MS, 1.25 * scrapeIntervalOf(all)))
-  return { ...span, steps, rateNow: latest.total < STEADY_REQUESTS ? rateOver(STEP_MS) : latest }
+  const rateNow = latest.total < STEADY_REQUESTS ? rateOver(STEP_MS) : latest
+  return { ...span, steps, rateNow, hasWholeLastStep: isWhole(steps.at(-1) ?? span, indicator, part, all) }
 }
 
 /**

@@ -4,7 +4,7 @@ import type { TimeSpan } from '../declarations/domain/prometheus.ts'
 import { countText } from '../format/numbers.ts'
 import type { Ms } from '../store/schema.ts'
 import { inEverySpelling } from './buckets.ts'
-import { type Client, type Labels, type Series, TooLarge } from './client.ts'
+import { type Client, type Series, TooLarge } from './client.ts'
 import { isBucket } from './indicator.ts'
 
 const MINUTE_MS = 60_000
@@ -30,21 +30,23 @@ export interface Samples extends TimeSpan {
 
 /** By their labels. A bucket is one series, however its `le` was spelled. */
 function byLabels(all: readonly Series[], selector: string): Map<string, Series> {
-  const dropped = isBucket(selector) ? ['__name__', 'le'] : ['__name__']
+  const dropsBound = isBucket(selector)
   const merged = new Map<string, Series>()
   for (const series of all) {
     if (series.points.length === 0) continue
-    const entries = Object.entries(series.labels).filter(([name]) => !dropped.includes(name))
-    const key = JSON.stringify(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
+    const labels: Record<string, string> = {}
+    for (const name of Object.keys(series.labels).sort())
+      if (name !== '__name__' && !(dropsBound && name === 'le')) labels[name] = series.labels[name] ?? ''
+    const key = JSON.stringify(labels)
     const twin = merged.get(key)
     const points = twin ? [...new Map([...twin.points, ...series.points])].sort(([a], [b]) => a - b) : series.points
-    merged.set(key, { labels: Object.fromEntries(entries) as Labels, points })
+    merged.set(key, { labels, points })
   }
   return merged
 }
 
 /** @param aggregation `sum` counts the samples, and `count` the series */
-async function countOf(client: Client, aggregation: 'sum' | 'count', selector: string, { from, to }: TimeSpan) {
+export async function countOf(client: Client, aggregation: 'sum' | 'count', selector: string, { from, to }: TimeSpan) {
   const query = `${aggregation}(count_over_time(${selector}[${Math.ceil((to - from) / 1000)}s]))`
   return (await client.instant(query, to))[0]?.value ?? 0
 }

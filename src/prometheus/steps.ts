@@ -131,6 +131,7 @@ export async function readSteps(
   indicator: Indicator,
   span: TimeSpan,
   askedAt: Ms,
+  isPolled = false,
 ): Promise<readonly Step[]> {
   const now = settledAt(askedAt)
   const { kind, selector, total } = indicator
@@ -138,7 +139,7 @@ export async function readSteps(
   // One span after the other, so that a failing server gets no more requests, and other SLOs get their turn.
   for (const each of spansOf(span, now).toReversed()) {
     const read = async (into: Chunk[], method: Method, what: string) =>
-      into.unshift(await chunks.get(method, what, each, now))
+      into.unshift(await chunks.get(method, what, each, now, isPolled))
     if (total === undefined) await read(selected, 'average', selector)
     else
       await Promise.all([

@@ -1,6 +1,6 @@
 // Counts and edges against the truth, for pods that are scraped at their own offsets, restart and are replaced.
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Indicator, Step } from '../../src/declarations/domain/prometheus.ts'
 import { findBurns } from '../../src/prometheus/burns.ts'
 import { LIMITS, type Limits } from '../../src/prometheus/client.ts'
@@ -17,6 +17,10 @@ import { at, failedIn, SAMPLES } from './pods.ts'
 
 const OBJECTIVE = { allowed: 0.001, windowMs: 86_400_000 }
 
+/** VictoriaMetrics sends series in any order, which changes the last digit of a sum. */
+const rounded = (steps: readonly Step[]): unknown =>
+  JSON.parse(JSON.stringify(steps), (_, value) => (typeof value === 'number' ? Number(value.toFixed(6)) : value))
+
 describe.each([
   ['Prometheus', hasPrometheus, () => startPrometheus([SAMPLES])],
   ['VictoriaMetrics', hasVictoriaMetrics, () => startVictoriaMetrics(SAMPLES)],
@@ -27,13 +31,16 @@ describe.each([
   })
   afterAll(() => server?.stop())
 
-  function read(job: string, now = '12:00', limits: Partial<Limits> = {}, kind: 'errors' | 'good' = 'errors') {
+  function open(job: string, limits: Partial<Limits> = {}, kind: 'errors' | 'good' = 'errors') {
     const selector = `requests_total{job="${job}",code="${kind === 'good' ? 200 : 500}"}`
     const indicator: Indicator = { kind, selector, total: `requests_total{job="${job}"}` }
-    return openPrometheus({ url: server.url, headers: {}, workspaces: ['W1'] }, { ...LIMITS, ...limits })
-      .forWorkspace('W1')
-      .steps(indicator, OBJECTIVE, { from: at('00:00'), to: at(now) }, at(now))
+    const config = { url: server.url, headers: {}, workspaces: ['W1'] }
+    const prometheus = openPrometheus(config, { ...LIMITS, ...limits }).forWorkspace('W1')
+    return (now: number) => prometheus.steps(indicator, OBJECTIVE, { from: at('00:00'), to: now }, now)
   }
+
+  const read = (job: string, now = '12:00', limits: Partial<Limits> = {}, kind: 'errors' | 'good' = 'errors') =>
+    open(job, limits, kind)(at(now))
 
   function expectBurn(steps: readonly Step[], job: string, from: string, to: string, share: number): void {
     const [burn, other] = findBurns(steps, OBJECTIVE.allowed)
@@ -79,6 +86,57 @@ describe.each([
 
     test("or says that they're rough, if even a sample in five minutes is too much", async () => {
       expect((await read('wide', '12:00', { samples: 200 })).some(({ isRough }) => isRough)).toBe(true)
+    })
+  })
+
+  describe.skipIf(!isInstalled)('asking again during a burn', () => {
+    test.each<[string, Partial<Limits>, 'errors' | 'good']>([
+      ['restarts', {}, 'errors'],
+      ['restarts', {}, 'good'],
+      ['replaced', {}, 'errors'],
+      ['interrupted', {}, 'errors'],
+      ['interrupted', {}, 'good'],
+      ['patchy', {}, 'errors'],
+      ['frequent', { samples: 300 }, 'errors'],
+    ])('gives the steps of a first answer: %s %o %s', async (job, limits, kind) => {
+      const readAgain = open(job, limits, kind)
+      for (let now = at('09:03:15'); now < at('09:42'); now += 150_000) {
+        const [again, first] = [await readAgain(now), await open(job, limits, kind)(now)].map(rounded)
+        expect(again, new Date(now).toISOString()).toEqual(first)
+      }
+    })
+
+    test('finds errors that have arrived late for a finished step', async () => {
+      const readAgain = open('wide')
+      const send = fetch
+      const lagging = vi.spyOn(globalThis, 'fetch').mockImplementation((url, request) => {
+        const body = new URLSearchParams(String(request?.body))
+        body.set('query', body.get('query')?.replaceAll('code="500"', 'code="500",pod!="0-0"') ?? '')
+        return send(url, { ...request, body })
+      })
+      onTestFinished(() => lagging.mockRestore())
+      await readAgain(at('09:17:15'))
+      await readAgain(at('09:18:15'))
+      lagging.mockRestore()
+
+      expect(sumOf(await readAgain(at('09:18:45'))).bad).toBe(sumOf(await read('wide', '09:18:45')).bad)
+    })
+
+    test('takes the running step from the raw samples, and reads none once the burn is over', async () => {
+      const readAgain = open('frequent')
+      const sent = vi.spyOn(globalThis, 'fetch')
+      onTestFinished(() => sent.mockRestore())
+      async function pathsAt(time: string): Promise<string[]> {
+        sent.mockClear()
+        await readAgain(at(time))
+        return sent.mock.calls.map(([url]) => String(url).split('/').at(-1) ?? '').sort()
+      }
+
+      await pathsAt('09:25:15')
+      await pathsAt('09:26:15')
+      expect(await pathsAt('09:27:15')).toEqual(['query', 'query', 'query_range', 'query_range'])
+      await pathsAt('10:01:15')
+      expect(await pathsAt('10:02:15')).toEqual(Array(8).fill('query_range'))
     })
   })
 

@@ -12,6 +12,8 @@ interface Service {
   /** It then has a new name. */
   readonly isReplaced?: true
   readonly dead?: readonly [string, string]
+  /** The first pod isn't scraped then, but goes on counting. */
+  readonly unscraped?: readonly [string, string]
   readonly scrapeMs?: number
   readonly pods?: number
 }
@@ -24,6 +26,8 @@ const SERVICES: Readonly<Record<string, Service>> = {
   looping: { fails: ['03:07', '10:41', 0.1], restarts: ['05:03', '05:08', '06:13', '07:28', '08:44'] },
   frequent: { fails: ['09:02', '09:33', 0.75], restarts: ['09:23'], scrapeMs: 15_000 },
   wide: { fails: ['09:02', '09:33', 0.4], pods: 20 },
+  interrupted: { fails: ['09:02', '09:33', 0.4], dead: ['09:09', '09:21'] },
+  patchy: { fails: ['09:02', '09:33', 0.4], unscraped: ['09:09', '09:21'] },
   dead: { dead: ['09:02', '09:43'], restarts: ['09:43'] },
 }
 
@@ -33,7 +37,8 @@ export const failedIn = (job: string): number => failed.get(job) ?? 0
 const isBetween = (time: number, [from, to]: readonly [string, string, ...unknown[]]): boolean =>
   at(from) < time && time <= at(to)
 
-function podSamples(job: string, { fails, restarts = [], isReplaced, dead, scrapeMs = 60_000 }: Service, pod: number) {
+function podSamples(job: string, service: Service, pod: number) {
+  const { fails, restarts = [], isReplaced, dead, unscraped, scrapeMs = 60_000 } = service
   const offset = (pod * 20_000) % scrapeMs
   const restartsAt = restarts.map((time) => at(time) + offset)
   const lines: string[] = []
@@ -44,7 +49,7 @@ function podSamples(job: string, { fails, restarts = [], isReplaced, dead, scrap
     failed.set(job, failedIn(job) + errors)
     bad += errors
     good += REQUESTS_A_TICK - errors
-    if (time % scrapeMs !== offset) continue
+    if (time % scrapeMs !== offset || (pod === 0 && unscraped && isBetween(time, unscraped))) continue
     const labels = `job="${job}",pod="${pod}-${isReplaced ? generation : 0}"`
     lines.push(`requests_total{${labels},code="200"} ${good} ${time / 1000}`)
     if (bad > 0) lines.push(`requests_total{${labels},code="500"} ${bad} ${time / 1000}`)

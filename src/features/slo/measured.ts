@@ -267,7 +267,12 @@ export const partlyCovered = (status: MeasuredStatus, end?: Ms): Ms | undefined 
 export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
   const { counted, secondsEach, blind } = status.measured
   if (at >= elapsedSpan(status).to) return status.spent
-  const { bad } = sumOf(counted.filter(({ to }) => to <= at))
+  // A chart asks this a hundred times, so it makes no list.
+  let bad = 0
+  for (const step of counted) {
+    if (step.to > at) break
+    bad += step.bad
+  }
   return add(mul(fromNumber(Math.round(bad)), secondsEach), spentDuringGaps(status, blind, at))
 }
 
