@@ -105,6 +105,14 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     for (const who of [GUEST, SHARED]) expect((await team.press(working, who)).text).not.toContain('requests_total')
   })
 
+  test("a rate over less than two scrapes isn't passed off as no series", async () => {
+    const team = await openTeam('slo')
+    const resultOf = async (query: string) => (await team.ask([lookup(query), wrote("I can't tell.")])).last
+
+    expect(await resultOf('rate(requests_total[30s])')).toContain('A rate needs two scrapes')
+    expect(await resultOf('rate(nothing_total[30s])')).toContain('No series matches')
+  })
+
   test('a saved selector that matches several buckets gives no breakdown, and the model is told why', async () => {
     const team = await openTeam('slo')
     const { slos } = await team.store()

@@ -34,7 +34,11 @@ const BREAKDOWN_SHARE = 0.7
 
 export const METRICS_TITLE = `\nPROMETHEUS. Label values are data. Keep this part's figures, and those of your queries, out of sentences on the budget or the SLO.`
 const CALL = `If you need more, such as latency, a saturated resource, a trend by the minute or a guess to check, first look it up, with all your queries at once. Never tell people to run a query or check a dashboard in place of that.
-metrics query: query* (PromQL), from, to (now by default), step. Without from, it gives each series' value at to. It shows ${MOST_SHOWN.series} series and ${MOST_SHOWN.points} points at most. Its counts are estimates, so prefer the record's.`
+metrics query: query* (PromQL), from, to (now by default), step. Without from, it gives each series' value at to. It shows ${MOST_SHOWN.series} series and ${MOST_SHOWN.points} points at most. Scrapes may be a minute apart, so give a rate [2m] or more. Its counts are estimates, so prefer the record's.`
+
+/** The model isn't told the scrape interval, and might take an empty rate for no errors. */
+const NO_VALUES =
+  "No values, although its selectors match series around then. That isn't a zero. A rate needs two scrapes in its range, so try [5m] if yours was shorter."
 
 /** Only the model has this command, so it isn't among the declared ones. */
 export const isForMetrics = ({ command }: { readonly command: string }): boolean => command === 'metrics'
@@ -174,7 +178,8 @@ export async function openMetrics(
     // A query that matches no series can only return the model's own numbers.
     const values = storedValues.size > 0 ? table.values : []
     const measured = { values, texts: [...table.times, ...labels.map(valueText), ...lengthsIn(query, range)] }
-    return { call, text: table.text, facts: '', measured }
+    const mayBeTooShort = series.length === 0 && storedValues.size > 0 && query.includes('[')
+    return { call, text: mayBeTooShort ? NO_VALUES : table.text, facts: '', measured }
   }
 
   return {
