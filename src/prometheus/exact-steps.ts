@@ -171,11 +171,8 @@ export function createStepReader(chunks: Chunks) {
   /** When a burn was last seen running. It only decides the order of requests, and which are spared. */
   const burning = new LRUCache<string, Ms>({ max: 500 })
 
-  return async (indicator: Indicator, objective: Objective, span: TimeSpan, askedAt: Ms): Promise<readonly Step[]> => {
-    const isAsked = (each: TimeSpan): boolean => overlapOf(each, span) > 0
-    if (indicator.total === undefined) return (await readSteps(chunks, indicator, span, askedAt)).filter(isAsked)
+  async function findStepsAndBurns(indicator: CounterIndicator, objective: Objective, span: TimeSpan, askedAt: Ms) {
     const now = settledAt(askedAt)
-    const end = spansOf(span, now).at(-1)?.to ?? now
     const key = JSON.stringify([indicator, objective.allowed])
     const reachesNow = span.to >= runningBlock(now).to
     const expectsBurn = reachesNow && now - (burning.get(key) ?? 0) < HOUR_MS
@@ -184,7 +181,15 @@ export function createStepReader(chunks: Chunks) {
     const burns = burnsToRecount(steps, objective, now)
     if (burns.some((burn) => isRunningAt(burn, now))) burning.set(key, now)
     else if (reachesNow) burning.delete(key)
+    return { steps, burns }
+  }
 
+  return async (indicator: Indicator, objective: Objective, span: TimeSpan, askedAt: Ms): Promise<readonly Step[]> => {
+    const isAsked = (each: TimeSpan): boolean => overlapOf(each, span) > 0
+    if (indicator.total === undefined) return (await readSteps(chunks, indicator, span, askedAt)).filter(isAsked)
+    const now = settledAt(askedAt)
+    const end = spansOf(span, now).at(-1)?.to ?? now
+    const { steps, burns } = await findStepsAndBurns(indicator, objective, span, askedAt)
     const { blocks, doubtful } = await chooseBlocks(chunks, indicator, steps, burns, { end, now })
     const recounts = new Map<Ms, Recount>()
     // One after the other, as the steps are read.
