@@ -179,3 +179,11 @@ describe('after two outages', () => {
     expect(reply).not.toMatch(/11:05|certificate|I have no language model/)
   })
 })
+
+test("a channel that is watched for a team isn't told that its own outage is another channel's", async () => {
+  const where = { place: 'incidents', thread: 't1' }
+  const request = await requestFor('slo measure what=cost incident=U1; slo ask', where.place, await withOutage(where))
+
+  expect(request).toContain("is in its team's record")
+  expect(request).not.toContain('another channel')
+})

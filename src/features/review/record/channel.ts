@@ -174,7 +174,7 @@ export async function withNumberResolved(given: Call, context: Context): Promise
   if (outage.isElsewhere && !isSharedReview(outage))
     throw new Refusal(
       'not-here',
-      `U${number} (${outageText(outage, await clockOf(context))}) was told in another channel. Log it to work on it here.`,
+      `U${number} (${outageText(outage, await clockOf(context))}) ${outage.isFoundHere ? "is in its team's record" : 'was told in another channel'}. Log it to work on it here.`,
       `/slo log U${number}`,
     )
   const { incidents } = await loadListed(outage, context)
