@@ -36,6 +36,12 @@ test('a budget stands there once, and the hold before the answer has the same fi
   expect(text).toMatch(/^Hold releases: api is over budget by 2\.8 minutes/)
 })
 
+test('the shares that are spent and left add up', async () => {
+  const team = await openTeam('/slo log api 3 Nov 10:00-10:36 45%')
+
+  expect((await team.materialFor()).material).toMatch(/spent \(38% of the budget\), 27 minutes left \(62%/)
+})
+
 test('each incident has one row, with its cost, the day when it stops counting and its open actions', async () => {
   const team = await openTeam(
     '/slo log api 3 Nov 10:00-10:22 || /slo note cause: a leak || /slo note action: cap the pool',

@@ -4,7 +4,7 @@ import type { Counts, Step, TimeSpan } from '../../../declarations/domain/promet
 import { compact } from '../../../declarations/reply.ts'
 import { countText } from '../../../format/numbers.ts'
 import { uncapitalized } from '../../../format/text.ts'
-import { abs, div, type Ratio, sign, toNumber } from '../../../math/rational.ts'
+import { abs, div, mul, type Ratio, ratio, round, sign, toNumber } from '../../../math/rational.ts'
 import { isFastBurn } from '../../../prometheus/burns.ts'
 import { isBucket, STEP_MS } from '../../../prometheus/indicator.ts'
 import { STEADY_REQUESTS } from '../../../prometheus/recount.ts'
@@ -76,6 +76,12 @@ function vagueFigures(shown: ShownCase): string[] {
   ])
 }
 
+/** What's left beside a spent share that is printed as a whole percent. By themselves, 37.5% and 62.5% would both round up. */
+function leftBesideShare({ budget, spent, left }: SloStatus): Ratio {
+  const percent = sign(budget) > 0 ? round(mul(div(spent, budget), ratio(100))) : 0n
+  return percent >= 10n && percent <= 90n ? mul(budget, ratio(100n - percent, 100n)) : left
+}
+
 function exactFigures(status: SloStatus): string[] {
   const { traffic, budget, spent, left, measured } = status
   const amount = (seconds: Ratio): string =>
@@ -87,7 +93,9 @@ function exactFigures(status: SloStatus): string[] {
   return [
     `${isBounded(status) ? 'if all requests failed, ' : ''}${amount(inWholeEvents(budget, status))} allowed`,
     `${isEstimated(status) ? 'an estimated ' : ''}${amount(spent)} spent${share(spent)}`,
-    sign(left) < 0 ? `${gap} over${countsRequests(status) ? share(abs(left)) : ''}` : `${gap} left${share(left)}`,
+    sign(left) < 0
+      ? `${gap} over${countsRequests(status) ? share(abs(left)) : ''}`
+      : `${gap} left${share(leftBesideShare(status))}`,
   ]
 }
 
