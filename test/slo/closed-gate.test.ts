@@ -105,3 +105,14 @@ test('an overlap with an unknown share holds deploys if logging it as a full out
 
   expect(await company.ask('red', '/slo deploy')).toMatch(/^That depends on U1/)
 })
+
+test.each([
+  ['80%', true],
+  ['50%', false],
+])("a command that tells a logged incident again at %s says if that share isn't used", async (share, isUnused) => {
+  const company = await openCompany()
+  await company.say('red/a', '/slo log checkout today 14:10-14:30 share=50%')
+  const said = await company.ask('red/b', `/slo tell name=checkout when="today 14:10-14:30" share=${share}`)
+
+  expect(said.includes('I kept its share'), said).toBe(isUnused)
+})

@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -25,14 +25,14 @@ import { loadSlos, sloMeant } from '../../slo/command-context.ts'
 import { incidentToOutage, withReportedValues } from '../../slo/incident-time.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
 import { outagesText, readIncidents } from '../../slo/read-incidents.ts'
-import { isRetellingOf, sharesTimeWith } from '../../slo/same-outage.ts'
+import { isLoggedAs, isRetellingOf, sharesTimeWith } from '../../slo/same-outage.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { vagueSizeOf, withSize } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { changesBetween } from '../record/changes.ts'
 import { applyEdits, type Edit, withTimesTold } from '../record/edits.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
-import { loadReview } from '../record/load.ts'
+import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import { planEdits } from '../record/planner.ts'
 import { affectedService, byService, hasOutage, NO_SUBJECT, type Review } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
@@ -81,6 +81,17 @@ function impliedDay(times: string, review: Review, clock: Clock, { exchange }: C
   return `${incidentToOutage(last, clock).day} `
 }
 
+/** A logged incident takes the place of an outage that lies in its time. A message is told so when it's matched, but a command isn't matched. */
+async function keptShareText(edits: readonly Edit[], review: Review, context: Context): Promise<string> {
+  const { slo, subject, clock } = review
+  const [told] = edits.flatMap((edit) => (edit.op === 'add-incident' && edit.incident.clocked ? edit.incident : []))
+  if (!told || told.planned || !slo || subject.isApart || context.isInWords) return ''
+  const logged = await loadUnplannedIncidents([slo], told.startsAt, told.endsAt ?? clock.now.epochMilliseconds, context)
+  const twin = logged.find(({ incident }) => isLoggedAs(told, incident, clock))?.incident
+  if (!twin || twin.share === told.share || subject.incidents.includes(twin.number)) return ''
+  return `Those times are #${twin.number}'s, and I kept its share. If yours is right, correct it with /slo edit.`
+}
+
 async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
   const { when: words, phases, share } = args
   const times = [words, phases].filter(Boolean).join(' ')
@@ -117,7 +128,8 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
         : { phases: day + times }
     return correctionEdits({ ...values, share, ...details }, existing, review, clock, call)
   })
-  return { review, edits, remark, isOfSeveral: oneOfSeveral !== undefined }
+  const kept = share === undefined || oneOfSeveral ? '' : await keptShareText(edits, review, context)
+  return { review, edits, remark: compact([remark, kept]).join(' '), isOfSeveral: oneOfSeveral !== undefined }
 }
 
 export const tell = subcommand({
