@@ -1,4 +1,4 @@
-// `npm run docs`: generates the reference pages and the README's picture.
+// `npm run docs`: generates the reference pages and the manual's pictures.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
