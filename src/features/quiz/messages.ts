@@ -138,7 +138,7 @@ export function threadRevealMessage(given: {
   const right = options.find((option) => option.right)
   const votes = options.map(({ letter }, at) => `${letter}: ${counts[at] ?? 0}`).join(' · ')
   const { term, concept } = question
-  // On Discord it stands in the channel, often just below the next question.
+  // If posts have no threads, it often stands just below the next question.
   const lead = isDaily(given.post) ? `The answer to ${weekdayOf(given)}'s question is ` : 'The answer is '
   return {
     blocks: [
