@@ -149,7 +149,7 @@ export async function offerWrite(read: Candidate, message: Message, given: Reade
     if (!(error instanceof Refusal)) throw error
     const { code, message: why, example, likely, option, choices } = error
     // Its answer makes the write, so the question says what that is.
-    const lead = choices[0] && valuesText(call.raw) ? `That would set ${valuesText(call.raw)}. ` : ''
+    const lead = choices[0] && valuesText(call) ? `That would set ${valuesText(call)}. ` : ''
     throw new Refusal(code, lead + why, example, likely, option).offering(choices, { call })
   }
 }

@@ -4,6 +4,7 @@ import type { Call } from '../declarations/call.ts'
 import { omitUndefined } from '../declarations/question.ts'
 import type { CallOutline } from '../declarations/question-back.ts'
 import { KINDS, LINE_KINDS } from '../values/review/kinds.ts'
+import { optionNoun } from './option-words.ts'
 
 const CHANGES: Readonly<Record<string, string>> = {
   end: 'its end',
@@ -43,6 +44,7 @@ export function changeText({ form, kind, options }: CallOutline): string {
   if (form === 'note') return line ? KINDS[line].phrase : 'a line'
   if (form === 'set' && options.includes('target')) return 'a new target'
   if (form === 'edit' && field === 'planned') return 'a change to what was planned'
-  if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
+  if (form === 'edit' && field)
+    return `a new ${{ detected: 'detection', move: 'SLO', phases: 'list of phases' }[field] ?? optionNoun(form, field) ?? 'value'}`
   return CHANGES[form] ?? 'a change'
 }

@@ -1,17 +1,22 @@
 // Words the values of a call for a question before it's made.
 
-import { type Call, type Raw, withoutWording } from '../declarations/call.ts'
+import { type Call, withoutWording } from '../declarations/call.ts'
 import type { Subcommand } from '../declarations/command.ts'
 import { quoted } from '../declarations/refusal.ts'
+import { compact } from '../declarations/reply.ts'
 import { listText } from '../format/text.ts'
+import { flagText, optionNoun } from './option-words.ts'
 
 /** Such as 'the share to "30%" and the note to "failover"'. Leaves out the options that only say what is to be changed. */
-export const valuesText = ({ name, incident, nth, line, ...values }: Raw): string =>
-  listText(
-    Object.entries(values).map(
-      ([option, value]) => `${option === 'to' ? 'it' : `the ${option}`} to ${quoted(value.replace(/^at /, ''), 200)}`,
-    ),
-  )
+export function valuesText({ form, raw: { name, incident, nth, line, ...values } }: Call): string {
+  const changes = Object.entries(values).map(([option, value]) => {
+    const flag = flagText(form, option, value)
+    if (flag) return `it to count ${flag}`
+    const noun = optionNoun(form, option)
+    return noun && `${option === 'to' ? 'it' : `the ${noun}`} to ${quoted(value.replace(/^at /, ''), 200)}`
+  })
+  return listText(compact(changes))
+}
 
 export const VERBS: Readonly<Record<string, string>> = {
   set: 'Save the SLO',
@@ -41,29 +46,18 @@ const ORDERS: Readonly<Record<string, string>> = {
 /** A description's first clause as an order: "Stops the daily question here, and keeps the scores" gives "Stop the daily question here". */
 const asOrder = (about: string): string => (about.split(/[.,:]/)[0] ?? '').replace(/^(\w+)s\b/, '$1')
 
-const NOUNS: Readonly<Record<string, string>> = {
-  when: 'time',
-  for: 'reader',
-  wish: 'request',
-  nth: 'outage',
-  what: 'figure',
-  shared: 'sharing',
-  another: 'further outage',
-  on: 'day',
-  from: 'first day',
-  to: 'new value',
-  min: 'minimum',
-  until: 'last day',
-  during: 'days',
-}
-
 /** What follows "Should I". It has every value, because a yes approves them all. */
-export function planText({ form, raw }: Call, { about, changes }: Subcommand): string {
+export function planText({ form, raw }: Call, subcommand: Subcommand): string {
+  const { about, changes } = subcommand
   if (form === 'reminders') return `turn ${raw.turn === 'off' ? 'off' : 'on'} the reminders of this channel's actions`
   if (form === 'confirm' && raw.incident) return `log ${raw.incident}${raw.share ? ` at ${raw.share}` : ''}`
   const verb = VERBS[form] ?? (changes ? (ORDERS[form] ?? asOrder(about)) : 'work that out')
-  const values = Object.entries(withoutWording(raw)).flatMap(([option, value]) =>
-    value ? `the ${NOUNS[option] ?? option} ${quoted(value, value.length)}` : [],
-  )
-  return `${verb.replace(/[A-Z]/, (first) => first.toLowerCase())}${values[0] ? ` with ${listText(values)}` : ''}`
+  const given = Object.entries(withoutWording(raw)).filter(([, value]) => value)
+  const flags = compact(given.map(([option, value]) => flagText(form, option, value)))
+  const values = given.flatMap(([option, value]) => {
+    const noun = !flagText(form, option, value) && optionNoun(form, option, subcommand)
+    return noun ? `the ${noun} ${quoted(value, value.length)}` : []
+  })
+  const order = verb.replace(/[A-Z]/, (first) => first.toLowerCase())
+  return [values[0] ? `${order} with ${listText(values)}` : order, ...flags].join(', ')
 }

@@ -5,6 +5,7 @@ import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { QuestionBack } from '../../declarations/question-back.ts'
 import { listText } from '../../format/text.ts'
 import { changeText, outline } from '../../replies/change-text.ts'
+import { optionNoun } from '../../replies/option-words.ts'
 import { offeredWrites } from './offered-writes.ts'
 
 type Calls = readonly { readonly call: Call }[]
@@ -32,7 +33,10 @@ export const leftOutText = (calls: Calls, commands: Commands): string => `I've l
 /** Reminds the asker of an open question. The reminder is worded as a question, because a yes will answer it. */
 export function reminderText(question: QuestionBack, commands: Commands): string {
   const writes = offeredWrites(question, commands).map((call) => ({ call }))
-  const about = question.kind === 'value' ? `the ${question.option}` : writes[0] && callsText(writes, commands)
+  const noun =
+    question.kind === 'value' &&
+    optionNoun(question.call.form, question.option, findSubcommand(commands, question.call))
+  const about = noun ? `the ${noun}` : writes[0] && callsText(writes, commands)
   const holdsUp = question.heldUp ? ` It holds up ${callsText(question.heldUp, commands)}.` : ''
   return `What about my earlier question${about ? ` on ${about}` : ''}?${holdsUp}`
 }

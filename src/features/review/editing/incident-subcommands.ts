@@ -233,10 +233,10 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   async effect(args, context, raw): Promise<Effect | undefined> {
     if (args.move !== undefined) return { question: `Should I move the incident to ${args.move}?`, isSummary: true }
     const facts = await callForFacts(args, context, raw)
-    if (facts) return { question: `Should I set ${valuesText(facts.raw)}?`, isSummary: true }
+    if (facts) return { question: `Should I set ${valuesText(facts)}?`, isSummary: true }
     const plan = await planEdit(args, context, raw)
     const effect = describeEffect(plan.review, plan.edits, plan.call)
-    if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
+    if (!effect) return { question: `Should I set ${valuesText(sloCall('edit', raw))}?`, isSummary: true }
     return { ...effect, others: singleTimeChoices(plan) }
   },
   async overwrites(args, context, raw): Promise<Overwrite | undefined> {

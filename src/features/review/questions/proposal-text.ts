@@ -4,6 +4,7 @@ import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Block, bold, compact, list, spans, type Text, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { flagText, optionNoun } from '../../../replies/option-words.ts'
 import { VERBS } from '../../../replies/values-text.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueText } from '../../../values/due-day.ts'
@@ -72,11 +73,11 @@ async function proposalText(
   const { text: words, ...others } = lineKind ? raw : { ...raw, ...(kind && { kind }) }
   const phrases = Object.entries(others).map(async ([option, value]) => {
     if (option === 'planned') return value === 'yes' ? 'as planned work' : 'as unplanned'
+    const flag = flagText(form, option, value)
+    if (flag) return flag
     const shown = await valueText(option, value, clock, context)
-    return (form === 'set' && option === 'name' ? '_' : (PHRASES[option] ?? `with the ${option} “_”`)).replace(
-      '_',
-      () => shown,
-    )
+    const phrase = PHRASES[option] ?? `with the ${optionNoun(form, option) ?? 'value'} “_”`
+    return form === 'set' && option === 'name' ? shown : phrase.replace('_', () => shown)
   })
   const details = compact([words && `“${words}”`, ...(await Promise.all(phrases))]).join(', ')
   const label = lineKind ? lineTitle(lineKind) : (VERBS[form] ?? 'Add')
