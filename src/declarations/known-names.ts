@@ -197,7 +197,7 @@ export interface KnownCalls {
     working: Words<'review told incident name'>
     would: Words<
       | 'name outages target period incident as instead apart deploy freeze recovery uptime imagined unsure open'
-      | 'count alone again'
+      | 'count alone again full'
     >
     write: Words<'for wish incident name period'>
     'write-period': Words<'for period wish name'>

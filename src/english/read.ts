@@ -9,6 +9,7 @@ import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { freshSubject } from '../features/review/calls.ts'
 import { hasOutage, isRunning, loggedIncidents, type Review, threadReview } from '../features/review/reading.ts'
 import { hasQuestionMark } from '../format/text.ts'
+import { saysAllFailed } from '../values/outage/extent.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { ADDS, TROUBLE } from '../values/outage/roles.ts'
 import { findName, mentionsIn } from '../values/slo-names.ts'
@@ -78,7 +79,12 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
     },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext)) {
-    const guess = withArguments(call, { unsure: 'yes', ...(proposesLength(message) && { imagined: 'yes' }) })
+    const isFull = call.raw.deploy && (message.text.includes('100%') || saysAllFailed([message.text]))
+    const guess = withArguments(call, {
+      unsure: 'yes',
+      ...(isFull && { full: 'yes' }),
+      ...(proposesLength(message) && { imagined: 'yes' }),
+    })
     return ask ? read : { ...read, call: guess, ...proposal(read) }
   }
   if (ask || !isWrite(call, readerContext.context)) return withoutKeeping(read, readerContext)

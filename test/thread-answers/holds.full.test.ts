@@ -276,3 +276,25 @@ describe('removing the incident', () => {
     expect(await isAllowed(team)).toBe(false)
   })
 })
+
+test.each([
+  [
+    '16:10 to 16:30, all requests failed',
+    /^No: 54% of the budget is left, and your policy wants 56%.*That's if you mean/s,
+  ],
+  ['14:10 to 16:30 for 50% of users', /^No, hold releases\..*That's if you mean/s],
+  ['16:10 to 16:20, all requests failed', /^(?!No)/],
+])('without a model, a question that says "down %s" gets its verdict', async (words, verdict) => {
+  const team = await openTeam()
+  await team.ask(HERE, '16:59', '/slo policy min=56')
+
+  expect((await team.ask(HERE, '17:00', `checkout was down ${words}. can we deploy?`)).text).toMatch(verdict)
+})
+
+test("without a share, such a question still depends on what's confirmed", async () => {
+  const team = await openTeam()
+
+  expect((await team.ask(HERE, '17:00', 'checkout had trouble 14:10 to 16:30. can we deploy?')).text).toMatch(
+    /^That depends/,
+  )
+})

@@ -59,7 +59,7 @@ function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean
   const countsGuessedOutage =
     hasTrait(context.commands, call, 'supposesOutage') && call.raw.unsure && 'without' in reply.answer
   if (countsGuessedOutage) {
-    const sure = withArguments(call, { unsure: '', alone: '' })
+    const sure = withArguments(call, { unsure: '', full: '', alone: '' })
     return withParts(reply, ranked('extra', buttons.button('Other times', { act: 'edit', call: sure })))
   }
   const isFromWords = message !== undefined || act === 'answer'

@@ -60,7 +60,7 @@ const outagesOf = (incidents: readonly ReportedIncident[]): Outage[] =>
 /** The call that counts the guess. In a stored review it's an edit, so that it has an Undo. */
 function countCall(
   { name, guessed, lost, log }: Guess,
-  { unsure, alone, ...sure }: Raw,
+  { unsure, full, alone, ...sure }: Raw,
   subject: Subject | undefined,
 ): Call {
   if (!subject?.review || subject.slo !== name || !log) return sloCall('would', { ...sure, name, count: 'yes' })
@@ -87,7 +87,7 @@ function proposalOf({ name, guessed, lost, log }: Guess, count: Call): PendingCh
  */
 export function guessReply(reply: Reply, guess: Guess, raw: Raw, context: Context): Reply {
   const { name, guessed, log } = guess
-  const { unsure, alone, ...sure } = raw
+  const { unsure, full, alone, ...sure } = raw
   const count = countCall(guess, raw, context.thread.subject)
   const aloneCall = parseJsonAs(callSchema, alone ?? '')
   const logIt = log && namingShare({ label: guessed[1] ? 'Log them' : 'Log it', call: log }, guessed)

@@ -41,7 +41,7 @@ import { targetToPercent } from './set.ts'
 import { figureLine } from './standing.ts'
 import { statusLine, statusReply } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
-import { minimumFor } from './verdict-text.ts'
+import { leadingVerdict, minimumFor } from './verdict-text.ts'
 
 /** The value "yes" makes the subcommand ask how long the outage was, and the answer then replaces it. */
 const anotherOutage: ValueKind<string> = {
@@ -80,6 +80,7 @@ const OPTIONS = {
   recovery: optional(yesOrNo, 'Whether the question is when the budget comes back'),
   uptime: optional(yesOrNo, 'Whether the question is about the availability'),
   imagined: optional(yesOrNo, 'Whether the outages are a what-if'),
+  full: optional(yesOrNo, 'Whether the sentence that they were guessed from says that everything failed'),
   unsure: optional(yesOrNo, 'Whether the outages are only a guess, which is stated as a condition'),
   open: optional(yesOrNo, 'Whether nobody has given the share of the guessed outages'),
   count: optional(yesOrNo, 'Whether somebody has confirmed such a guess'),
@@ -194,6 +195,22 @@ async function needsVerdictForNow(status: SloStatus, context: Context): Promise<
   return !trouble && (state !== 'fits' || context.mayTellMore === true)
 }
 
+/** Undefined unless the times and the share that were read from the question already stop a deploy. The reply names that reading. */
+async function spentAsRead({ args, guessed, real }: WhatIf, supposition: Supposition, context: Context) {
+  const hasShare = ({ reported }: ReportedIncident): boolean =>
+    args.full === 'yes' || reported.every(({ percent }) => percent !== undefined)
+  const isStated = (each: ReportedIncident): boolean =>
+    each.clocked === 1 && hasShare(each) && !each.proposed?.instead[0]
+  if (!guessed[0] || !guessed.every(isStated) || supposition.isImagined) return undefined
+  const extra = supposition.extra.map((each) =>
+    guessed.some((guess) => guess === each) ? { ...each, proposed: undefined } : each,
+  )
+  const status = await assessWithPending(supposedStatus({ ...supposition, extra }), context, {
+    real: [...real.incidents, ...extra],
+  })
+  return leadingVerdict([status], await loadPolicy(context))?.state === 'spent' ? status : undefined
+}
+
 /** The lines that answer the question, and say what was supposed. */
 async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloStatus, context: Context) {
   const { args, raw, slo, clock } = whatIf
@@ -220,7 +237,9 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
     correctedNameText(name, slo),
     assumed && `\n${assumed}`,
   ]
-  return isVerdict ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
+  if (!isVerdict) return numbers
+  const judged = (await spentAsRead(whatIf, supposition, context)) ?? status
+  return withVerdict([judged], numbers, context, raw.freeze === 'yes')
 }
 
 /**
