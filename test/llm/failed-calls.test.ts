@@ -36,3 +36,27 @@ test('a draft can cover a rolling period', async () => {
   expect(text).toContain('Agenda: the outage of api.')
   expect(model.requests.at(-1)?.[1]).toMatch(/#1.*the period "14d"/s)
 })
+
+test.each([
+  [
+    'once, by the writer',
+    wrote('Wait for now.'),
+    /^Hold releases.*Wait for now\.(?!.*go on with)/s,
+    /^Saved(?!.*Over budget)/s,
+  ],
+  ['after the yes, if the writer fails', 500, /Then I'll go on with your question/, /Over budget/],
+])('a question beside a policy is answered %s', async (_, written, first, second) => {
+  const chat = openChat({}, (await openModelBot(model.env)).bot)
+  await chat.say('/slo set api 99.9 30d || /slo log api yesterday 60m')
+  model.says(calls('slo policy min=50; slo deploy name=api'), written)
+  const reply = await chat.say('^our rule is no deploys below 50% of the budget. can we ship api?')
+
+  expect(reply.text).toMatch(first)
+  expect((await chat.press(reply.tokenOf('Yes'))).text).toMatch(second)
+})
+
+test('the writer answers if a report refuses its period', async () => {
+  const refused = calls('slo report period="the quarter"')
+
+  expect(await ask('how did the quarter go?', refused, refused, wrote('Badly.'))).toMatch(/^Badly\.(?!.*window)/s)
+})

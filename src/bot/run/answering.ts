@@ -41,13 +41,19 @@ const isReport = ({ request, outcome }: TurnResult, { commands }: Context): bool
 export const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
 export const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
+/** A question such as "how did the quarter go?", for which the translator's period was no good. */
+const isFailedReport = (result: TurnResult, { commands }: Context): boolean =>
+  isRefused(result) &&
+  result.request?.message?.asks === true &&
+  hasTrait(commands, result.request.call, 'reportsPeriod')
+
 /** A breakdown only stands by itself if the model mustn't see it, since "500s or 503s?" asks for one part of it. */
 const isForWriter = ({ outcome }: TurnResult, { model }: Context): boolean =>
   model !== undefined && mayReadBreakdown(outcome.reply, model)
 
 /** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
 function onlyReads(result: TurnResult, context: Context): boolean {
-  if (isForWriter(result, context)) return true
+  if (isForWriter(result, context) || isFailedReport(result, context)) return true
   const {
     request,
     outcome: { reply },
@@ -81,7 +87,7 @@ const hasOverheard = async (context: Context): Promise<boolean> =>
   context.asker.repliedTo !== undefined || (await loadTalk(context)).length > 0
 
 /** Whether a call asks for a figure, a verdict, a list, a term or a summary, as opposed to help, the quiz or a fixed reply. */
-function asksForWords(call: Call, { commands }: Context): boolean {
+export function asksForWords(call: Call, { commands }: Context): boolean {
   const { changes, waits, offers, hidden } = findSubcommand(commands, call) ?? { hidden: 'fixed' }
   return !findCommand(commands, call.command)?.isAside && !changes && !waits && !offers && hidden !== 'fixed'
 }
@@ -108,6 +114,7 @@ async function needsWords(
   const asking = made.filter((each) => reads.includes(each) || each.event.code === 'confirm')
   const calls = [...asking.flatMap(({ request }) => request ?? []), ...undone].flatMap(({ call }) => partsOf(call))
   if (calls.some((call) => asksForWords(call, context)) || reads.some((each) => isForWriter(each, context))) return true
+  if (isFailedReport(last, context)) return true
   if (last.event.code === 'confirm') return false
   if (isRefused(last)) return hasOverheard(context)
   return message.asks && reads.some((each) => isNoAnswer(each, context))

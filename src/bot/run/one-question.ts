@@ -5,8 +5,10 @@ import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import { pinSome, UNSAID } from '../../declarations/subcommand.ts'
+import { writerOf } from '../../replies/model-words.ts'
 import { answersAnyway, dependsOn } from '../thread/held-calls.ts'
 import { heldUpText } from '../thread/waiting-text.ts'
+import { asksForWords } from './answering.ts'
 import { guardWrite } from './write-guard.ts'
 
 /** Pins a candidate's values, and attaches the confirmation that the write guard would ask for. */
@@ -44,6 +46,13 @@ export function withDependents(
   return stuck
 }
 
+/** The model answers a question at once, so the Yes would answer it again. If the model fails, the thread holds the call until then. */
+function isAnsweredInWords({ call, ask }: Candidate, context: Context): boolean {
+  return (
+    !ask && context.asker.conversation !== undefined && writerOf(context) !== undefined && asksForWords(call, context)
+  )
+}
+
 /**
  * Orders the calls that a message has left, before the next one is made. If that one needs a yes, calls that need nothing come first,
  * and then one confirmation for all that need a yes. Calls that lack a value, and the model's answer, come last.
@@ -56,9 +65,12 @@ export async function withOneQuestion(given: readonly Candidate[], context: Cont
   if (!next?.ask) return [...complete, ...later]
   const candidates = [next, ...(await Promise.all(complete.slice(1).map((each) => withConfirmation(each, context))))]
   const questions = candidates.filter(({ ask }) => ask !== undefined)
-  const afterYes = withDependents(candidates, (each) => questions.includes(each), context)
-  const now = candidates.filter((each) => !afterYes.includes(each))
-  if (afterYes.length === 1) return [...now, ...afterYes, ...later]
+  const waiting = withDependents(candidates, (each) => questions.includes(each), context)
+  const now = candidates.filter((each) => !waiting.includes(each))
+  const { afterYes = [], inWords = [] } = Object.groupBy(waiting, (each) =>
+    isAnsweredInWords(each, context) ? 'inWords' : 'afterYes',
+  )
+  if (afterYes.length <= 1) return [...now, ...afterYes, ...inWords, ...later]
   // The Yes carries these calls itself, so that it also works where there's no thread to hold them.
   const call = allOf(afterYes.map((each) => each.call))
   const rest = afterYes.filter((each) => !questions.includes(each))
@@ -67,5 +79,5 @@ export async function withOneQuestion(given: readonly Candidate[], context: Cont
     ...(rest.length > 0 ? [heldUpText(rest, context.commands)] : []),
   ]
   const readings = afterYes.flatMap((each) => each.readings ?? [])
-  return [...now, { call, ask: confirmation(sentences.join('\n'), call), readings }, ...later]
+  return [...now, { call, ask: confirmation(sentences.join('\n'), call), readings }, ...inWords, ...later]
 }
