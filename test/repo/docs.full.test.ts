@@ -60,7 +60,7 @@ describe('the documentation', () => {
       if (/phase=|join|end=running/.test(line)) await bot.answer({ command: WITH_PHASES }, who)
       if (line.startsWith('/slo join')) await bot.answer({ command: '/slo edit 1 yesterday 10:00-10:20' }, who)
       if (line.startsWith('/slo end')) await bot.answer({ command: '/slo log checkout since 14:02' }, who)
-      for (const day of line.includes('U3') ? [16, 17, 18] : [])
+      for (const day of /U[1-3]/.test(line) ? [16, 17, 18] : [])
         await bot.answer(
           { say: `/slo tell when="2026-11-${day} 10:00-10:05"` },
           { ...who, conversation: { id: `${day}` } },
