@@ -1,6 +1,7 @@
 // The record as the writer gets it: a row for each SLO, incident, open action and decision, with each figure once.
 
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
+import { budgetsWithin } from '../../src/llm/write/costs.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
 
@@ -20,7 +21,9 @@ async function openTeam(...typed: string[]) {
     const { text } = await chat.say(question)
     return { text, material: model.requests.at(-1)?.[1]?.split('\nINPUT\n')[1] ?? '' }
   }
-  return { ...chat, elsewhere, materialFor }
+  const resultsFor = async (translated: string, question?: string) =>
+    (await materialFor(`${translated}; slo ask`, question)).material.split('WHAT NINES REPLIED')[1] ?? ''
+  return { ...chat, elsewhere, materialFor, resultsFor }
 }
 
 const times = (text: string, part: string): number => text.split(part).length - 1
@@ -116,4 +119,85 @@ test('an earlier answer that is cut keeps its end', async () => {
   const { material } = await team.materialFor()
 
   expect(material).toMatch(/Nines: It was the cache\..{100,480}….*Next, restart the quokka\./)
+})
+
+describe('a result', () => {
+  test('keeps what stands beside its balance', async () => {
+    const team = await openTeam('/slo log api 3 Nov 10:00-10:22')
+    await team.say('/slo log api 14:00-14:10')
+
+    expect(await team.resultsFor('slo show name=api without=1<1>', 'and without 1?')).toMatch(
+      /33\.2 minutes left.*\nWithout #1 \(22 minutes.* instead of 99\.9259%\.\nThat's a what-if/,
+    )
+    expect(await team.resultsFor('slo measure what=again', 'how many more of these can we afford?')).toMatch(
+      /You can afford 1 more\. 11\.2 minutes left/,
+    )
+  })
+
+  test.each([
+    ['a period before the record', 'slo show name=shop period=January<January>'],
+    ['a share of a young budget', 'slo show name=shop figure=used'],
+    ['an overview', 'slo show figure=used'],
+    ['a what-if on a deploy', 'slo what-if length=20m<20m> deploy=yes'],
+  ])("on %s has no fields that say it's met", async (_, translated) => {
+    const team = await openTeam('/slo set shop 99.9 30d')
+    await team.say('/slo log shop 14:00-14:10')
+    const results = await team.resultsFor(translated, 'how is shop in January, or with 20m?')
+
+    expect(results).toContain('> slo')
+    expect(results).not.toMatch(/met true|Exactly.*name shop/)
+  })
+
+  test('is dropped if it only asks people to pick or to tell more', async () => {
+    const team = await openTeam()
+    await team.say('/slo log api 14:00-14:10')
+    const { material } = await team.materialFor('slo prevent; slo ask', 'how do we prevent this?')
+
+    expect(material).toContain('THE NEW MESSAGE')
+    expect(material).not.toContain('WHAT NINES REPLIED')
+  })
+})
+
+describe("the incidents' rows add up to the budget", () => {
+  test('if an outage was told twice', async () => {
+    const told = '/slo tell name=api when="2026-11-15 10:00-10:20"'
+    const { material } = await (await openTeam(told, told)).materialFor()
+
+    expect(material).toContain('20 minutes spent')
+    expect([times(material, 'counts until'), times(material, "not in the budget's figures")]).toEqual([1, 1])
+  })
+
+  test('if only a part of one is in the window', async () => {
+    const team = await openTeam('/slo log name=api when="2026-10-21 16:30-18:30"')
+
+    expect((await team.materialFor()).material).toMatch(
+      /30 minutes spent.*cost 120 minutes, of which 30 minutes in today/s,
+    )
+  })
+
+  test('if one is running, or outside the service hours', async () => {
+    const team = await openTeam()
+    await team.elsewhere('/slo set name=desk target=99 window=30d hours="Mon-Fri 9-17"', LAST_YEAR)
+    await team.elsewhere('/slo log name=desk when="2026-11-14 10:00-11:00"')
+    await team.elsewhere('/slo log name=api when="since 16:50"')
+    const { material } = await team.materialFor()
+
+    expect(material).toMatch(/\n {2}api is still down\..*still running, cost 10 minutes so far\n.*cost 0 minutes\n/s)
+  })
+})
+
+test("another channel's SLO has that channel's minimum, and nothing says that it has no policy", async () => {
+  const team = await openTeam('/slo set name=api shared=yes', '/slo policy Below 25% left, only quokka fixes ship.')
+  model.says(calls('slo ask'), wrote('Fine.'))
+  await team.say('^where do we stand?', { place: 'other' })
+  const material = model.requests.at(-1)?.[1] ?? ''
+
+  expect(material).toContain("api is another team's, whose policy wants 25% of the budget left for a deploy.")
+  expect(material).not.toMatch(/no policy|quokka/)
+})
+
+test('a budget whose notes have no room says so', () => {
+  const rows = ['api: over', '  It only counts by day.', `  ${'A long note. '.repeat(40)}`, 'web: met']
+
+  expect(budgetsWithin(rows, 80).join('\n')).toMatch(/by day\.\n {2}\(More notes.*\n\(1 more SLO left out/)
 })

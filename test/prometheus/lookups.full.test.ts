@@ -105,6 +105,13 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     for (const who of [GUEST, SHARED]) expect((await team.press(working, who)).text).not.toContain('requests_total')
   })
 
+  test('a burn costs the writer what it costs in the list', async () => {
+    const team = await openTeam('0')
+    const [cost = 'none'] = /cost [\d,]+% of the budget.*/.exec((await team.say('/slo incidents')).text) ?? []
+
+    expect(/only in Prometheus.*/.exec((await team.ask([wrote('Hm.')])).sent)?.[0]).toContain(cost)
+  })
+
   test("a rate over less than two scrapes isn't passed off as no series", async () => {
     const team = await openTeam('slo')
     const resultOf = async (query: string) => (await team.ask([lookup(query), wrote("I can't tell.")])).last

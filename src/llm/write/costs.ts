@@ -48,13 +48,39 @@ export async function loadBudgets(review: Review, slos: readonly SloRow[], conte
   return compact([own, ...worstFirst(rest)])
 }
 
-function policyRow({ text, minimum }: Policy): string {
-  if (text === null && minimum === null) return 'The team has set no policy.'
-  const parts = [
+function ownPolicyRow({ text, minimum }: Policy): string {
+  const parts = compact([
     text !== null && JSON.stringify(text),
     minimum !== null && `a deploy needs ${minimum}% of a budget left`,
-  ]
-  return `The team's own policy: ${compact(parts).join(', ')}`
+  ])
+  return parts[0] ? `The team's own policy: ${parts.join(', ')}` : ''
+}
+
+/** An SLO goes by the minimum of its own channel, whose policy's words stay there. */
+function policyRows(policy: Policy, budgets: readonly BudgetStatus[], place: string): string[] {
+  const hasOwnSlo = budgets.some(({ slo }) => slo.place === place)
+  const ofOthers = withFigures(budgets).filter(({ slo, minimum }) => slo.place !== place && minimum !== undefined)
+  return compact([
+    ownPolicyRow(policy) || (hasOwnSlo && 'The team has set no policy.'),
+    ...ofOthers.map(
+      ({ slo, minimum }) =>
+        `${slo.name} is another team's, whose policy wants ${minimum}% of the budget left for a deploy.`,
+    ),
+  ])
+}
+
+const isNote = (line: string): boolean => line.startsWith(' ')
+const MORE_NOTES = '  (More notes on it are left out.)'
+const moreText = (count: number): string => `(${plural(count, 'more SLO')} left out. "slo show" has them.)`
+
+/** As many budgets' rows and notes as fit into `room` tokens. A row without its notes could pass for the whole truth, so that's said. */
+export function budgetsWithin(lines: readonly string[], room: number): string[] {
+  if (estimateLinesTokens(lines) <= room) return [...lines]
+  if (room <= 0) return []
+  const kept = linesThatFit(lines, room - estimateLinesTokens([MORE_NOTES, moreText(lines.length)]))
+  const rest = lines.slice(kept.length)
+  const missing = rest.filter((line) => !isNote(line)).length
+  return compact([...kept, isNote(rest[0] ?? '') && MORE_NOTES, missing > 0 && moreText(missing)])
 }
 
 /** Prints as many budgets as fit into a number of tokens, with the policy and the decisions. */
@@ -63,15 +89,11 @@ export async function openBudgetRows(
   context: Context,
 ): Promise<(room: number) => string[]> {
   const [policy, decisions] = await Promise.all([loadPolicy(context), decisionRows(withFigures(budgets), context)])
-  const hasPolicy = budgets[0] ?? policy.text ?? policy.minimum
-  const rules = [...(hasPolicy ? [policyRow(policy)] : []), ...decisions.map((each) => `Decided: ${each}`)]
-  const more = (count: number): string => `(${plural(count, 'more SLO')} left out. "slo show" has them.)`
+  const rules = [...policyRows(policy, budgets, placeOf(context.asker)), ...decisions.map((each) => `Decided: ${each}`)]
+  const lines = budgets.flatMap(budgetRows)
   return (room) => {
     const first = linesThatFit(rules, room / 2)
-    const lines = budgets.flatMap(budgetRows)
-    const kept = linesThatFit(lines, room - estimateLinesTokens([...first, more(budgets.length)]))
-    const missing = lines.slice(kept.length).filter((line) => !line.startsWith(' ')).length
-    return [...kept, ...(missing > 0 && room > 0 ? [more(missing)] : []), ...first]
+    return [...budgetsWithin(lines, room - estimateLinesTokens(first)), ...first]
   }
 }
 

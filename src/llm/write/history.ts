@@ -4,7 +4,7 @@ import { seesChannel } from '../../access/checks.ts'
 import { viewerOf } from '../../access/viewer.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { BudgetStatus } from '../../declarations/domain/budget.ts'
+import type { BudgetStatus, SloStatus } from '../../declarations/domain/budget.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import {
@@ -17,6 +17,7 @@ import {
   type Review,
   referenceTo,
 } from '../../features/review/reading.ts'
+import { withWindowsTraffic } from '../../features/slo/budget-status.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { describeIncident } from '../../features/slo/incidents/describe.ts'
 import { listIncidents } from '../../features/slo/incidents/list.ts'
@@ -29,8 +30,8 @@ import {
   REPORTED,
   type ReportedRecord,
 } from '../../features/slo/incidents/record.ts'
-import { type RowSetting, UNKNOWN_COST } from '../../features/slo/incidents/row-cost.ts'
-import { isMeasured } from '../../features/slo/measured.ts'
+import { type RowSetting, rowCostText, UNKNOWN_COST } from '../../features/slo/incidents/row-cost.ts'
+import { isMeasured, notableBurns } from '../../features/slo/measured.ts'
 import { hasReview, sizedIncident } from '../../features/slo/pending/impact.ts'
 import { withFigures } from '../../features/slo/pending/text.ts'
 import { plural } from '../../format/numbers.ts'
@@ -129,6 +130,20 @@ function figuresOf(record: ReportedRecord, review: Review | undefined, clock: Cl
   ])
 }
 
+/** What it adds to today's budget, so that the rows add up to that. */
+function inBudgetTexts(record: IncidentRecord, today: SloStatus, setting: RowSetting): string[] {
+  const { counts, incident, startsAt } = record
+  if (counts === 'uncounted' && !isMeasured(today)) return ["not in the budget's figures"]
+  const until = counts === 'counted' && incident && countsUntilText(incident, today)
+  const part = until && startsAt < today.period.from && rowCostText(record, { ...setting, budgets: [today] })
+  return compact([part && `of which ${part} in today's window`, until])
+}
+
+function costText(cost: string, { incident }: IncidentRecord): string {
+  if (cost === UNKNOWN_COST) return 'cost unknown'
+  return cost && `cost ${cost}${incident?.endsAt === null ? ' so far' : ''}`
+}
+
 /** @param review without it, the row has none of the team's words */
 function printRow(
   record: IncidentRecord,
@@ -143,8 +158,8 @@ function printRow(
   const facts = compact([
     review?.title && `title ${JSON.stringify(review.title)}`,
     figures.join(', ') || when,
-    cost && (cost === UNKNOWN_COST ? 'cost unknown' : `cost ${cost}`),
-    today && record.counts === 'counted' && record.incident && countsUntilText(record.incident, today),
+    costText(cost, record),
+    ...(today ? inBudgetTexts(record, today, setting) : []),
     ...marks,
     review && note && `note ${JSON.stringify(shortened(note, LONGEST_LINE))}`,
   ])
@@ -219,6 +234,12 @@ async function printAll(
   return { incidents, reviews: [...reviews.values()] }
 }
 
+/** A measured cost is a share of the window that ended with it, as in lists. That takes another query, which a calm SLO is spared. */
+async function withTrafficForCosts(status: BudgetStatus, context: Context): Promise<BudgetStatus> {
+  const hasCosts = isMeasured(status) && (status.incidents[0] ?? notableBurns(status, undefined, 0)[0])
+  return hasCosts ? withWindowsTraffic(status, context) : status
+}
+
 /**
  * Loads the other incidents, with only the lines that may be read here. First come those that were changed in the last day, then what
  * the search has found, the unconfirmed ones, those with open actions, and the latest.
@@ -228,11 +249,12 @@ async function printAll(
 export async function loadHistory(
   review: Review,
   similar: readonly ReportedRecord[],
-  { slos, budgets }: { readonly slos: readonly SloRow[]; readonly budgets: readonly BudgetStatus[] },
+  { slos, budgets: today }: { readonly slos: readonly SloRow[]; readonly budgets: readonly BudgetStatus[] },
   context: Context,
 ): Promise<History> {
   const statuses = [...REPORTED, 'measured'] as const
-  const among = await listIncidents({ statuses, slos, budgets, elsewhere: 'on-own-slos' }, context)
+  const budgets = await Promise.all(today.map((each) => withTrafficForCosts(each, context)))
+  const among = await listIncidents({ statuses, slos, budgets, elsewhere: 'on-own-slos', asBudgeted: true }, context)
   const [recent, withOpenActions] = await Promise.all([
     loadRecentNames(context),
     loadNamesWithOpenActions(slos, context),

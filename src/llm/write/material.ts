@@ -48,7 +48,14 @@ import { type Archive, documentsTitle, openArchive, unmatchedLines } from './doc
 import { type History, historyWithin, loadHistory } from './history.ts'
 import { METRICS_TITLE, type Metrics, openMetrics, slosWithSeries } from './metrics.ts'
 import type { Measured } from './origins.ts'
-import { lookUp, type PrintedResult, printedText, printOwnResult, printSeriesResult } from './results.ts'
+import {
+  isOnlyForPeople,
+  lookUp,
+  type PrintedResult,
+  printedText,
+  printOwnResult,
+  printSeriesResult,
+} from './results.ts'
 import { conversationWithin, indentLaterLines, textWithin } from './thread-text.ts'
 import { withoutUnsortedNotes } from './unsorted-notes.ts'
 
@@ -234,7 +241,7 @@ export async function loadMaterial(
     !findSubcommand(commands, call)?.changes &&
     (call.command === 'slo' || reply.answer.type === 'error-budget')
   const made = hasOutsiders || task.isPublic ? [] : (exchange?.results ?? [])
-  const earlier = made.filter((each) => !each.reply.remembered && !mayMislead(each))
+  const earlier = made.filter((each) => !each.reply.remembered && !mayMislead(each) && !isOnlyForPeople(each, context))
   // A draft mustn't take its own published postmortem for an earlier incident.
   const scope = {
     slos,

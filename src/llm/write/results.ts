@@ -15,13 +15,15 @@ import { balanceRow, minutesText, youngRecordFrom } from '../../features/review/
 import { leftText } from '../../features/slo/amounts.ts'
 import { waitsInThread } from '../../features/slo/assumptions.ts'
 import { shownCase } from '../../features/slo/estimate-text.ts'
+import { isUntracked } from '../../features/slo/ledger.ts'
 import { countsPending, statusForJson, withFigures } from '../../features/slo/pending/text.ts'
 import { assessmentOf, decideDeploy } from '../../features/slo/pending/verdict.ts'
 import { restsOnChat } from '../../features/slo/seen.ts'
 import { hasRange, rangesOf } from '../../features/slo/size.ts'
+import { uptimeText } from '../../features/slo/status.ts'
 import { INCLUDES_TOLD } from '../../features/slo/suppose.ts'
 import { withoutMentions } from '../../format/mentions.ts'
-import { cut, shortened } from '../../format/text.ts'
+import { cut, shortened, uncapitalized } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { partOfBudget } from '../../replies/balance-lead.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
@@ -127,41 +129,85 @@ function resultFields(answer: Reply['answer']): object {
   return { availability, withoutSharedCause }
 }
 
+/** What a reply's line says besides its balance, such as a condition or the incidents that it leaves out. */
+function besidesBalance(line: string, status: SloStatus, row: string): string {
+  const [rounded, exact] = [leftText(status), leftText(status, 'document')]
+  if (!line.toLowerCase().includes(rounded.toLowerCase())) return line
+  const inRow = [uptimeText(status), `${status.target}%`, status.period.text]
+  function isNews(sentence: string): boolean {
+    if (sentence.startsWith(`${rounded}:`) || row.includes(sentence)) return false
+    const rest = inRow.reduce((text, figure) => text.replaceAll(figure, ''), sentence)
+    return rest === sentence || /\d/.test(rest)
+  }
+  return line
+    .split(/(?<=\.) /)
+    .filter(isNews)
+    .map((sentence) => sentence.replace(rounded, exact).replace(uncapitalized(rounded), uncapitalized(exact)))
+    .join(' ')
+}
+
 /**
- * A reply rounds a balance for people, and its fields round it again. So the lines that have it give way to the budget's row, and
- * its list of incidents to theirs. Undefined unless the reply states one balance.
+ * A reply rounds a balance for people, and its fields round it again. So both give way to the budget's row, and its list of incidents
+ * to theirs. Undefined unless the reply states one balance.
  * @param known the rows that the material has
  */
-function withBalanceRow(reply: Reply, call: Call, known: readonly string[]): string | undefined {
+function withBalanceRow(reply: Reply, known: readonly string[]): string | undefined {
   const { answer, blocks, parts, restsOn, budgets = [] } = reply
   const status = restsOn?.status ?? (budgets[1] ? undefined : withFigures(budgets)[0])
   if (!status || !('budgetSeconds' in answer) || !('remainingSeconds' in answer)) return undefined
   const caveats = parts?.filter((part) => 'role' in part && part.role === 'caveat')
-  const lines = unnamedReply({ ...reply, blocks: blocks.slice(0, 1), parts: caveats }).split('\n')
-  const hasBalance = (line: string): boolean => line.toLowerCase().includes(leftText(status).toLowerCase())
-  if (!lines.some(hasBalance)) return undefined
+  const text = unnamedReply({ ...reply, blocks: blocks.slice(0, 1), parts: caveats })
+  if (!text.toLowerCase().includes(leftText(status).toLowerCase())) return undefined
   const row = balanceRow(status)
-  const rest = lines.filter((line) => !hasBalance(line) && !line.startsWith(INCLUDES_TOLD))
-  return compact([known.includes(row) ? ABOVE : row, ...rest, deployText(call, [status])]).join('\n')
+  const lines = text.split('\n').filter((line) => !line.startsWith(INCLUDES_TOLD))
+  const rest = lines.map((line) => besidesBalance(line, status, row))
+  return compact([known.includes(row) ? ABOVE : row, ...rest]).join('\n')
+}
+
+const statusesOf = ({ budgets = [], restsOn }: Reply): SloStatus[] =>
+  withFigures(compact([...budgets, restsOn?.status]))
+
+const isYoung = (status: SloStatus): boolean => youngRecordFrom(status) !== undefined
+
+/**
+ * The exact figures that follow a reply's words. Its fields would give an uptime and a "met" for a time without a record, so then
+ * it gets its budgets' rows.
+ */
+function exactLines(reply: Reply, zone: string, known: readonly string[]): string[] {
+  const statuses = 'uptime' in reply.answer || reply.answer.type === 'slos' ? statusesOf(reply) : []
+  if (statuses.some(isYoung)) {
+    const rows = statuses.filter((each) => !isUntracked(each)).map(balanceRow)
+    return [...new Set(rows)].filter((row) => !known.includes(row))
+  }
+  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
+  return /\d/.test(figures) && !hasOtherFields(reply) ? [`Exactly: ${figures}`] : []
 }
 
 /** Nines' own verdict only stands before an answer if it's a hold on the real figures. */
 function deployText(call: Call, statuses: readonly SloStatus[]): string {
-  const { what = call.form, deploy } = call.raw
+  const { what = call.form } = call.raw
   const fits = statuses.every((each) => decideDeploy(assessmentOf(each)) === 'enough')
-  return fits && (what === 'deploy' || deploy) ? "There's budget to deploy." : ''
+  return fits && what === 'deploy' ? "There's budget to deploy." : ''
 }
 
 /** Whether a reply's fields would contradict its words. They may leave out what is unconfirmed, and they never hold a range. */
-function hasOtherFields({ answer, budgets = [], restsOn, hasOtherReviews }: Reply): boolean {
+function hasOtherFields(reply: Reply): boolean {
+  const { answer, restsOn, hasOtherReviews } = reply
   if (answer.type === 'review')
     return (answer as { incidents?: { id: number }[] }).incidents?.some(({ id }) => id === 0) === true
   if (answer.type === 'incident-list' || answer.type === 'slo-report') return hasOtherReviews === true
-  const statuses = withFigures(compact([...budgets, restsOn?.status]))
+  const statuses = statusesOf(reply)
   const hasVague = restsOn?.incidents.some((each) => rangesOf(each)?.some(hasRange) || restsOnChat(each)) === true
   return (
     hasVague || statuses.some((each) => shownCase(each) || countsPending(each) !== countsPending(statusForJson(each)))
   )
+}
+
+/** Whether a reply has no figure or fact, and only asks people to pick or to tell more. The model's answer replaces it. */
+export function isOnlyForPeople({ call, reply }: Result, { commands }: Context): boolean {
+  const { changes, waits, offers } = findSubcommand(commands, call) ?? {}
+  const isShown = changes || waits || offers || reply.awaits
+  return !isShown && ['review-offer', 'cannot'].includes(reply.answer.type)
 }
 
 /** Prints a result with label values, for a model that may see those. */
@@ -177,16 +223,15 @@ export function printSeriesResult({ call, reply }: Result): PrintedResult {
 export function printOwnResult(result: Result, known: readonly BudgetStatus[], zone: string): PrintedResult {
   const { call, reply } = result
   const { name, what, ...more } = call.raw
-  const statuses = withFigures(compact([...(reply.budgets ?? []), reply.restsOn?.status]))
+  const statuses = statusesOf(reply)
   // An uptime or a result would hide that the record only covers a part of the window.
-  const isYoung = statuses.some((each) => youngRecordFrom(each) !== undefined)
   const covered = [
     'show',
     'deploy',
     'left',
     'used',
     'cost',
-    ...(isYoung ? ['availability', 'breach', 'met', 'verdict'] : []),
+    ...(statuses.some(isYoung) ? ['availability', 'breach', 'met', 'verdict'] : []),
   ]
   const isPlain = covered.includes(what ?? call.form) && Object.keys(more).length === 0
   const isKnown = ({ slo, incidents }: SloStatus): boolean =>
@@ -212,9 +257,7 @@ export function printResult({ call, reply }: Result, zone: string, known: readon
   if (reply.private) return failedResult(call, 'Only the asker may see that.')
   if (hasSeries(JSON.stringify(reply.blocks)))
     return failedResult(call, "That shows Prometheus' labels, so it's left out.")
-  const figures = cut(fieldsText(resultFields(reply.answer), zone), LONGEST.figures)
-  const hasFigures = /\d/.test(figures) && !hasOtherFields(reply)
-  const text = withBalanceRow(reply, call, known) ?? (hasFigures ? `${replyText}\nExactly: ${figures}` : replyText)
+  const text = withBalanceRow(reply, known) ?? [replyText, ...exactLines(reply, zone, known)].join('\n')
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
   const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
   const echoes = words

@@ -28,7 +28,7 @@ import type { BudgetStatus, SloStatus } from '../../slo/ledger.ts'
 import { allowedErrorRate, countsRequests, isMeasured, SCRAPE_MS } from '../../slo/measured.ts'
 import { countsText, percentText, periodText } from '../../slo/measured-text.ts'
 import { atRiskText, countingText, pendingNotes } from '../../slo/pending/text.ts'
-import { hasEnough } from '../../slo/pending/verdict.ts'
+import { currentTrouble, hasEnough } from '../../slo/pending/verdict.ts'
 import { roundedLeft } from '../../slo/range.ts'
 import { recoveryText } from '../../slo/recovery.ts'
 import { basisText, outlook, runsOutText, uptimeText } from '../../slo/status.ts'
@@ -129,8 +129,11 @@ function recoveryNote(status: SloStatus): string {
   return isExact && period.to >= clock.now.epochMilliseconds && !hasEnough(status) ? recoveryText(status, true) : ''
 }
 
-function measuredNotes(status: SloStatus): string[] {
-  if (!isMeasured(status)) return [runsOutText(status)]
+function presentNotes(status: SloStatus): string[] {
+  if (!isMeasured(status)) {
+    const trouble = currentTrouble(status)
+    return [`${trouble ? `${status.slo.name || 'It'} ${trouble.verb} ${trouble.what}.` : ''}${runsOutText(status)}`]
+  }
   const { bad, total } = status.measured
   const requests = countsRequests(status) ? `In the window, ${countsText(status, bad, total)}.` : ''
   return [requests, outlook(status), ...lastHourLines(status)]
@@ -142,10 +145,11 @@ export function budgetRows(status: BudgetStatus): string[] {
   const risk = status.met && !shownCase(status) && atRiskText(status)
   const notes = [
     risk ? `${risk}.` : '',
-    countedTimeText('It only', status.period),
-    ...measuredNotes(status),
-    recoveryNote(status),
+    // A small context cuts the last notes, so what the figures leave out comes early.
     ...pendingNotes([status], { saysWhatCounts: true }),
+    countedTimeText('It only', status.period),
+    ...presentNotes(status),
+    recoveryNote(status),
   ]
   return [balanceRow(status), ...compact(notes.map((note) => note.trim())).map((note) => `  ${note}`)]
 }

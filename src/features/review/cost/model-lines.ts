@@ -19,6 +19,7 @@ import {
   isSavedSlo,
   leavesAt,
   type SloStatus,
+  spendsAny,
   touches,
   trackedSince,
 } from '../../slo/ledger.ts'
@@ -79,7 +80,7 @@ export function youngRecordFrom(status: SloStatus): Ms | undefined {
 export function youngRecordText(status: SloStatus): string {
   const from = youngRecordFrom(status)
   if (from === undefined) return ''
-  const unknown = status.met ? "its uptime or whether it's met" : 'its uptime'
+  const unknown = (shownCase(status)?.status ?? status).met ? "its uptime or whether it's met" : 'its uptime'
   const { zone } = status.clock
   const day = dateText(from, zone)
   // On the window's first day, the day alone would read as if nothing were missing.
@@ -113,7 +114,8 @@ function runningCountsText({ incidents, window }: Cost): string {
 
 /** The day on which an incident that has ended stops counting in today's window. */
 export function countsUntilText(incident: Incident, { period, clock }: SloStatus): string {
-  if (incident.endsAt === null || incident.planned || !touches(period)(incident)) return ''
+  const isSpending = touches(period)(incident) && spendsAny(incident, period, clock.now.epochMilliseconds)
+  if (incident.endsAt === null || !isSpending) return ''
   return `counts until ${dateText(leavesAt(incident, period) ?? period.to, clock.zone)}`
 }
 
