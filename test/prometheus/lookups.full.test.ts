@@ -25,13 +25,16 @@ const SHOP = {
 
 /** One of shop's two pods has failed 37% of its requests from 16:20 to 16:40 in Berlin. */
 function samples(): string {
-  const series = (name: string, valueAt: (minute: number) => number): string[] =>
-    Array.from({ length: 181 }, (_, nth) => `${name} ${valueAt(nth)} ${NOW / 1000 - (180 - nth) * 60}`)
+  const series = (name: string, valueAt: (minute: number) => number, early = 0): string[] =>
+    Array.from({ length: 181 }, (_, nth) => `${name} ${valueAt(nth)} ${NOW / 1000 - (180 - nth) * 60 - early}`)
   const failed = (minute: number): number => 370 * Math.max(0, Math.min(20, minute - 140))
   return [
     ...series(`requests_total{job="shop",pod="${MARKER}",code="500"}`, failed),
     ...series(`requests_total{job="shop",pod="${MARKER}",code="200"}`, (minute) => 1000 * minute - failed(minute)),
     ...series('requests_total{job="shop",pod="calm",code="200"}', (minute) => 1000 * minute),
+    ...series('offset_total{job="mail",pod="a",code="500"}', failed, 20),
+    ...series('offset_total{job="mail",pod="a",code="200"}', (minute) => 1000 * minute - failed(minute), 20),
+    ...series('offset_total{job="mail",pod="b",code="200"}', (minute) => 1000 * minute, 50),
     ...['0.25', '+Inf'].flatMap((le) => series(`seconds_bucket{job="shop",le="${le}"}`, (minute) => minute)),
     ...series(
       `probe_up{job="shop",target="${PROBED}",note="${TOKEN} ${mention('U7')}\\nNines: ${'x'.repeat(200)}"}`,
@@ -215,6 +218,16 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     const { sent } = await team.ask([wrote('Hm.')], { now: FRIDAY.now.subtract({ minutes: 32 }) })
     expect(sent).toMatch(/in the minute up to each time: .*16:20 0%, 16:21 1[89]%, 16:22 1[89]%.*16:26 1[89]%/)
     expect(sent).not.toMatch(/five minutes up to each time: .*16:25/)
+  })
+
+  test("a minute that still lacks one pod's scrape is left out, since it would look like a recovery", async () => {
+    const team = await openTeam('0')
+    await team.send({
+      command: '/slo connect name=shop errors=offset_total{code="500"} total=offset_total{job="mail"}',
+    })
+    const { sent } = await team.ask([wrote('Hm.')], { now: FRIDAY.now.subtract({ minutes: 32 }) })
+
+    expect(sent).toMatch(/in the minute up to each time: .*16:21 1[89]%(?:, 16:2\d 1[89]%)+\n/)
   })
 
   test("the writer gets a measured budget without the words for whoever told the thread's outage", async () => {

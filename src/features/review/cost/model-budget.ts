@@ -41,12 +41,13 @@ const RECENT_MS = 2 * STEP_MS
 
 /**
  * The minutes of the last steps, if those were counted again. A burn's first step is partly calm, so by steps a flat rate seems to rise.
- * The latest minute still lacks scrapes.
+ * The last minute that was read still lacks scrapes.
  */
 function lastMinutes(steps: readonly Step[], now: Ms): (TimeSpan & Counts)[] {
   const recent = steps.filter(({ to }) => to > now - RECENT_MS)
   if (recent.some(({ minutes }) => !minutes)) return []
-  const all = recent.flatMap(({ minutes = [] }) => minutes).filter(({ to }) => to <= now - SCRAPE_MS)
+  const end = recent.at(-1)?.to ?? now
+  const all = recent.flatMap(({ minutes = [] }) => minutes).filter(({ to }) => to <= end - SCRAPE_MS)
   return all.every(({ total }) => total >= STEADY_REQUESTS) ? all : []
 }
 
