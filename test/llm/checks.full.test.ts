@@ -39,6 +39,8 @@ describe('a sum', () => {
     ['{= 2026-10-25 03:30 - 2026-10-25 01:30 as hours}', '3 hours'],
     // Neither may look as if it had met a target or a budget.
     ['{= 1 - 43.3 / 43200 as percent}', '99.899%'],
+    ['{= 18 / 43.2 / 2 as percent}', '21%'],
+    ['{= 3 / 8 as percent}', '37.5%'],
     ['{= 43.21 / 43.2 as percent}', '100.02%'],
     ['{= 43.2 - 43.19 as minutes}', '0.6 seconds'],
     ['{= 14:02:50 - 14:02:10 as minutes} minutes', '40 seconds'],

@@ -138,7 +138,10 @@ function percentText(share: Ratio): string {
   const mayBeAvailability = exact.compare(percent, ratio(99)) > 0 && exact.compare(percent, whole) < 0
   // An availability is rounded down, so that a missed target never looks met.
   if (mayBeAvailability) return `${exact.toFixed(ratio(exact.floor(exact.mul(percent, ratio(1000))), 1000), 3)}%`
-  return `${roundedAmountText(percent, 1, whole)}%`
+  // "39.4%" would make a rough share look measured, so away from the edges a tenth only stays if it's exact.
+  const isInMiddle = exact.compare(percent, ratio(10)) > 0 && exact.compare(percent, ratio(90)) < 0
+  const isExact = exact.mul(percent, ratio(10)).d === 1n
+  return `${roundedAmountText(percent, isInMiddle && !isExact ? 0 : 1, whole)}%`
 }
 
 function hoursText(amount: Ratio): string {
