@@ -105,7 +105,7 @@ describe("a target that isn't saved", () => {
   test('is on the button, and a corrected window counts', async () => {
     const chat = await open(TOLD, 'set billing 99')
     const reply = await chat.read({ phases: PHASES, slo: 'search', target: '99.95', window: '7d' })
-    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% (99.95% over 7d)')
+    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33.3% (99.95% over 7d)')
 
     await chat.pressFirst(reply)
     chat.tell('15:00 Ana sorry, over 28 days')
@@ -122,7 +122,7 @@ describe('with several SLOs', () => {
       target: '99.5',
     })
 
-    expect(labels[0]).toBe('Log 14:05–14:41, 33% on search')
+    expect(labels[0]).toBe('Log 14:05–14:41, 33.3% on search')
   })
 
   test('an outage that was kept without one can be put on one', async () => {
@@ -130,10 +130,10 @@ describe('with several SLOs', () => {
     await chat.keep({ phases: PHASES, slo: '?' })
     chat.tell('15:00 Ana that was search')
     const reply = await chat.read({ phases: PHASES, slo: 'search' })
-    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33% on search')
+    expect(reply.labels[0]).toBe('Log 14:05–14:41, 33.3% on search')
 
     expect((await chat.pressFirst(reply)).text).toContain('Logged #1 on search')
-    expect(await chat.spent('search')).toBeCloseTo(11.88)
+    expect(await chat.spent('search')).toBeCloseTo(12)
   })
 
   test("a second service's logged outage isn't said to have cost nothing", async () => {
@@ -147,10 +147,10 @@ describe('with several SLOs', () => {
 
 describe('the cost', () => {
   test.each([
-    ['log checkout 36m', COUNT, 712.8],
+    ['log checkout 36m', COUNT, 720],
     ['log checkout 36m', 'phases="36m"', 2160],
     ['log checkout 14:05-14:41', 'phases="36m"', 2160],
-    ['log checkout 14:02-14:41', `${COUNT} target=99.9`, 712.8],
+    ['log checkout 14:02-14:41', `${COUNT} target=99.9`, 720],
   ])('counts a logged outage once: %s, then %s', async (logged, values, spent) => {
     const { answer } = await (await open(`${OUTAGE}\n14:50 Ana 36 minutes in all`, logged)).count(values)
 
@@ -163,7 +163,7 @@ describe('the cost', () => {
     chat.tell('15:25 Raj down again from 15:05 until now')
     const reply = await chat.read(`${PHASES}; 15:05-15:25`)
     await chat.pressFirst(reply)
-    const fields = { spentSeconds: 1912.8, upperBound: true }
+    const fields = { spentSeconds: 1920, upperBound: true }
 
     expect(reply.labels[0]).toBe('Update…')
     expect([reply.answer, (await chat.read(`${PHASES}; 15:05-15:25`)).answer]).toMatchObject([fields, fields])
@@ -210,7 +210,7 @@ const PLANNED = { phases: '14:05-14:41 100%', state: 'planned' }
 
 describe('Keep', () => {
   test.each([
-    [PLANNED, PHASES, 712.8, 'Update to 14:05–14:41, 33%'],
+    [PLANNED, PHASES, 720, 'Update to 14:05–14:41, 33.3%'],
     ['14:05-14:41 100%', PLANNED, 0, 'Update to 14:05–14:41, 100%, planned'],
   ])(
     'takes the same times for the same outage if only their being planned changes: %j, then %j',
@@ -250,7 +250,7 @@ describe('Keep', () => {
     const chat = await open()
     await chat.press((await chat.keep()).tokenOf('Undo'))
 
-    expect((await chat.read()).labels[0]).toBe('Log 14:05–14:41, 33%')
+    expect((await chat.read()).labels[0]).toBe('Log 14:05–14:41, 33.3%')
   })
 
   test('stays undone if it was an update', async () => {

@@ -12,7 +12,7 @@ afterAll(model.close)
 
 const WORDS = 'A timeout broke charges.'
 const ALONE = `${WORDS}\n\nA language model wrote this answer.`
-const KEEP = 'Log 14:05–14:41, 33%'
+const KEEP = 'Log 14:05–14:41, 33.3%'
 const PHASES = '14:05-14:41 33%'
 const COUNT = `phases="${PHASES}"`
 const sent = () => model.requests.at(-1)?.slice(1).join('\n') ?? ''
@@ -142,7 +142,7 @@ describe('the answer', () => {
     model.says(calls(call), ...rounds)
     const { answer, labels } = await chat.say('what did that cost us?')
 
-    expect([answer.spentSeconds, answer.words, labels[0]]).toEqual([712.8, undefined, KEEP])
+    expect([answer.spentSeconds, answer.words, labels[0]]).toEqual([720, undefined, KEEP])
   })
 })
 
@@ -155,9 +155,9 @@ describe('the outage', () => {
     const result = model.requests[2]?.at(-1)
 
     expect([text, labels]).toEqual([ALONE, [KEEP, 'Change', 'Show the working']])
-    expect(looked.answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
-    expect(answer).toMatchObject({ spentSeconds: 720 + 712.8, without: { spentSeconds: 720 } })
-    expect(result).toMatch(/took 28% of the error budget \(11\.9 minutes\).*19\.3 minutes left \(45%/s)
+    expect(looked.answer).toMatchObject({ spentSeconds: 720 + 720, without: { spentSeconds: 720 } })
+    expect(answer).toMatchObject({ spentSeconds: 720 + 720, without: { spentSeconds: 720 } })
+    expect(result).toMatch(/took 28% of the error budget \(12 minutes\).*19\.2 minutes left \(44%/s)
     expect(result).not.toMatch(/saved|logged/)
     expect((await chat.say('/slo checkout')).answer.spentSeconds).toBe(720)
   })
@@ -167,7 +167,7 @@ describe('the outage', () => {
     model.reads(finds({ outages: [PHASES] }))
     const { answer } = await chat.ask('slo ask', wrote('It took 11.9 minutes.'))
 
-    expect(answer).toMatchObject({ spentSeconds: 712.8, without: { spentSeconds: 0 } })
+    expect(answer).toMatchObject({ spentSeconds: 720, without: { spentSeconds: 0 } })
     expect((await chat.ask('slo ask', wrote(WORDS))).answer.type).toBe('quotes')
   })
 
@@ -236,10 +236,10 @@ describe('the outage', () => {
   })
 
   test.each([
-    ['14:05-running 33%', 'Log since 14:05, 33%', { spentSeconds: 3465 }],
-    ['14:05-? 33%', 'Log…', { facts: { share: 0.33, missing: ['end'] } }],
+    ['14:05-running 33%', 'Log since 14:05, 33.3%', { spentSeconds: 3500 }],
+    ['14:05-? 33%', 'Log…', { facts: { share: expect.closeTo(1 / 3), missing: ['end'] } }],
     ['14:05-14:41', 'Log…', { spentSeconds: 2160, upperBound: true }],
-    ['14:05-14:15 100%; 14:15-14:41 33%', 'Log 14:05–14:15, 100%; 14:15–14:41, 33%', { spentSeconds: 1114.8 }],
+    ['14:05-14:15 100%; 14:15-14:41 33%', 'Log 14:05–14:15, 100%; 14:15–14:41, 33.3%', { spentSeconds: 1120 }],
   ])('tells running, unknown and phases apart, also once they are kept: %s', async (phases, label, fields) => {
     const chat = await open()
     const before = await chat.count(phases)
@@ -250,7 +250,7 @@ describe('the outage', () => {
 
     // Until somebody logs it as running, hours of silence aren't counted as likely.
     expect([before.answer, after.answer]).toMatchObject([
-      phases.includes('running') ? { spentSeconds: 792 } : fields,
+      phases.includes('running') ? { spentSeconds: 800 } : fields,
       fields,
     ])
     expect(after.labels.includes(label)).toBe(label === 'Log…')
@@ -262,7 +262,7 @@ describe('the outage', () => {
     model.says(calls('slo ask'), wrote(WORDS))
     const { labels } = await chat.say('so what about that?', { now: when('16:00').now.add({ hours: 72 }) })
 
-    expect(labels[0]).toMatch(/^Log 20 Nov.*14:05–14:41, 33%$/)
+    expect(labels[0]).toMatch(/^Log 20 Nov.*14:05–14:41, 33\.3%$/)
   })
 
   test('counts an outage that is logged once', async () => {
@@ -270,7 +270,7 @@ describe('the outage', () => {
     await chat.say('/slo log checkout 14:02-14:41', { ...ELSEWHERE, ...when('14:42') })
     const { answer, labels } = await chat.count(PHASES)
 
-    expect([answer.spentSeconds, labels[0]]).toEqual([712.8, 'Update to 14:05–14:41, 33%'])
+    expect([answer.spentSeconds, labels[0]]).toEqual([720, 'Update to 14:05–14:41, 33.3%'])
     expect(await chat.spent('checkout')).toBe(39)
   })
 
@@ -297,9 +297,9 @@ describe('Keep', () => {
     model.reads(finds({ outages: ['14:02-14:45 100%'], lines }))
     await Promise.all([chat.press(token), chat.press(token)])
     await chat.press(token)
-    expect(await chat.record()).toMatchObject({ incidents: [{ id: 1, seconds: 2160, share: 0.33 }] })
+    expect(await chat.record()).toMatchObject({ incidents: [{ id: 1, seconds: 2160, share: expect.closeTo(1 / 3) }] })
     expect((await chat.record()).lines).toMatchObject([{ text: lines[0]?.text }, { text: 'reverted' }])
-    expect((await chat.say('/slo deploy', ELSEWHERE)).answer.spentSeconds).toBe(712.8)
+    expect((await chat.say('/slo deploy', ELSEWHERE)).answer.spentSeconds).toBe(720)
   })
 
   test('becomes Update after a relapse', async () => {
@@ -307,12 +307,12 @@ describe('Keep', () => {
     await chat.keep()
     chat.tell('15:06 Raj down again since 15:05\n15:25 Raj and back')
     const { answer, labels, tokenOf } = await chat.count(`${PHASES}; 15:05-15:25 100%`)
-    expect([answer.spentSeconds, labels[0]]).toEqual([1912.8, 'Update to 14:05–14:41, 33%; 15:05–15:25, 100%'])
-    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 712.8 } })
+    expect([answer.spentSeconds, labels[0]]).toEqual([1920, 'Update to 14:05–14:41, 33.3%; 15:05–15:25, 100%'])
+    expect(await chat.record()).toMatchObject({ budget: { spentSeconds: 720 } })
 
     model.reads()
     await chat.press(tokenOf(labels[0] ?? ''))
-    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 3360 }], budget: { spentSeconds: 1912.8 } })
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 3360 }], budget: { spentSeconds: 1920 } })
   })
 
   test('keeps a separate outage of the same day apart', async () => {
@@ -322,7 +322,7 @@ describe('Keep', () => {
     await chat.keep({ id: 'o2', phases: '15:30-15:40 100%' })
 
     expect((await chat.say('/slo incidents', ELSEWHERE)).text).toMatch(/^(?=.*#1.*36 min)(?=.*#2.*10 min)/s)
-    expect(await chat.spent('checkout')).toBeCloseTo(21.88)
+    expect(await chat.spent('checkout')).toBeCloseTo(22)
   })
 
   test("asks before an old button undoes somebody's correction", async () => {
@@ -372,7 +372,7 @@ describe('a draft', () => {
     const draft = () => chat.ask('slo write for=postmortem', wrote(`# Declines\n${WORDS}`))
     const { answer, labels, text, tokenOf } = await draft()
     expect([answer.costs, labels.slice(0, 2), model.requests.length]).toMatchObject([
-      [{ spentSeconds: 712.8 }],
+      [{ spentSeconds: 720 }],
       [KEEP, 'Change'],
       2,
     ])

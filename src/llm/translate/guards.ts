@@ -137,6 +137,12 @@ function checkFigures(name: string, proposal: ModelCall, subcommand: Subcommand,
 /** The options whose percentages are the share that failed. */
 const SHARE_OPTIONS = ['share', 'phase', 'phases', 'when', 'another']
 
+/** An option's value, with the fractions that people have said in place of the model's rounded percentages. */
+export function withExactShares(option: string, value: string, said: readonly string[]): string {
+  if (![...SHARE_OPTIONS, 'outages'].includes(option) || !value.includes('%')) return value
+  return withExactFractions(value, said.flatMap(statedShares), ({ n, d }) => `${n} of ${d}`)
+}
+
 /** A percentage that the value counts as failed, although the message only gives it as the share that worked. */
 function mistakenSuccessRate(value: string, message: string): string | undefined {
   const failing = placeValues(resolveRests(value).value, true).filter(({ role }) => role === 'hit')
@@ -164,7 +170,6 @@ function checkValue(name: string, proposal: ModelCall, subcommand: Subcommand, s
   const success = mistakenSuccessRate(value, sources.message)
   if (success && SHARE_OPTIONS.includes(name))
     return { fault: `${name} has ${success}, which is the share that worked. Write 100%-${success}` }
-  const stated = [sources.message, ...sources.messages].flatMap(statedShares)
   const checked = checkFigures(name, proposal, subcommand, sources)
   if ('fault' in checked) return checked
   const rests = resolveRests(checked.value)
@@ -173,9 +178,7 @@ function checkValue(name: string, proposal: ModelCall, subcommand: Subcommand, s
   return {
     ...recalled,
     ...checked,
-    value: [...SHARE_OPTIONS, 'outages'].includes(name)
-      ? withExactFractions(rests.value, stated, ({ n, d }) => `${n} of ${d}`)
-      : rests.value,
+    value: withExactShares(name, rests.value, [sources.message, ...sources.messages]),
     reading: [checked.reading, ...rests.sums].filter(Boolean).join(' '),
   }
 }

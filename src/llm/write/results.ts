@@ -29,6 +29,7 @@ import { partOfBudget } from '../../replies/balance-lead.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
+import { withExactShares } from '../translate/guards.ts'
 import { describeSubcommand } from '../translate/prompt.ts'
 import { callName } from '../translate/proposals.ts'
 import { callText } from '../translate/state.ts'
@@ -307,6 +308,10 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
   const command = findCommand(context.commands, call.command)
   if (!command || !subcommand || !mayBeLookedUp(command, subcommand))
     return failedResult(call, "You can't make that call.")
+  const said = [context.exchange?.message ?? '', ...(context.talk ?? []).map(({ text }) => text)]
+  const raw = Object.fromEntries(
+    Object.entries(call.raw).map(([name, value]) => [name, withExactShares(name, value, said)]),
+  )
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {
     ...context,
@@ -320,7 +325,7 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
   try {
     const reply = await within(
       CALL_TIMEOUT_MS,
-      subcommand.call(await pinRaw(subcommand.options, call.raw, isolated), isolated),
+      subcommand.call(await pinRaw(subcommand.options, raw, isolated), isolated),
     )
     return printResult({ call, reply }, zone)
   } catch (error) {
