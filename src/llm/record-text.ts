@@ -36,7 +36,8 @@ function timeText(at: Ms, { zone }: Clock, after?: Ms): string {
   return after !== undefined && text.startsWith(dateTimeText(after, zone).slice(0, 10)) ? text.slice(11) : text
 }
 
-function phaseText(phase: Incident, clock: Clock): string {
+/** @param isMeasured a burn that goes on has another share by now than when it was stored */
+function phaseText(phase: Incident, clock: Clock, isMeasured: boolean): string {
   const { startsAt, endsAt, clocked, share } = phase
   const start = timeText(startsAt, clock)
   const when =
@@ -45,6 +46,7 @@ function phaseText(phase: Incident, clock: Clock): string {
       : clocked
         ? `${start} to ${timeText(endsAt, clock, startsAt)}`
         : `${start.slice(0, 10)} for ${lengthText(Math.round((endsAt - startsAt) / 1000))}`
+  if (isMeasured && endsAt === null) return `${when}, with Prometheus' share`
   return share === '1/1' ? when : `${when}, ${extentText(phase)}`
 }
 
@@ -61,7 +63,8 @@ export function incidentText(incident: Incident, clock: Clock): string {
       planned && (planned === EXCLUDED ? 'excluded' : 'planned'),
       ...details,
     ])
-  const phases = splitIntoPhases(incident).map((phase) => phaseText(phase, clock))
+  const isMeasured = incident.read?.match?.found === 'burn'
+  const phases = splitIntoPhases(incident).map((phase) => phaseText(phase, clock, isMeasured))
   const hasLength = phases.length === 1 && clocked && endsAt !== null
   return joinWithCommas([
     phases.length > 1 ? phases.map((text, at) => `phase ${at + 1} (${text})`).join(', ') : phases[0],

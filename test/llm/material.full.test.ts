@@ -118,7 +118,9 @@ test('an earlier answer that is cut keeps its end', async () => {
   for (const answer of [long, 'Yes.', 'No.']) await team.materialFor('slo ask', 'and why is that?', answer)
   const { material } = await team.materialFor()
 
-  expect(material).toMatch(/Nines: It was the cache\..{100,480}….*Next, restart the quokka\./)
+  expect(material).toMatch(
+    /Nines: It was the cache\.( Then more went wrong\.){5,15} …( Then more went wrong\.){5,15} Next, restart the quokka\./,
+  )
 })
 
 describe('a result', () => {

@@ -190,6 +190,17 @@ describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
     expect(await team.ask('/slo deploy checkout')).not.toMatch(/^Yes/)
   })
 
+  test("the writer only gets a running outage's share as it is now", async () => {
+    const team = await open('lasting')
+    await team.tell('09:20..09:50-10:00..running ?')
+    team.model.says(wrote('It goes on.'))
+    await team.send('/slo write for:managers', HOME)
+    const [, record = ''] = /THE RECORD(.*?)BUDGETS TODAY/s.exec(team.model.requests.at(-1)?.join() ?? '') ?? []
+
+    expect(record).toMatch(/still running.*So far, [\d,]+ of [\d,]+ requests failed/s)
+    expect(record).not.toMatch(/Outage.*%|going by/)
+  })
+
   test("a running outage's graph gives its measured start as known", async () => {
     const team = await open('lasting')
     await team.tell('09:20..09:50-10:00..running ?')

@@ -252,7 +252,7 @@ describe('what the model is told counts unconfirmed outages alike', () => {
   }
 
   test("in the balance at an outage's start", async () => {
-    expect(await askBesideOne()).toContain('33.2 minutes left before it')
+    expect(await askBesideOne()).toContain('Before it: 33.2 minutes left.')
   })
 
   test("and gets none of a list's fields, which leave them out", async () => {

@@ -101,10 +101,11 @@ export async function openBudgetRows(
 export async function costLines(review: Review, budgets: readonly BudgetStatus[], context: Context): Promise<string[]> {
   const costs = knownCosts(await costsForAsker(review, context))
   const printed = withFigures(budgets.slice(0, SURE_BUDGETS))
-  const measured = matchesOf(review).map(
-    ({ name, text }) =>
-      `${name} is measured by Prometheus, whose times, share and cost replace what people guessed. On the record's outage: ${text}`,
-  )
+  const measured = matchesOf(review).map(({ name, match, text }) => {
+    // Without a time or a count, a card's words on a burn only say the same again.
+    const isNews = match?.found !== 'burn' || /\d/.test(text)
+    return `${name} is measured by Prometheus, whose times, share and cost replace what people guessed.${isNews ? ` On the record's outage: ${text}` : ''}`
+  })
   // The record only names smaller shares, so "at 100%" in a sum would have no source.
   const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
   return compact([

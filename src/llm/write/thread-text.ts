@@ -1,6 +1,6 @@
 // Prints as much of a thread as fits into the model's context.
 
-import { cut, shortened } from '../../format/text.ts'
+import { cut } from '../../format/text.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import type { Conversation, ConversationMessage } from '../conversation.ts'
 import { estimateLinesTokens } from '../size.ts'
@@ -24,9 +24,12 @@ export const indentLaterLines = (text: string): string => text.trim().replace(/\
 /** An answer begins with its point and ends with the next step, which a later question often picks up. So its middle goes. */
 function withoutMiddle(text: string, most: number): string {
   if (text.length <= most) return text
-  const start = shortened(text, Math.floor(most / 2))
-  const end = text.slice(text.length - Math.floor(most / 2)).replace(/^\S*\s*/, '')
-  return `${start} ${end}`
+  const half = Math.floor(most / 2)
+  const [first, last] = [cut(text, half), text.slice(text.length - half)]
+  // Whole sentences stay, or else whole words.
+  const start = /^.*[.!?](?=\s)/s.exec(first)?.[0] ?? first.replace(/\s\S*$/, '')
+  const end = /[.!?]\s+(\S.*)/s.exec(last)?.[1] ?? last.replace(/^\S*\s*/, '')
+  return `${start} … ${end}`
 }
 
 function messageText(message: ConversationMessage, zone: string, isWhole: boolean): string {

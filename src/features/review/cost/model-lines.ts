@@ -88,13 +88,16 @@ export function youngRecordText(status: SloStatus): string {
   return ` Its record only begins on ${start}, so what's left assumes no earlier outage, and nobody can tell ${unknown}.`
 }
 
-/** The balances around a cost. The whole budget before it goes without saying, and so does today's after it. */
+/**
+ * The balances around a cost, each apart, or a model takes one for the cost. The whole budget before it goes without saying, and so
+ * does today's after it.
+ */
 function balancesAround({ start, end, window }: Cost, today: SloStatus | undefined): string[] {
   const [before, after, whole] = [start, end, today ?? window].map((each) => uncapitalized(leftText(each, 'document')))
   return compact([
-    (sign(start.spent) > 0 || shownCase(start)) && `${before} before it`,
-    (!today || after !== whole) && `${after} after it`,
-    !today && after !== whole && `${whole} in that whole window`,
+    (sign(start.spent) > 0 || shownCase(start)) && `Before it: ${before}.`,
+    (!today || after !== whole) && `After it: ${after}.`,
+    !today && after !== whole && `In that whole window: ${whole}.`,
   ])
 }
 
@@ -142,10 +145,11 @@ export function costRow(cost: Cost, printed: readonly SloStatus[]): string {
   const today = printed.find((each) => each.slo.id === slo.id && isOfToday([cost], each))
   const [only, other] = incidents
   const figures = compact([
-    ...(isCostUnknown(cost) ? ['unknown'] : [tookText(cost), ...balancesAround(cost, today)]),
+    isCostUnknown(cost) ? 'unknown' : tookText(cost),
     today && only && !other && countsUntilText(only, today),
   ])
   const remarks = compact([
+    ...(isCostUnknown(cost) ? [] : balancesAround(cost, today)),
     runningCountsText(cost),
     costRemarks(cost).trim(),
     settlingText(cost),
