@@ -85,7 +85,7 @@ test('decisions come without names or reasons', async () => {
 
 test("it says whether the policy is the team's own", async () => {
   const team = await openTeam()
-  expect((await team.materialFor()).material).toContain('The team has set no policy.')
+  expect((await team.materialFor()).material).toContain("Policy: Nines' default, not the team's own.")
 
   await team.elsewhere('/slo policy Below 25% left, only fixes ship.')
   expect((await team.materialFor()).material).toContain(
@@ -188,14 +188,24 @@ describe("the incidents' rows add up to the budget", () => {
   })
 })
 
-test("another channel's SLO has that channel's minimum, and nothing says that it has no policy", async () => {
+test("another channel's SLO has that channel's minimum, and not the default policy", async () => {
   const team = await openTeam('/slo set name=api shared=yes', '/slo policy Below 25% left, only quokka fixes ship.')
   model.says(calls('slo ask'), wrote('Fine.'))
   await team.say('^where do we stand?', { place: 'other' })
   const material = model.requests.at(-1)?.[1] ?? ''
 
   expect(material).toContain("api is another team's, whose policy wants 25% of the budget left for a deploy.")
-  expect(material).not.toMatch(/no policy|quokka/)
+  expect(material).not.toMatch(/default, not|quokka/)
+})
+
+test("a review of two services has each one's cost, and no doubt about the other's times", async () => {
+  const team = await openTeam('/slo set search 99.9 30d')
+  model.says(400)
+  await team.say('api was down 14:00-14:30 and search 14:00-14:10')
+  const { material } = await team.materialFor()
+
+  expect(material).toMatch(/\napi, .*30 minutes spent.*\nsearch, .*10 minutes spent/)
+  expect(material).not.toContain('may be over budget')
 })
 
 test('a budget whose notes have no room says so', () => {

@@ -475,3 +475,11 @@ describe('no verdict passes it over', () => {
     expect(await actions(team)).not.toContain('zebra')
   })
 })
+
+test("the writer isn't told that at most the whole budget is left, if nothing is known of what was spent", async () => {
+  await (await openTeam()).thread(HOUR).count('14:00-15:00 ?')
+  const material = model.requests.at(-1)?.[1]
+
+  expect(material).toContain('43.2 minutes allowed, spent unknown, left unknown')
+  expect(material).not.toContain('at most 43.2')
+})

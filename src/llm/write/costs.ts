@@ -9,6 +9,7 @@ import {
   byService,
   costRow,
   costsForAsker,
+  hasSeveralServices,
   knownCosts,
   matchesOf,
   onlyService,
@@ -34,7 +35,9 @@ export const SURE_BUDGETS = 4
 async function loadBudget(slo: SloRow, review: Review, context: Context): Promise<BudgetStatus> {
   const service = byService(review).find((each) => each.slo?.id === slo.id)
   const own = service && unloggedIncidents(service)[0] && onlyService(review, service)
-  const withOwn = own && (await budgetToday(own, { ...context, heardReview: own, thread: { subject: own.subject } }))
+  // With only this service's outages, the thread would seem to lack the times of the others.
+  const heardReview = own && !hasSeveralServices(review) ? own : review
+  const withOwn = own && (await budgetToday(own, { ...context, heardReview, thread: { subject: heardReview.subject } }))
   return withOwn ?? loadAssessedStatus(slo, undefined, context)
 }
 
@@ -61,7 +64,7 @@ function policyRows(policy: Policy, budgets: readonly BudgetStatus[], place: str
   const hasOwnSlo = budgets.some(({ slo }) => slo.place === place)
   const ofOthers = withFigures(budgets).filter(({ slo, minimum }) => slo.place !== place && minimum !== undefined)
   return compact([
-    ownPolicyRow(policy) || (hasOwnSlo && 'The team has set no policy.'),
+    ownPolicyRow(policy) || (hasOwnSlo && "Policy: Nines' default, not the team's own."),
     ...ofOthers.map(
       ({ slo, minimum }) =>
         `${slo.name} is another team's, whose policy wants ${minimum}% of the budget left for a deploy.`,

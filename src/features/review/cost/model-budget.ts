@@ -70,11 +70,13 @@ function lastHourLines(status: SloStatus): string[] {
 }
 
 function vagueFigures(shown: ShownCase): string[] {
-  return compact([
+  // "At most" the whole budget would be passed on as good news.
+  if (isUnknown(shown)) return [`${shownBudgetText(shown)} allowed`, 'spent unknown', 'left unknown']
+  return [
     `${shown.seen ? 'by what people saw, ' : ''}${shownBudgetText(shown)} allowed`,
-    !isUnknown(shown) && `${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget)`,
+    `${shownSpentText(shown)} spent (${shownShareText(shown)} of the budget)`,
     uncapitalized(shownLeftText(shown)),
-  ])
+  ]
 }
 
 /** What's left beside a spent share that is printed as a whole percent. By themselves, 37.5% and 62.5% would both round up. */
