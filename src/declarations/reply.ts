@@ -264,7 +264,7 @@ export interface Reply<A extends Answer = Answer> {
     | undefined
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
-  /** For an Undo that affects a budget: what it did, to be said in place of its text if a later Undo outdates its figures. */
+  /** For an Undo that affects a budget: what it did, to be said in place of its text if a later Undo outdates its figures. Empty if it has none. */
   readonly withoutFigures?: string | undefined
   /** For an Undo: the calls that bring back what it has removed. */
   readonly redo?: readonly Call[]

@@ -49,7 +49,7 @@ function withoutOutdatedFigures(done: readonly Reply[]): Reply[] {
   return done.flatMap((reply, at) => {
     const { withoutFigures } = reply
     const later = done.slice(at + 1).flatMap((each) => each.withoutFigures ?? [])
-    if (withoutFigures === undefined || later.length === 0) return reply
+    if (!withoutFigures || later.length === 0) return reply
     return later.includes(withoutFigures) ? [] : { blocks: [text(withoutFigures)], answer: reply.answer }
   })
 }

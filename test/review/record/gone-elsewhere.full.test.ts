@@ -141,3 +141,22 @@ describe.each(['aside', 'own', 'other'])('two unconfirmed outages that are joine
     expect((await say('other', '/slo review')).answer.lines).toMatchObject([{ text: 'a restart' }])
   })
 })
+
+test.each([
+  ['/slo tell name=api when=09:05-09:10', 'U1, U2, U3', 'Joined: 16 minutes'],
+  ['/slo log api 09:05-09:10', '1, U1, U2', 'Joined as #1 on api: 16 minutes'],
+])(
+  'after “%s”, the Undo of a join has no balance that lacks the outages it brings back',
+  async (first, numbers, lead) => {
+    const { say, press } = await withIncident(first)
+    await say('other', '/slo tell name=api when=14:00-14:10')
+    await say('third', '/slo tell name=api when=16:00-16:01')
+    const joined = await say('own', `/slo join ${numbers}`)
+
+    const { text } = await press('own', joined.tokenOf('Undo'))
+
+    expect.soft(joined.text).toContain(lead)
+    expect(text).not.toContain('38 minutes left')
+    expect(text.match(/brought back 1 outage/g)).toHaveLength(2)
+  },
+)

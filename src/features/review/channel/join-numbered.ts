@@ -105,7 +105,7 @@ async function joinNumbered(numbers: readonly string[], raw: Raw, context: Conte
   const quiet = { subjectWrite: () => undefined, button: () => undefined, answerButton: () => undefined }
   const there = { ...context, ...quiet, thread: { subject: home.subject }, mayReport: false }
   const names = numbers.map((each) => (outageNumberIn(each) ? each : `#${each}`))
-  const extras = { lead: 'Joined as', remark: `I joined ${listText(names)} into one.` }
+  const extras = { lead: logged[0] ? 'Joined as' : 'Joined', remark: `I joined ${listText(names)} into one.` }
   // The others only go once their phases are safe, so a crash in between loses nothing.
   const { thread, awaits, ...reply } = await editReply(home, edits, there, extras)
   for (const removal of removals) await withStore(context, ({ reviews }) => reviews.commit(removal))

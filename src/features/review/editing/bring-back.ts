@@ -161,7 +161,8 @@ export const bringBack = subcommand({
       undo: removal?.undo,
     }
     const reply = linesReply(`${removal?.said ?? ''} I brought back ${what}.`.trim(), 'undone', lines, changes, context)
-    return { ...reply, changed: { by: asker.person, what: `brought back ${what}`, isMajor: true, undo: removal?.undo } }
+    const changed = { by: asker.person, what: `brought back ${what}`, isMajor: true, undo: removal?.undo } as const
+    return { ...reply, changed, withoutFigures: unlogged[0] ? '' : undefined }
   },
 })
 

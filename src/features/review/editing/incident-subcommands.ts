@@ -344,6 +344,7 @@ export const joinIncidents = subcommand({
   async run(which, context, raw): Promise<Reply> {
     const { review, ids } = await planJoin(which, context, raw)
     const remark = `I joined ${plural(ids.length, 'incident')} into one.`
-    return editReply(review, [{ op: 'join-incidents', ids }], context, { lead: 'Joined as', remark })
+    const lead = ids.some((id) => id > 0) ? 'Joined as' : 'Joined'
+    return editReply(review, [{ op: 'join-incidents', ids }], context, { lead, remark })
   },
 })
