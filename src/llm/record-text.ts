@@ -18,9 +18,9 @@ import {
 } from '../features/review/reading.ts'
 import { extentText } from '../features/slo/incident.ts'
 import { isShareOpen, splitIntoPhases } from '../features/slo/phases.ts'
-import { chatSizeOf } from '../features/slo/seen.ts'
+import { chatSizeOf, seenPhase } from '../features/slo/seen.ts'
 import { firstSeenAt, seenText } from '../features/slo/seen-text.ts'
-import { sizeOutage } from '../features/slo/size.ts'
+import { CLOSE_ENOUGH_MS, sizeOutage } from '../features/slo/size.ts'
 import { uncapitalized } from '../format/text.ts'
 import { DETAILS, type Ms, type ReviewLine } from '../store/schema.ts'
 import { EXCLUDED, type Incident, type Size } from '../store/slos.ts'
@@ -50,8 +50,18 @@ function phaseText(phase: Incident, clock: Clock, isMeasured: boolean): string {
   return share === '1/1' ? when : `${when}, ${extentText(phase)}`
 }
 
-const vagueText = (size: Size, clock: Clock): string =>
-  `${timeText(firstSeenAt(size), clock).slice(0, 10)}, ${uncapitalized(seenText(size, clock.zone)).replace(/\.$/, '')}`
+/** A model takes a seen end for the moment of recovery, though people may have noticed that well after the fix. */
+function isEndNoticedLate({ phases }: Size): boolean {
+  const last = phases.at(-1)
+  const { end, isPartial } = last ? seenPhase(last) : {}
+  return !isPartial && end !== undefined && end - (last?.lastSign ?? end) > CLOSE_ENOUGH_MS
+}
+
+function vagueText(size: Size, clock: Clock): string {
+  const day = timeText(firstSeenAt(size), clock).slice(0, 10)
+  const seen = uncapitalized(seenText(size, clock.zone)).replace(/\.$/, '')
+  return `${day}, ${seen}${isEndNoticedLate(size) ? '. That end is only when people saw that it was over' : ''}`
+}
 
 export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident

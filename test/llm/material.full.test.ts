@@ -36,7 +36,15 @@ test('a budget stands there once, and the hold before the answer has the same fi
 
   expect(['43.2', '46 minutes', '2.8'].map((figure) => times(record, figure))).toEqual([1, 1, 1])
   expect(material.split('WHAT NINES REPLIED')[1]).not.toMatch(/\d minutes|\d spent/)
-  expect(text).toMatch(/^Hold releases: api is over budget by 2\.8 minutes/)
+  expect(text).toMatch(/^Hold releases: api is over budget by 2\.8 minutes, counting this outage\./)
+})
+
+test("the hold calls another thread's outage unconfirmed", async () => {
+  const team = await openTeam('/slo tell name=api when=14:00-15:00')
+
+  expect((await team.materialFor('slo deploy name=api', 'can api ship?')).text).toContain(
+    'counting one unconfirmed outage',
+  )
 })
 
 test('the shares that are spent and left add up', async () => {
@@ -85,6 +93,9 @@ test('decisions come without names or reasons', async () => {
 
 test("it says whether the policy is the team's own", async () => {
   const team = await openTeam()
+  expect((await team.materialFor()).material).not.toContain('olicy')
+
+  await team.elsewhere('/slo log api 3 Nov 10:00-11:00')
   expect((await team.materialFor()).material).toContain("Policy: Nines' default, not the team's own.")
 
   await team.elsewhere('/slo policy Below 25% left, only fixes ship.')

@@ -38,6 +38,6 @@ test('the hold names each SLO that is held', async () => {
   model.says(calls('slo ask'), wrote('Wait.'))
 
   expect((await chat.say('^all things considered, can we deploy api, web and shop?')).text).toMatch(
-    /^Hold releases: api is over budget by 17 minutes\. I can't clear web either\.\n\nWait\./,
+    /^Hold releases: api is over budget by 16\.8 minutes\. I can't clear web either\.\n\nWait\./,
   )
 })

@@ -490,3 +490,12 @@ describe('a value in words', () => {
     expect(await team.ask('/slo deploy', HOME)).toMatch(/^That depends/)
   })
 })
+
+test.each([
+  ['14:20..14:54', true],
+  ['14:50..14:54', false],
+])('with an end of %s, the model is told that people may have noticed it late: %s', async (end, isTold) => {
+  const material = await (await told(`14:04-${end} 40%`, at('40%'))).material()
+
+  expect(material.includes('only when people saw that it was over')).toBe(isTold)
+})

@@ -6,17 +6,26 @@ import { listText } from '../../format/text.ts'
 import { dateText } from '../../values/day.ts'
 import { shownCase } from './estimate-text.ts'
 import { shortTimeText } from './incident-time.ts'
+import type { Assessment } from './pending/assessment.ts'
+import { hasReview, isListed } from './pending/impact.ts'
 import { countingText, reasonText, standingText } from './pending/text.ts'
 import { answerOf, type Verdict } from './pending/verdict.ts'
 import type { Policy } from './policy.ts'
 import { firstSeenAt } from './seen-text.ts'
 import { minimumText, nameOf, overByChatText, sinceText } from './verdict-text.ts'
 
+/** People who have just been through an outage don't see what is unconfirmed about it. */
+function countedText({ counted, likely }: Assessment, { asker }: Context): string {
+  const [only, other] = counted.filter(isListed)
+  const isThisOne = only && !other && hasReview(only) && only.thread && only.thread === asker.conversation?.id
+  return isThisOne ? ', counting this outage' : countingText(likely)
+}
+
 function spentText(verdict: Verdict, policy: Policy, context: Context): string {
   const { likely } = verdict.assessment
   const shortfall = minimumText(verdict, likely.slo.name !== '', policy, context)
   if (!shortfall && shownCase(likely)) return overByChatText(verdict.assessment)
-  return `${shortfall.replace(/\.$/, '') || standingText(likely, 'document')}${countingText(likely)}.`
+  return `${shortfall.replace(/\.$/, '') || standingText(likely, 'document')}${countedText(verdict.assessment, context)}.`
 }
 
 function causeText(verdict: Verdict, policy: Policy, context: Context): string {

@@ -20,6 +20,7 @@ import {
 import { usualSlos } from '../../features/slo/command-context.ts'
 import { decisionRows } from '../../features/slo/decisions/in-force.ts'
 import { withFigures } from '../../features/slo/pending/text.ts'
+import { hasEnough } from '../../features/slo/pending/verdict.ts'
 import { isShareOpen, splitIntoPhases } from '../../features/slo/phases.ts'
 import { loadPolicy, type Policy } from '../../features/slo/policy.ts'
 import { loadAssessedStatus, worstFirst } from '../../features/slo/remaining.ts'
@@ -61,10 +62,11 @@ function ownPolicyRow({ text, minimum }: Policy): string {
 
 /** An SLO goes by the minimum of its own channel, whose policy's words stay there. */
 function policyRows(policy: Policy, budgets: readonly BudgetStatus[], place: string): string[] {
-  const hasOwnSlo = budgets.some(({ slo }) => slo.place === place)
+  // A model repeats the default's row, which only matters once it holds a deploy.
+  const isHeld = withFigures(budgets).some((each) => each.slo.place === place && !hasEnough(each))
   const ofOthers = withFigures(budgets).filter(({ slo, minimum }) => slo.place !== place && minimum !== undefined)
   return compact([
-    ownPolicyRow(policy) || (hasOwnSlo && "Policy: Nines' default, not the team's own."),
+    ownPolicyRow(policy) || (isHeld && "Policy: Nines' default, not the team's own."),
     ...ofOthers.map(
       ({ slo, minimum }) =>
         `${slo.name} is another team's, whose policy wants ${minimum}% of the budget left for a deploy.`,
