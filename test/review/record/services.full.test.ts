@@ -2,6 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Bot } from '../../../src/bot/bot.ts'
+import { sloCall } from '../../../src/declarations/call.ts'
 import { openChat } from '../../support/chat.ts'
 import { ENGINES } from '../../support/stores.ts'
 import { openBot, remembering } from '../../support/world.ts'
@@ -236,4 +237,64 @@ test('"it\'s back" never ends an outage of another review', async () => {
   await say('/slo set db 99.9 || /slo log db since 15:30', ASIDE)
   await say("log it || it's back")
   expect((await say('/slo db', ASIDE)).text).toContain('has been running')
+})
+
+describe("a place in the list that is another service's doesn't beat a name", () => {
+  test('in a removal', async () => {
+    const { send, incidents } = await open()
+    await send({ call: sloCall('remove', { name: 'web', nth: '1' }) })
+
+    expect(await incidents()).toEqual(['api 60'])
+  })
+
+  test('in a correction', async () => {
+    const { send, incidents } = await open()
+    await send({ call: sloCall('facts', { name: 'web', nth: '1', end: '14:30' }) })
+
+    expect(await incidents()).toEqual(['api 60', 'web 30'])
+  })
+
+  test('in a question', async () => {
+    const { send } = await open()
+    const { text } = await send({ call: sloCall('measure', { what: 'cost', name: 'web', nth: '1' }) })
+
+    expect(text).toMatch(/^web: .*80 of 216/)
+  })
+
+  test('and Nines asks if that service has several', async () => {
+    const { say, send, incidents } = await open()
+    await say('/slo tell name=web when="2026-11-18 16:00-16:10"')
+    const before = await incidents()
+    const nth = `${1 + before.indexOf('api 60')}`
+
+    expect((await send({ call: sloCall('remove', { name: 'web', nth }) })).text).toContain("isn't one of web's")
+    expect(await incidents()).toEqual(before)
+  })
+})
+
+test('the question before a removal names the service', async () => {
+  const { say } = await open()
+
+  expect((await say('remove the second outage')).text).toContain('Should I remove the outage on web (')
+})
+
+describe("a move of an outage that isn't logged", () => {
+  test('changes its service, and leaves the last logged incident alone', async () => {
+    const chat = openChat({ zone: async () => 'UTC' })
+    await chat.say('/slo set api 99.9 30d || /slo set web 99.5 30d')
+    await chat.say('/slo log api 3 Nov 10:00-10:05', ASIDE)
+    await chat.say('/slo tell name=api when=14:00-14:30')
+    await chat.say('/slo edit move=web share=50%')
+    await chat.say('log it')
+
+    expect([await chat.spent('api'), await chat.spent('web')]).toEqual([5, 15])
+  })
+
+  test('takes one of several services', async () => {
+    const { say, incidents } = await open()
+    await say('/slo set db 99.9 30d', ASIDE)
+    await say('/slo edit name=web move=db')
+
+    expect(await incidents()).toEqual(['api 60', 'db 80'])
+  })
 })

@@ -18,6 +18,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { loadSlos, requireChannelSlo, sloMeant } from '../../slo/command-context.ts'
 import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
 import { isoText } from '../../slo/incident-time.ts'
+import { isLogged } from '../../slo/ledger.ts'
 import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import { checkFailed } from '../../slo/traffic.ts'
@@ -216,6 +217,16 @@ async function moveIncident(
   return ledgerReply([change], `SLO ${from.name} → ${to.name}.`, context)
 }
 
+/** An outage that isn't logged has no row to move, so it gets another service instead. Undefined for any other edit. */
+async function callForUnloggedMove(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Call | undefined> {
+  if (args.move === undefined) return undefined
+  const { review, incident } = await findOutage(args, context)
+  const meant = incident ? [incident] : review.incidents
+  if (meant.length === 0 || meant.some(isLogged)) return undefined
+  const { name } = await sloMeant(args.move, context)
+  return sloCall('edit', defined({ ...raw, move: '', service: name }))
+}
+
 export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
   traits: {
@@ -240,6 +251,7 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
     return { ...effect, others: singleTimeChoices(plan) }
   },
   async overwrites(args, context, raw): Promise<Overwrite | undefined> {
+    if (await callForUnloggedMove(args, context, raw)) return undefined
     if (args.move !== undefined) {
       const { incident } = await findOutage({ incident: args.incident ?? 'last', name: args.name }, context)
       return incident && { values: [incident.number, incident.slo] }
@@ -248,6 +260,8 @@ export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
     return describeOverwrite(review, edits, call)
   },
   async run(args, context, raw): Promise<Reply> {
+    const asService = await callForUnloggedMove(args, context, raw)
+    if (asService) return editIncident.call(asService.raw, context)
     if (args.move !== undefined) {
       if (Object.keys(raw).some((name) => name !== 'move' && !(name in WHICH)))
         await editIncident.call(defined({ ...raw, move: '' }), context)

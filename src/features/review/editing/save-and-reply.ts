@@ -300,7 +300,12 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   if (!next) {
     const { length } = linesGoingWith(old, before)
     const andLines = length > 0 ? ` with its ${plural(length, 'line')}` : ''
-    return { question: `Should I remove ${name(old)} (${incidentText(old, clock)})${andLines}?`, call, removes: true }
+    const on = hasSeveralServices(before) ? ` on ${affectedService(before, old).name}` : ''
+    return {
+      question: `Should I remove ${name(old)}${on} (${incidentText(old, clock)})${andLines}?`,
+      call,
+      removes: true,
+    }
   }
   const question = questionAbout(changes, name(old))
   const isGone = ({ startsAt, endsAt }: Incident): boolean =>

@@ -47,7 +47,7 @@ import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
 import { affectedService, loggedIncidents } from '../record/review.ts'
-import { serviceNamed } from '../record/services.ts'
+import { outageAt, serviceNamed } from '../record/services.ts'
 import { rangesIn } from '../record/told-times.ts'
 import { askIfLogged } from './logged-facts.ts'
 import { checkWindow } from './own-window.ts'
@@ -94,7 +94,7 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const [current, slos] = await Promise.all([threadReview(context), loadSlos(context)])
   if (values.review !== undefined && values.review !== current.key.review) throw changedSince()
   if (renamed && loggedIncidents(current)[0]) throw changedSince()
-  const meant = current.incidents[Number(nth) - 1]
+  const meant = outageAt(nth, values.name, current)
   const service = meant ? meant.service : otherService(values.name, current, slos)
   const slo = service ? current.slo : name === undefined ? current.slo : findName(name, slos)
   const percent = target && targetToPercent(target)
@@ -109,7 +109,7 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const isOfOne = SLOTS.some((slot) => slot in call.raw && slot !== 'name' && slot !== 'detected')
   const candidates = name === undefined ? review.incidents : (serviceNamed(name, review)?.incidents ?? [])
   if (isOfOne && !meant && candidates.length > 1) throw whichOf(candidates, review, call)
-  return toldOutageOf(review, further, review.incidents[Number(nth) - 1])
+  return toldOutageOf(review, further, outageAt(nth, values.name, review))
 }
 
 /** Drops the doubts, and the phases that never got their times. */

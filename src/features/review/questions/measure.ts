@@ -32,7 +32,7 @@ import { findReview, NTH } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import { affectedService, byService, hasSeveralServices, linesOfKind, type Review } from '../record/review.ts'
-import { asOneOutage, onlyService, serviceNamed } from '../record/services.ts'
+import { asOneOutage, onlyService, outageAt, serviceNamed } from '../record/services.ts'
 import { threadAboutReview, threadAfterQuestion, threadOfFacts } from '../record/thread.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 import { storyText } from '../wording/what-happened.ts'
@@ -213,7 +213,7 @@ const OF_ITS_TIMES = ['between', 'step', 'when', 'metrics']
  * the total for a question about length.
  */
 async function measureServices(review: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
-  const picked = review.incidents[Number(args.nth) - 1]
+  const picked = outageAt(args.nth, args.name, review)
   const meant = serviceNamed(picked ? affectedService(review, picked).name : args.name, review)
   if (!meant && OF_THE_OUTAGE.includes(args.what)) return measureReview(review, args, context, raw)
   if (!meant && OF_ITS_TIMES.includes(args.what)) return measureReview(asOneOutage(review), args, context, raw)

@@ -36,7 +36,7 @@ import {
   type Snapshot,
   unloggedIncidents,
 } from './review.ts'
-import { MOST_CHOICES, OTHER_SERVICES, serviceNamed } from './services.ts'
+import { MOST_CHOICES, OTHER_SERVICES, outageAt, serviceNamed } from './services.ts'
 
 export interface Which {
   /** Selects the incident: "last", one or more numbers, a day, or `NEW` for an incident that isn't logged. */
@@ -177,7 +177,7 @@ export async function findOutage(
   if (ofSeveral || meansThreadsReview) {
     const review = ofSeveral || (await loadReview(subject, context))
     const [only, other] = ((ofSeveral && serviceNamed(name, review)) || review).incidents
-    const incident = nth === undefined ? (other ? undefined : only) : review.incidents[Number(nth) - 1]
+    const incident = nth === undefined ? (other ? undefined : only) : outageAt(nth, name, review)
     if (!incident && nth !== undefined)
       throw new Refusal('no-incident', `This review has no outage number ${quoted(nth)}.`, '/slo review')
     return { review, incident }

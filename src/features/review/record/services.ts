@@ -2,6 +2,7 @@
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
+import { possessive } from '../../../format/text.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import {
   byService,
@@ -17,6 +18,26 @@ export type ReviewedService = ReturnType<typeof byService>[number]
 export function serviceNamed(name: string | undefined, review: Review): ReviewedService | undefined {
   const services = byService(review).map((service) => ({ ...service, key: nameKey(service.name) }))
   return name === undefined ? undefined : findName(name, services)
+}
+
+/**
+ * The outage at a place in the review's list. A name beats that place, which moves when outages are added. Throws a Refusal if that
+ * leaves several.
+ */
+export function outageAt(
+  nth: string | undefined,
+  name: string | undefined,
+  review: Review,
+): ReviewedIncident | undefined {
+  const picked = review.incidents[Number(nth) - 1]
+  const service = picked && serviceNamed(name, review)
+  if (!picked || !service?.incidents[0] || service.incidents.some(({ id }) => id === picked.id)) return picked
+  if (!service.incidents[1]) return review.incidents.find(({ id }) => id === service.incidents[0]?.id)
+  throw new Refusal(
+    'which-outage',
+    `Outage ${nth} isn't one of ${possessive(service.name)}. Which do you mean?`,
+    '/slo review',
+  )
 }
 
 /** Narrows the review to one service. The result is only for answering, and never becomes a thread's subject. */
