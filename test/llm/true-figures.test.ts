@@ -90,6 +90,7 @@ test.each([
   ['If it was 100% of users, it cost more.', ''],
   ['If everything failed, it counts at 100%.', ''],
   ['At 100% it would cost more.', ''],
+  ['That fits even at 100%.', ''],
   ['It came back one week later.', 'on Sunday, and again last Sunday'],
   ['It failed twice in one week.', 'on Sunday, and again last Sunday'],
   ['It came back three days later.', 'on Monday and on Thursday'],

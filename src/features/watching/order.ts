@@ -40,6 +40,9 @@ interface Order {
   readonly opens?: boolean
 }
 
+/** An SLO that is saved in a shared channel would get all teams' outages. */
+const FOR_TEAMS = ` If the SLOs are other teams', save none here. Each team watches this channel from its own, as in ${EXAMPLE}.`
+
 /** Watching finds the outages of SLOs, so a team without one begins with a usual target. */
 function firstSloForm({ channel, since }: Order, context: Context): Reply {
   const fields = [
@@ -47,7 +50,7 @@ function firstSloForm({ channel, since }: Order, context: Context): Reply {
     { name: 'target', label: 'Its target in percent', value: '99.9' },
     { name: 'window', label: 'Over', value: '30d' },
   ]
-  const about = `This channel has no SLO yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.`
+  const about = `This channel has no SLO yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.${channel ? '' : FOR_TEAMS}`
   const form = context.form(
     'Start watching',
     about,

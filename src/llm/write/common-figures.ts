@@ -130,7 +130,8 @@ export function supposedFullShare(text: string): string[] {
       const [before, after] = [sentence.slice(0, index), sentence.slice(index)]
       const clause = wordsIn(`${before.split(/[,;:]/).at(-1)} ${after.split(/[,;:]/)[0]}`)
       const isSupposed =
-        wordsIn(before).some(isCondition) || clause.some((word) => isCondition(word) || word === 'would')
+        wordsIn(before).some(isCondition) ||
+        clause.some((word) => isCondition(word) || ['would', 'even'].includes(word))
       return isSupposed && !/^100 ?% of (?:\S+ ){0,3}budget/.test(after)
     }),
   )
