@@ -159,6 +159,15 @@ describe('an answer', () => {
       expect((await talk.press(reply.tokenOf('Show the report'))).text).toContain('Reliability report')
     },
   )
+
+  test('is shown whole if it has several parts, as an agenda does', async () => {
+    const talk = openTalk()
+    await talk.say(HISTORY)
+    const agenda = wrote('Incident review\n\n1. The first outage\n2. Open actions')
+    const { text } = await talk.ask('^an agenda for November', 'slo write for=team period=November', agenda)
+
+    expect(text).toContain('Open actions')
+  })
 })
 
 describe('a text for somebody', () => {

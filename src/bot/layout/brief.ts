@@ -49,7 +49,7 @@ const WHOLE: ReadonlySet<AnswerType> = new Set([
 ])
 
 /**
- * Shortens a reply for a conversation to its first block, what `KEPT` allows, and a few buttons. Forms, files and most
+ * Shortens a reply for a conversation to its first block, what `KEPT` allows, and a few buttons. Forms, files, drafts and most
  * private replies stay whole.
  * @param call shows the whole reply to whoever presses "More" or "Show the working"
  * @param change the button that opens the call's numbers as a form
@@ -58,7 +58,7 @@ export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: B
   const { type } = reply.answer
   const isCard = type === 'concept'
   const [first, ...rest] = isCard ? withRunInHeading(reply.blocks) : reply.blocks
-  if ((reply.private && type !== 'cannot') || WHOLE.has(type)) return reply
+  if ((reply.private && type !== 'cannot') || WHOLE.has(type) || 'draft' in reply.answer) return reply
   if (first?.kind !== 'text' || formOf(reply) || hasFile(reply)) return reply
   const kept = rest.filter(({ kind }) => KEPT[type]?.includes(kind)).slice(0, 1)
   const rows = rest.flatMap((block) => (block.kind === 'buttons' && !block.menu ? [block.buttons] : []))
