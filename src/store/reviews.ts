@@ -339,6 +339,8 @@ const hasNoIncident = sql<boolean>`not exists (
     and i.number = review_lines.incident and i.removed = 0)`
 
 function isReadable({ workspace, slos }: Reader): RawBuilder<boolean> {
+  // PostgreSQL takes no empty list.
+  if (slos.length === 0) return sql`false`
   const places = sql.join([...new Set(slos.map(({ place }) => place))])
   const ids = sql.join(slos.map(({ id }) => id))
   return sql`i.workspace = ${workspace} and i.removed = 0 and i.place in (${places}) and i.slo in (${ids})`

@@ -86,10 +86,10 @@ test('a minute after a report in another channel, the gate is closed and the car
 
 describe('a report that nobody follows up', () => {
   test.each([
-    ['no end', { phases: '14:00-? ?' }, 'under 2.9% of requests'],
+    ['no end', { phases: '14:00-? ?' }, 'under 2% of requests failed for 1 day'],
     ['"still down"', { phases: '14:00-running 100%' }, 'at least 10 minutes, with no sign of an end'],
     ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, "I don't know its SLO"],
-    ['only a day', { phases: '-? ?' }, 'under 1.8% of requests'],
+    ['only a day', { phases: '-? ?' }, 'under 1% of requests failed for 38 hours'],
   ])(
     'with %s holds the gate for a day, and then counts at most a day more, on its own SLO',
     async (_, outage, mention) => {

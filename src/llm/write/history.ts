@@ -157,6 +157,7 @@ function printRow(
   const figures = record.status === 'measured' ? [] : figuresOf(record, review, setting.clock)
   const facts = compact([
     review?.title && `title ${JSON.stringify(review.title)}`,
+    !record.slo && review?.target && `target ${JSON.stringify(review.target)}`,
     figures.join(', ') || when,
     costText(cost, record),
     ...(today ? inBudgetTexts(record, today, setting) : []),
