@@ -28,6 +28,8 @@ export interface WeeklyPost extends ScheduledPost {
   readonly example: string
   /** Only people who manage the workspace may change the schedule. */
   readonly managersOnly?: true
+  /** Why there would be nothing to post in the asker's channel as things stand. Empty if there is something. */
+  lackOf?(context: Context): Promise<string>
 }
 
 export const scheduleAnswerOf = <K extends string>(kind: K) =>
@@ -116,9 +118,10 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
           blocks: [text(`I don't post ${post.subject} here.${last} To start, try `, code(context.typed(example)))],
         }
       const lead = `${change ? "Done. I'll" : 'I'} post ${post.subject} here every week, next on `
+      const warning = barred || (await ifAnswered(post.lackOf?.(context)))
       return {
         answer,
-        blocks: [text(lead, { kind: 'time', at: nextAt }, `.${last}`), ...(barred ? [text(barred)] : [])],
+        blocks: [text(lead, { kind: 'time', at: nextAt }, `.${last}`), ...(warning ? [text(warning)] : [])],
       }
     },
   })

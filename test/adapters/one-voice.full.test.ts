@@ -42,7 +42,7 @@ test.each(PLATFORMS)('on %s: a summary, a cost, Change, Log with its lines, and 
   const [log = '', change] = labelsOf(cost)
   expect(cost?.text).toMatch(/^It took 28% of the budget\.\s+31\.2 minutes are left\.[\s#-]+A language model wrote/)
   expect([log, change]).toEqual([expect.stringMatching(/^Log .*14:05–14:41, 33\.3%$/), 'Change'])
-  expect(JSON.stringify(await team.press(cost, 'Change'))).toContain('14:05-14:41 UTC 33.3')
+  expect(JSON.stringify(await team.press(cost, 'Change'))).toContain('14:05-14:41 UTC 1 of 3')
 
   model.reads(finds({ lines: [{ kind: 'cause', text: 'A push cut the timeout for the bank', from: 'timeout' }] }))
   const logged = await team.press(cost, log)

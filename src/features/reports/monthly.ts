@@ -15,7 +15,7 @@ import type { Ms, WeeklyRow } from '../../store/schema.ts'
 import { oneOf } from '../review/record/options.ts'
 import { placeKey, withStore } from '../slo/command-context.ts'
 import { keepsZone } from '../slo/hours/change.ts'
-import { loadPostedSlos } from '../slo/weekly.ts'
+import { lackOfSlos, loadPostedSlos } from '../slo/weekly.ts'
 
 const KIND = 'slo-monthly'
 const EXAMPLE = '/slo monthly turn=on'
@@ -99,9 +99,10 @@ export const monthly = subcommand({
       }
     }
     const lead = `${turn ? "Done. I'll" : 'I'} post last month's report here on the 1st at ${TIME} ${zoneLabel(saved.zone)}, next on `
+    const warning = barred || (await ifAnswered(lackOfSlos(context)))
     return {
       answer,
-      blocks: [text(lead, { kind: 'time', at: saved.nextAt }, `.${last}`), ...(barred ? [text(barred)] : [])],
+      blocks: [text(lead, { kind: 'time', at: saved.nextAt }, `.${last}`), ...(warning ? [text(warning)] : [])],
     }
   },
 })

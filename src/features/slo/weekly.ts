@@ -3,6 +3,7 @@
 import { hasOtherCompany, viewerOf } from '../../access/viewer.ts'
 import { encodePress } from '../../declarations/buttons.ts'
 import { sloCall } from '../../declarations/call.ts'
+import type { Context } from '../../declarations/context.ts'
 import { bold, buttons, compact, list, spans, text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
@@ -17,7 +18,7 @@ import { readable } from '../../store/slo-names.ts'
 import type { Store } from '../../store/store.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
-import { usualSlos } from './command-context.ts'
+import { placeKey, usualSlos } from './command-context.ts'
 import { asTotal } from './estimate-text.ts'
 import { tookText } from './incident.ts'
 import { describeIncident } from './incidents/describe.ts'
@@ -72,6 +73,12 @@ export async function loadPostedSlos(
   )
 }
 
+/** Warns whoever schedules a post on SLOs that there are none. Empty if there are. */
+export async function lackOfSlos(context: Context): Promise<string> {
+  const [slo] = await loadPostedSlos(await context.store(), placeKey(context.asker), context.asker.now)
+  return slo ? '' : "I see no SLO here, so there's nothing to post yet. Save one, or have other teams share theirs."
+}
+
 export const weeklySlos: WeeklyPost = {
   kind: 'slo-weekly',
   subject: 'your error budgets',
@@ -79,6 +86,7 @@ export const weeklySlos: WeeklyPost = {
   example: '/slo weekly mon 09:00 Europe/Berlin',
   rhythm: WEEKLY,
   takeOver: '/slo weekly resume',
+  lackOf: lackOfSlos,
   async write({ workspace, place, zone }, { store, poster, now, prometheus, author: { asker } }) {
     const slos = await loadPostedSlos(store, { workspace, place }, now)
     if (slos.length === 0) return 'there was no SLO here'

@@ -177,7 +177,8 @@ export async function findOutage(
   if (ofSeveral || meansThreadsReview) {
     const review = ofSeveral || (await loadReview(subject, context))
     const [only, other] = ((ofSeveral && serviceNamed(name, review)) || review).incidents
-    const incident = nth === undefined ? (other ? undefined : only) : outageAt(nth, name, review)
+    const single = other ? undefined : only
+    const incident = nth === undefined ? single : outageAt(nth, name, review)
     if (!incident && nth !== undefined)
       throw new Refusal('no-incident', `This review has no outage number ${quoted(nth)}.`, '/slo review')
     return { review, incident }
