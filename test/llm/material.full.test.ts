@@ -96,7 +96,7 @@ test("it says whether the policy is the team's own", async () => {
   expect((await team.materialFor()).material).not.toContain('olicy')
 
   await team.elsewhere('/slo log api 3 Nov 10:00-11:00')
-  expect((await team.materialFor()).material).toContain("Policy: Nines' default, not the team's own.")
+  expect((await team.materialFor()).material).toContain('The team has saved no policy')
 
   await team.elsewhere('/slo policy Below 25% left, only fixes ship.')
   expect((await team.materialFor()).material).toContain(
@@ -206,7 +206,7 @@ test("another channel's SLO has that channel's minimum, and not the default poli
   const material = model.requests.at(-1)?.[1] ?? ''
 
   expect(material).toContain("api is another team's, whose policy wants 25% of the budget left for a deploy.")
-  expect(material).not.toMatch(/default, not|quokka/)
+  expect(material).not.toMatch(/saved no policy|quokka/)
 })
 
 test("a review of two services has each one's cost, and no doubt about the other's times", async () => {

@@ -56,7 +56,8 @@ const reader: ValueKind<string> = {
   },
 }
 
-const NOTE_FOR_ASKER = 'Otherwise the note is only for what the asker must check before sending it.'
+/** A model that is only allowed a note puts a needless one under most texts. */
+const NOTE_FOR_ASKER = "Otherwise leave the note empty, unless sending the text would do harm that the asker can't see."
 
 const TASKS = {
   postmortem: `Write the team's blameless postmortem as a senior engineer would publish it, as "we", in about 400 words. Its readers weren't in the chat and will skim it, so use short bullets without sub-bullets, and say each thing once. If the asker names a reader, that reader's concerns and words come before this outline.

@@ -62,11 +62,11 @@ function ownPolicyRow({ text, minimum }: Policy): string {
 
 /** An SLO goes by the minimum of its own channel, whose policy's words stay there. */
 function policyRows(policy: Policy, budgets: readonly BudgetStatus[], place: string): string[] {
-  // A model repeats the default's row, which only matters once it holds a deploy.
+  // A model would call a hold the team's policy, or else explain the default at length.
   const isHeld = withFigures(budgets).some((each) => each.slo.place === place && !hasEnough(each))
   const ofOthers = withFigures(budgets).filter(({ slo, minimum }) => slo.place !== place && minimum !== undefined)
   return compact([
-    ownPolicyRow(policy) || (isHeld && "Policy: Nines' default, not the team's own."),
+    ownPolicyRow(policy) || (isHeld && 'The team has saved no policy, so mention none.'),
     ...ofOthers.map(
       ({ slo, minimum }) =>
         `${slo.name} is another team's, whose policy wants ${minimum}% of the budget left for a deploy.`,
