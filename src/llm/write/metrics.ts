@@ -28,7 +28,7 @@ import type { Measured } from './origins.ts'
 import type { PrintedResult } from './results.ts'
 
 /** Each query takes two requests. */
-const MOST = { slos: 4, queries: 10, waitMs: 4000 }
+const MOST = { slos: 4, queries: 8, waitMs: 4000 }
 /** Of the room for this part. The list of metrics gets the rest. */
 const BREAKDOWN_SHARE = 0.7
 
