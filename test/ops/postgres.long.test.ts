@@ -114,11 +114,13 @@ test('a database that goes away and comes back takes nothing with it but the tim
   expect(await say('/quiz')).toContain(`One question at ${minute} UTC`)
   // What was told to nobody counts for nobody: this is the first answer.
   expect(await press('A', 'U1')).toMatch(/^(?:Right|Wrong)/)
-  await expect.poll(() => posted().length).toBe(2)
+  // Today's question, and the reveal of the one that it closes.
+  await expect.poll(() => posted().length).toBe(3)
   // Over several ticks more.
   await new Promise((resolve) => setTimeout(resolve, 6000))
-  expect(posted()).toHaveLength(2)
+  expect(posted()).toHaveLength(3)
   expect(await direct(config, "select state, reason from posts where key not like 'now-%'")).toEqual([
+    { state: 'posted', reason: null },
     { state: 'posted', reason: null },
   ])
   program.signal('SIGTERM')

@@ -54,7 +54,11 @@ class World {
   }
 
   async say(command: string, thread?: string, zone?: string) {
-    const reply = await this.chat.send({ command: `/slo ${command}` }, this.who(thread, zone))
+    const who = this.who(thread, zone)
+    const first = await this.chat.send({ command: `/slo ${command}` }, who)
+    // The reference keeps an outage that is logged during an unconfirmed one apart from it.
+    const isAsked = first.text.startsWith('Is that the same outage as U')
+    const reply = isAsked ? await this.chat.press(first.tokenOf('No'), who) : first
     expect(reply.answer.type, `${command}: ${reply.text}`).not.toBe('refusal')
     return reply
   }

@@ -279,6 +279,7 @@ export const recordFormSubcommand = subcommand({
       })
       const join =
         review.incidents.length > 1 &&
+        new Set(review.incidents.map(({ planned }) => planned)).size === 1 &&
         context.answerButton('Join the outages', sloCall('join', { ...optionsToFindReview(review) }))
       const menus = Array.from(
         { length: Math.min(4, Math.ceil(offered.length / MOST_IN_MENU)) },
