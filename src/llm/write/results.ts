@@ -132,7 +132,8 @@ function resultFields(answer: Reply['answer']): object {
 
 /** What a reply's line says besides its balance, such as a condition or the incidents that it leaves out. */
 function besidesBalance(line: string, status: SloStatus, row: string): string {
-  const [rounded, exact] = [leftText(status), leftText(status, 'document')]
+  const rounded = leftText(status)
+  const exact = leftText(status, 'document')
   if (!line.toLowerCase().includes(rounded.toLowerCase())) return line
   const inRow = [uptimeText(status), `${status.target}%`, status.period.text]
   function isNews(sentence: string): boolean {

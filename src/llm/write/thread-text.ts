@@ -25,7 +25,8 @@ export const indentLaterLines = (text: string): string => text.trim().replace(/\
 function withoutMiddle(text: string, most: number): string {
   if (text.length <= most) return text
   const half = Math.floor(most / 2)
-  const [first, last] = [cut(text, half), text.slice(text.length - half)]
+  const first = cut(text, half)
+  const last = text.slice(text.length - half)
   // Whole sentences stay, or else whole words.
   const start = /^.*[.!?](?=\s)/s.exec(first)?.[0] ?? first.replace(/\s\S*$/, '')
   const end = /[.!?]\s+(\S.*)/s.exec(last)?.[1] ?? last.replace(/^\S*\s*/, '')
@@ -57,7 +58,8 @@ const startOf = (text: string, most: number): string => `${cut(text, most)}…`
  * @param shorten picks the part that stays, which is the start by default
  */
 export function textWithin(text: string, room: number, shorten = startOf): string {
-  let [kept, length] = [text, text.length]
+  let kept = text
+  let length = text.length
   // What stays may take more tokens for its length than the rest, so one cut isn't always enough.
   while (length > 0 && estimateLinesTokens([kept]) > room) {
     length = Math.max(0, Math.floor((length * (room - 5)) / estimateLinesTokens([kept])))

@@ -93,7 +93,10 @@ export function youngRecordText(status: SloStatus): string {
  * does today's after it.
  */
 function balancesAround({ start, end, window }: Cost, today: SloStatus | undefined): string[] {
-  const [before, after, whole] = [start, end, today ?? window].map((each) => uncapitalized(leftText(each, 'document')))
+  const balance = (status: SloStatus): string => uncapitalized(leftText(status, 'document'))
+  const before = balance(start)
+  const after = balance(end)
+  const whole = balance(today ?? window)
   return compact([
     (sign(start.spent) > 0 || shownCase(start)) && `Before it: ${before}.`,
     (!today || after !== whole) && `After it: ${after}.`,

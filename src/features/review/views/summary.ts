@@ -107,7 +107,7 @@ export const reviewAnswer = z.strictObject({
   draft: z.string().optional(),
 })
 
-/** Builds the button that opens one form for everything that's missing. There's no button if nothing is missing, or if the review is another team's. */
+/** Opens one form for all that's missing. A complete review gets no button, and nor does another team's. */
 export const fillButton = (review: Review, context: Context): Button | undefined =>
   findGaps(review).length > 0 && !asSharedReview(review, context)
     ? context.button("Fill in what's missing", sloCall('record', { ...pointerTo(review), part: 'missing' }))
