@@ -10,7 +10,7 @@ import {
   Output,
   wrapLanguageModel,
 } from 'ai'
-import type { z } from 'zod'
+import type { ModelRequest } from '../core/services/model.ts'
 import { usesProxy } from '../runtime/proxy.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
 import { withUsualError } from './server-errors.ts'
@@ -264,21 +264,4 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     return client(request, signal)
   }
   return client
-}
-
-export interface ModelRequest<T> {
-  /** Takes the place of the system prompt that says how to translate. */
-  readonly system?: string
-  /** The task, in fixed words. They follow the part that all requests share, which providers cache. Missing for a message to translate. */
-  readonly instructions?: string
-  /** The chat's messages, alternating between ours and the model's, ours first. Mentions in them are sent as "@1" and "@2". */
-  readonly turns: readonly string[]
-  /** Providers want an object at the root, every field required, and no unions or bounds. */
-  readonly schema: z.ZodType<T>
-  /** For a request that takes longer than a message. It gets this timeout to itself, or NINES_MODEL_TIMEOUT if that's longer. */
-  readonly limits?: { readonly timeoutMs: number; readonly outputTokens: number }
-  /** Takes the place of its timeout, for requests that share their time. */
-  readonly signal?: AbortSignal
-  /** Runs before a busy server gets the request again. If it rejects, nothing is sent and the request rejects too. */
-  readonly beforeRetry?: () => Promise<void>
 }

@@ -1,6 +1,7 @@
 // The settings for the language model, and which workspaces may use it.
 
 import { z } from 'zod'
+import type { MetricsAccess } from '../core/services/model.ts'
 import { part, workspaceList } from '../runtime/config.ts'
 
 export interface ModelConfig {
@@ -140,6 +141,3 @@ export const modelConfig = part(
     }
   },
 )
-
-/** What the writer may read of Prometheus: only totals, the series of an SLO's service, or any. */
-export type MetricsAccess = '0' | 'slo' | 'all'

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import { type Asker, INSIDER } from '../core/asker.ts'
 import type { Bot } from '../core/bot.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
+import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
 import { commands } from '../features.ts'
 import { weeklyReports } from '../help/report.ts'
@@ -21,7 +22,7 @@ import { connectionLost, inOrder, type Job, jobFailed, NOWHERE, openParts, type 
 
 function createBot(
   parts: Parts,
-  options: Pick<RunnerOptions, 'library' | 'prefix' | 'onEvent' | 'allowsOverrides' | 'channels'>,
+  options: Pick<RunnerOptions, 'library' | 'prefix' | 'onEvent' | 'allowsOverrides' | 'channels' | 'withModel'>,
 ): Bot {
   const { store } = parts
   const lost = createLostMessages(store)
@@ -59,10 +60,14 @@ export const next: Edition = {
     const { library, leftOut } = content
     const base = openParts(store, [weeklyReports, ...PARTS.flatMap(({ posts = [] }) => posts)], partsOptions)
     const { poster = NOWHERE, log = () => {} } = options
+    // The SDK takes a while to load, so only a bot with a model does that.
+    const withModel = config.model
+      ? await (await import('../assistant/model.ts')).openModel({ ...options, config: config.model, store })
+      : WITHOUT_MODEL
     const ofRecord = PARTS.flatMap(({ jobs = [] }) => jobs).map(
       (job): Job =>
         async (now) =>
-          job({ store: await store(), poster, log }, now).catch(jobFailed(log, job.name)),
+          job({ store: await store(), poster, log, withModel }, now).catch(jobFailed(log, job.name)),
     )
     const jobs = [...base.jobs, ...ofRecord]
     const parts = { ...base, jobs, tick: inOrder(jobs) }
@@ -70,6 +75,7 @@ export const next: Edition = {
       library,
       prefix,
       allowsOverrides,
+      withModel,
       channels: options.poster?.channels,
       onEvent: options.onEvent,
     })

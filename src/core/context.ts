@@ -10,6 +10,7 @@ import type { Clock } from './read/values.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Folder, IndexOfRows } from './services/documents.ts'
 import type { Library } from './services/library.ts'
+import type { Model } from './services/model.ts'
 import type { Prometheus } from './services/prometheus.ts'
 import type { Quiz } from './services/quiz.ts'
 import type { TermCache } from './services/term-cache.ts'
@@ -45,7 +46,7 @@ export interface Context extends Services {
   /** All commands, to look up the declaration behind a call. */
   readonly commands: readonly Command<Context>[]
   /** Undefined if this workspace has no language model. */
-  readonly model?: ModelFacts | undefined
+  readonly model?: Model | undefined
   /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
   readonly channels?: ChannelSource | undefined
   /** Whether the operator lets members override the gate. */
@@ -72,16 +73,6 @@ export interface Context extends Services {
   form(title: string, about: string, fields: readonly Field[], call: Call, reopen?: Call): Reply['blocks'][number]
   /** Parses a typed command. Undefined if the line isn't one. Throws a Refusal if it can't be read, or can be read in two ways. */
   readTyped(line: string, clock: Clock, prefix: string): Candidate | undefined
-}
-
-/** What people are told about the language model. */
-export interface ModelFacts {
-  /** Its name and its host, to tell people. */
-  readonly name: string
-  /** Whether the operator lets people see its own words: answers and drafts. */
-  readonly mayWrite: boolean
-  /** Whether the messages to Nines are kept for it. */
-  readonly keepsMessages: boolean
 }
 
 export interface TextFile {

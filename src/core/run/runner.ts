@@ -14,6 +14,7 @@ import { namesOf } from '../people.ts'
 import type { Event, Poster } from '../platform/adapter.ts'
 import { layOut } from '../replies/layout.ts'
 import type { Reply } from '../reply.ts'
+import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { type Answered, type AnswerTurn, answerTurn, bugEvent } from './answer.ts'
 import { createAutocomplete } from './autocomplete.ts'
 import { callLogFields } from './calls.ts'
@@ -37,6 +38,7 @@ export interface RunnerOptions
   /** Posts in a channel without waiting for the post to go out. */
   tell(workspace: string, place: string, reply: Reply): void
   readonly channels?: Poster['channels']
+  readonly withModel?: WithModel
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
   onUnsaved?(asker: Asker, command: string | undefined): void
   /** What the operator has put before each command's name. */
@@ -55,6 +57,7 @@ export function createRunner(options: RunnerOptions): Bot {
     readTyped,
     meantBy,
     prefix,
+    withModel = WITHOUT_MODEL,
     onEvent = () => {},
   } = options
   const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
@@ -66,7 +69,7 @@ export function createRunner(options: RunnerOptions): Bot {
   const libraryFor = (asker: Asker): Services['library'] =>
     options.library().withTerms(seesWorkspace(asker) ? termCache.peek(asker.workspace) : [])
 
-  async function openTurn(input: Input, asker: Asker): Promise<AnswerTurn> {
+  async function openTurn(input: Input, asker: Asker, model: Model | undefined): Promise<AnswerTurn> {
     const lookups = createLookups(store, breaker, asker)
     const [thread] = await Promise.all([loadThread(lookups, asker), termCache.load(asker.workspace)])
     const buttons = onlyDeclared(createButtonMaker(breaker, asker, 'press' in input ? input.press : ''), commands)
@@ -81,6 +84,7 @@ export function createRunner(options: RunnerOptions): Bot {
       termCache,
       readTyped,
       worked,
+      model,
       allowsOverrides: options.allowsOverrides,
       channels: options.channels?.(asker.workspace),
       files: readableFiles(input),
@@ -110,10 +114,10 @@ export function createRunner(options: RunnerOptions): Bot {
     return { ...outcome, reply }
   }
 
-  async function answer(input: Input, asker: Asker, isWhole = false): Promise<Outcome> {
+  async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
     const began = performance.now()
     try {
-      const turn = { ...(await openTurn(input, asker)), isWhole }
+      const turn = { ...(await openTurn(input, asker, model)), isWhole }
       const answered = await answerTurn(turn)
       // A program presses no buttons, and isn't part of any thread's talk.
       const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)
@@ -132,8 +136,8 @@ export function createRunner(options: RunnerOptions): Bot {
     readsThreads: false,
     readsChannels: false,
     typed: (line) => typed(line),
-    answer: (input, asker) => answer(input, asker),
-    read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, true)).reply,
+    answer: (input, asker) => withModel(asker, (model) => answer(input, asker, model)),
+    read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, undefined, true)).reply,
     ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
       onEvent({ ...callLogFields(commands, call), ...bugEvent(error) }),
     ),

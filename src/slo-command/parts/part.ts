@@ -5,6 +5,7 @@ import type { Answer } from '../../core/answer.ts'
 import type { Command } from '../../core/command.ts'
 import type { LogProblem, Poster } from '../../core/platform/adapter.ts'
 import type { ScheduledPost } from '../../core/schedule/send-posts.ts'
+import type { WithModel } from '../../core/services/model.ts'
 import type { Receipt } from '../../record/receipt.ts'
 import type { Store } from '../../store/store.ts'
 
@@ -13,6 +14,7 @@ export interface Ticking {
   readonly store: Store
   readonly poster: Poster
   readonly log: LogProblem
+  readonly withModel: WithModel
 }
 
 export interface SloPart {

@@ -2,13 +2,11 @@
 //
 // `C` is always `Context`, which has the model and so can't be imported here. Import these types from ../model.ts, which fills it in.
 
-import type { ModelRequest } from '../../../assistant/client.ts'
-import type { MetricsAccess } from '../../../assistant/config.ts'
 import type { Call } from '../../../core/call.ts'
-import type { ModelFacts } from '../../../core/context.ts'
 import type { ReaderContext } from '../../../core/generic/option.ts'
 import type { Block } from '../../../core/reply.ts'
 import type { Citation } from '../../../core/services/documents.ts'
+import type { Model as PlainModel } from '../../../core/services/model.ts'
 import type { Review } from '../domain/review.ts'
 import type { Reply } from '../reply.ts'
 import type { Candidate } from './command.ts'
@@ -100,11 +98,7 @@ export interface Translation<C> {
  * An input's requests share one timeout, unless they have `limits`. Each counts towards the daily limit. Any failure gives undefined.
  * A request throws a Refusal if somebody whose data it holds has deleted that meanwhile.
  */
-export interface Model<C> extends ModelFacts {
-  readonly metrics: MetricsAccess
-  /** How many tokens a request and its reply may take together. */
-  readonly contextTokens: number
-  ask<T>(request: ModelRequest<T>): Promise<T | undefined>
+export interface Model<C> extends PlainModel {
   /** Indexes into `items` for each role, in the model's order, and a text for each copy, which may be empty. */
   pick<Role extends string, Name extends string = never>(
     picking: PickTask<Role, Name>,
@@ -113,19 +107,11 @@ export interface Model<C> extends ModelFacts {
   translate(text: string, readerContext: ReaderContext<C>, isPasted: boolean): Promise<Translation<C> | undefined>
   /** Needs `mayWrite`. It changes nothing. Throws if the store fails, and a Refusal if the task's incident can't be found. */
   write(task: Task, context: C): Promise<Written | undefined>
-  /** Whether the asker has deleted their data during a request, so that nothing of this input may be stored. */
-  isAskerGone(): boolean
-  /** Why the model has failed this input, as `nines_model_fallbacks_total` names it. */
-  failure(): string | undefined
-  /** Records that the built-in reader answers although the model did: the guards stopped it, or it took a question for small talk. */
-  overrule(reason: 'guards' | 'silent'): void
   /**
    * Writes a call without people's words, so that the thread can keep it for follow-ups. Undefined if it's of no use
    * for the next message.
    */
   remember(call: Call, context: C): string | undefined
-  /** A line for `ask --explain`. */
-  explain(line: string): void
 }
 
 /** What a model has been shown of the team's history. */

@@ -1,13 +1,13 @@
 // /slo connect, disconnect and discover: which series in Prometheus measure an SLO.
 
 import { z } from 'zod'
-import type { MetricsAccess } from '../../../assistant/config.ts'
 import { isOfCompany, seesWorkspace } from '../../../core/access/checks.ts'
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import { note, withParts } from '../../../core/parts.ts'
 import { quoted, Refusal } from '../../../core/refusal.ts'
 import { type Button, bold, code, list, spans, text } from '../../../core/reply.ts'
+import type { MetricsAccess } from '../../../core/services/model.ts'
 import type { Origin } from '../../../core/services/prometheus.ts'
 import { plural } from '../../../format/numbers.ts'
 import { clean, cut, oneLine } from '../../../format/text.ts'

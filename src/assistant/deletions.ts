@@ -3,11 +3,11 @@
 // The people of a request get a claim with their ids, which goes with their data on any replica.
 
 import { randomUUID } from 'node:crypto'
-import { Refusal } from '../../core/refusal.ts'
-import { within } from '../../runtime/timeout.ts'
-import { asUpkeep } from '../../store/attempt.ts'
-import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
-import type { Asker } from '../declarations/asker.ts'
+import type { Asker } from '../core/asker.ts'
+import { Refusal } from '../core/refusal.ts'
+import { within } from '../runtime/timeout.ts'
+import { asUpkeep } from '../store/attempt.ts'
+import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
 
 /** PostgreSQL limits the length of a key. */
