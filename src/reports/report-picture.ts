@@ -1,20 +1,24 @@
-// Lays out a report's picture: a bar for each SLO, and a strip of days.
+// Lays out the picture of a report or a weekly post: a bar for each SLO, and a strip of days.
 
-import type { OverviewDay, OverviewRow } from '../core/pictures/overview.ts'
+import type { Overview, OverviewDay, OverviewRow } from '../core/pictures/overview.ts'
 import { canDraw } from '../core/pictures/svg.ts'
-import { type Block, smallText } from '../core/reply.ts'
+import { type Block, compact, smallText } from '../core/reply.ts'
 import { plural } from '../format/numbers.ts'
-import { listText } from '../format/text.ts'
-import type { Ratio } from '../math/rational.ts'
+import { listText, uncapitalized } from '../format/text.ts'
+import { type Ratio, sign } from '../math/rational.ts'
 import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
+import type { Budget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { touches } from '../slos/ledger.ts'
 import { savedAt } from '../slos/objective.ts'
+import type { Incident } from '../store/record.ts'
+import type { Period } from '../values/budget-period.ts'
+import { dateText } from '../values/day.ts'
 import { localOf } from '../values/time.ts'
 import type { Report, Standing } from './gather.ts'
-import { reportName, resultText, usedText } from './report-text.ts'
-import type { Result } from './result.ts'
+import { badMonthsText, reportName, usedText } from './report-text.ts'
+import { LABELS, type Result, resultOf } from './result.ts'
 import { isCounted } from './rows.ts'
 
 const TONES: Readonly<Record<Result, OverviewRow['tone']>> = {
@@ -27,45 +31,132 @@ const TONES: Readonly<Record<Result, OverviewRow['tone']>> = {
   unmeasured: 'none',
   untracked: 'none',
 }
-const MOST_BARS = 8
+const MOST_BARS = 12
+const MOST_DAYS_NAMED = 8
+/** With more, their names would leave no room for the SLO's. */
+const MOST_MONTHS_NAMED = 2
+/** Without any budget, all downtime is off the scale. Unlike Infinity, this survives JSON. */
+const OFF_THE_SCALE = Number.MAX_SAFE_INTEGER
+const STAR_NOTE = '* Rests on a decision that the report names'
 
-function rowOf(standing: Standing): OverviewRow {
-  const { budget, result, badMonths } = standing
-  const share = (spent: Ratio | undefined): number | undefined => spent && (shareOfBudget(budget, spent) ?? undefined)
-  const tone = result === 'met' && badMonths.length > 0 ? 'unsure' : TONES[result]
-  const row = { name: budget.slo.name, result: resultText(standing), tone, figures: usedText(budget) }
-  const least = share(budget.spent.least)
-  if (tone === 'none' || least === undefined) return row
-  return { ...row, bar: { least, estimate: share(budget.spent.estimate), most: share(budget.spent.most) } }
+interface Pictured {
+  /** The file's name, without ".png". */
+  readonly name: string
+  readonly title: string
+  /** The worst first. */
+  readonly standings: readonly Standing[]
+  /** The strip's time, which may differ from that of the budgets, and its counted incidents. */
+  readonly period: Period
+  readonly incidents: readonly Incident[]
+  readonly zone: string
 }
 
-function daysOf({ request: { slos, zone }, figures: { period }, rows }: Report, { now }: Reader): OverviewDay[] {
-  const spells = rows.filter(isCounted).flatMap(({ incident }) => sizeOf(incident, 'seen', now))
-  const firstSaved = Math.min(...slos.map(savedAt))
+function monthsNote({ badMonths }: Standing): string {
+  if (badMonths.length <= MOST_MONTHS_NAMED && new Set(badMonths.map(resultOf)).size < 2)
+    return badMonthsText(badMonths)
+  const isSure = badMonths.every((month) => resultOf(month) === 'missed')
+  return `${isSure ? 'missed' : 'missed or in doubt'} in ${plural(badMonths.length, 'month')}`
+}
+
+/** There's only room for a word or two beside a bar, so bad months go above it. */
+function rowOf(standing: Standing): OverviewRow {
+  const { budget, result, badMonths, decisions } = standing
+  const share = (spent: Ratio): number => shareOfBudget(budget, spent) ?? sign(spent) * OFF_THE_SCALE
+  const soFar = result === 'met' && budget.period.to > budget.now ? ' so far' : ''
+  const row = {
+    name: budget.slo.name,
+    result: `${LABELS[result]}${soFar}${decisions.effect ? '*' : ''}`,
+    tone: result === 'met' && badMonths.length > 0 ? 'unsure' : TONES[result],
+  }
+  if (row.tone === 'none') return { ...row, figures: '' }
+  const { least, estimate, most } = budget.spent
+  return {
+    ...row,
+    figures: compact([usedText(budget), monthsNote(standing)]).join(', '),
+    bar: { least: share(least), estimate: estimate && share(estimate), most: most && share(most) },
+  }
+}
+
+function daysOf({ standings, period, incidents, zone }: Pictured, { now }: Reader): OverviewDay[] {
+  const spells = incidents.flatMap((incident) => sizeOf(incident, 'seen', now))
+  const firstSaved = Math.min(...standings.map(({ budget }) => savedAt(budget.slo)))
   const days: OverviewDay[] = []
-  for (let day = localOf(period.from, zone); day.epochMilliseconds < period.to; day = day.add({ days: 1 })) {
-    const [from, to] = [day.epochMilliseconds, day.add({ days: 1 }).epochMilliseconds]
-    const hadOutage = spells.some((spell) => touches(spell, { ...period, from, to }))
-    const quiet = from <= now && to > firstSaved ? 'quiet' : 'unknown'
-    const label = day.toPlainDate().toLocaleString('en-GB', { day: 'numeric', month: 'short' })
-    days.push({ label, dayOfMonth: day.day, state: hadOutage ? 'outage' : quiet })
+  let day = localOf(period.from, zone)
+  while (day.epochMilliseconds < period.to) {
+    const next = day.add({ days: 1 }).startOfDay()
+    const span = { from: day.epochMilliseconds, to: next.epochMilliseconds }
+    const hadOutage = spells.some((spell) => touches(spell, { ...period, ...span, kind: 'calendar' }))
+    const quiet = span.from <= now && span.to > firstSaved ? 'quiet' : 'unknown'
+    days.push({ label: dateText(span.from, zone), dayOfMonth: day.day, state: hadOutage ? 'outage' : quiet })
+    day = next
   }
   return days
 }
 
-export function reportPicture(report: Report, reader: Reader): Block[] {
-  const title = `Error budget used in ${reportName(report, reader)}`
-  const rows = report.standings.slice(0, MOST_BARS).map(rowOf)
-  const others = report.standings.length - rows.length
-  const rowsNote = others > 0 ? `The file has ${plural(others, 'more SLO')}.` : ''
-  // The picture's font lacks many scripts.
-  const drawn = rows.map((row, at) => (canDraw(row.name) ? row : { ...row, name: `SLO ${at + 1}` }))
-  const key = rows.flatMap(({ name }, at) => (canDraw(name) ? [] : `${drawn[at]?.name} is ${name}`))
-  const picture: Block = {
-    kind: 'picture',
-    name: `reliability-${report.id}.png`,
-    overview: { title, rows: drawn, rowsNote, daysTitle: 'Days with an outage', days: daysOf(report, reader) },
-    alt: `${title}. ${rows.map(({ name, figures, result }) => `${name}: ${figures} (${result})`).join(', ')}.`,
+const badDaysOf = (days: readonly OverviewDay[]): string[] =>
+  days.flatMap(({ state, label }) => (state === 'outage' ? label : []))
+
+function altText({ title, rows, rowsNote, days, daysTitle }: Overview): string {
+  const results = rows.map(
+    ({ name, result, figures }) => `${name}: ${compact([uncapitalized(result), figures]).join(', ')}`,
+  )
+  const dates = badDaysOf(days)
+  const which = dates.length > 0 && dates.length <= MOST_DAYS_NAMED ? `: ${listText(dates)}` : ''
+  return `${compact([title, ...results, rowsNote, daysTitle + which]).join('. ')}.`
+}
+
+/** The picture, and a key to the names that its font can't draw. Empty if no SLO has figures. */
+function pictureBlocks(pictured: Pictured, reader: Reader): Block[] {
+  const { name, title, standings } = pictured
+  const shown = standings.slice(0, MOST_BARS)
+  const rows = shown.map(rowOf)
+  if (!rows.some(({ bar }) => bar)) return []
+  const days = daysOf(pictured, reader)
+  const badDays = badDaysOf(days).length
+  const overview: Overview = {
+    title,
+    rows,
+    rowsNote: compact([
+      standings.length > MOST_BARS && `The worst ${MOST_BARS} of ${standings.length} SLOs`,
+      shown.some(({ decisions }) => decisions.effect) && STAR_NOTE,
+    ]).join('. '),
+    days,
+    daysTitle: badDays > 0 ? `${plural(badDays, 'day')} with an outage` : 'No outage counted',
   }
-  return [picture, ...smallText(key.length > 0 && `In the picture, ${listText(key)}.`)]
+  const drawn = rows.map((row, at) => (canDraw(row.name) ? row : { ...row, name: `SLO ${at + 1}` }))
+  const key = rows.flatMap((row, at) => (canDraw(row.name) ? [] : `${drawn[at]?.name} is ${row.name}`))
+  return [
+    { kind: 'picture', name: `${name}.png`, overview: { ...overview, rows: drawn }, alt: altText(overview) },
+    ...smallText(key.length > 0 && `In the picture, ${listText(key)}.`),
+  ]
+}
+
+export function reportPicture(report: Report, reader: Reader): Block[] {
+  const { id, standings, figures, rows, request } = report
+  const pictured = {
+    name: `reliability-${id}`,
+    title: `Error budget used in ${reportName(report, reader)}`,
+    standings,
+    period: figures.period,
+    incidents: rows.filter(isCounted).map(({ incident }) => incident),
+    zone: request.zone,
+  }
+  return pictureBlocks(pictured, reader)
+}
+
+/** @param budgets each over its own window, the worst first */
+export function weeklyPicture(
+  budgets: readonly Budget[],
+  week: Pick<Pictured, 'period' | 'incidents'>,
+  reader: Reader,
+): Block[] {
+  const decisions = { lines: [], effect: undefined }
+  const pictured = {
+    ...week,
+    name: 'error-budgets',
+    title: "Error budget used, and the past week's outages",
+    standings: budgets.map((budget) => ({ budget, result: resultOf(budget), badMonths: [], decisions })),
+    zone: reader.clock.zone,
+  }
+  return pictureBlocks(pictured, reader)
 }

@@ -3,7 +3,7 @@
 import { quoted } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
 import { aboutShare, countText, plural } from '../format/numbers.ts'
-import { listText, uncapitalized } from '../format/text.ts'
+import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { div, type Ratio, sign } from '../math/rational.ts'
 import { lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
@@ -21,12 +21,17 @@ import { namesText, unseenText } from './scope.ts'
 const monthsText = (months: readonly Budget[]): string =>
   listText(months.map(({ period }) => (period.name ?? '').replace(/ \d{4}$/, '')))
 
+/** Such as "missed in May, too close to call in June". Empty without any. */
+export const badMonthsText = (months: readonly Budget[]): string =>
+  [...Map.groupBy(months, resultOf)]
+    .map(([each, all]) => `${uncapitalized(LABELS[each])} in ${monthsText(all)}`)
+    .join(', ')
+
 /** Such as "Missed in May", "Met, but missed in May" or "Met so far*". */
 export function resultText({ budget, result, badMonths, decisions }: Standing): string {
   const star = decisions.effect ? '*' : ''
-  const byResult = [...Map.groupBy(badMonths, resultOf)].map(([each, all]) => `${LABELS[each]} in ${monthsText(all)}`)
-  const months = byResult.map(uncapitalized).join(', ')
-  if (months && budget.slo.window === 'month') return `${byResult[0]?.[0]}${months.slice(1)}${star}`
+  const months = badMonthsText(badMonths)
+  if (months && budget.slo.window === 'month') return `${capitalized(months)}${star}`
   const soFar = budget.period.to > budget.now && (result === 'met' || result === 'probably-met') ? ' so far' : ''
   return `${LABELS[result]}${soFar}${star}${months && `, but ${months}`}`
 }
@@ -56,8 +61,8 @@ function effectText({ standings }: Report): string {
 
 /** Such as "March 2027. Missed: checkout. Met: search and api." */
 export function headline(report: Report, reader: Reader): string {
-  const groups = [...Map.groupBy(report.standings, resultText)].map(
-    ([result, all]) => `${result.replace('*', '')}: ${namesText(all.map(({ budget }) => budget.slo.name))}.`,
+  const groups = [...Map.groupBy(report.standings, (each) => resultText(each).replace('*', ''))].map(
+    ([result, all]) => `${result}: ${namesText(all.map(({ budget }) => budget.slo.name))}.`,
   )
   return `${reportName(report, reader)}. ${groups.join(' ')}${effectText(report)}`
 }

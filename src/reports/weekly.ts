@@ -14,6 +14,7 @@ import { outlookText } from '../slos/outlook.ts'
 import type { Incident } from '../store/record.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
 import { lackOfSlos, openPosting, type Posting, postButton } from './posting.ts'
+import { weeklyPicture } from './report-picture.ts'
 import { rankOf, resultOf } from './result.ts'
 import { namesText, unseenText } from './scope.ts'
 
@@ -54,15 +55,15 @@ async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
     loadOpenActions(reader, slos, { withOwn: true }),
   ])
   const ofWeek = incidents.filter((each) => each.counts === 'yes' && mayTouch(each, week, now))
+  const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
   const lines = [
-    ...budgets
-      .toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
-      .map((budget) => budgetLine(budget, ofWeek, reader)),
+    ...worstFirst.map((budget) => budgetLine(budget, ofWeek, reader)),
     ...measured.map(({ name }) => spans(`${name} goes by Prometheus, which I can't ask yet.`)),
   ]
   return [
     text(bold('Error budgets this week')),
     list(lines),
+    ...weeklyPicture(worstFirst, { period: week, incidents: ofWeek }, reader),
     ...actionBlocks(actions),
     ...smallText(unseenText(slos, reader)),
   ]

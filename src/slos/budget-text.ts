@@ -12,7 +12,7 @@ export const amountText = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio)
   traffic ? plural(ceil(mul(abs(seconds), traffic)), 'event') : aboutText(seconds)
 
 /** What was spent, what's allowed and the gap, rounded so that they add up. A part of an event can't fail. */
-function balanceParts({ allowed, traffic }: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
+export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
   if (!traffic) return aboutBalance(spent, allowed)
   const [failed, most] = [ceil(mul(spent, traffic)), floor(mul(allowed, traffic))]
   return {

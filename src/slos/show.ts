@@ -15,6 +15,7 @@ import type { Period } from '../values/budget-period.ts'
 import { type Budget, isUntracked, leftAfter, loadBudget, loadBudgets } from './budget.ts'
 import { budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans } from './budget-text.ts'
+import { budgetChart } from './chart.ts'
 import { correctedNameText } from './choose.ts'
 import { loadDecided } from './decided.ts'
 import {
@@ -106,6 +107,7 @@ function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Re
     blocks: [
       text(...standingSpans(shown, figure, turn), correctedNameText(name, slo), next && `\n${next}`),
       ...(rows.length > 0 ? [list(rows)] : []),
+      ...budgetChart(budget, turn.clock.zone),
       ...smallText(notes),
     ],
     answer: budgetJson(budget),

@@ -1,29 +1,17 @@
 // The chart of a budget over its window: full at first, and a step down for each incident or burn.
 
-import { chart } from '../../../core/replies/blocks.ts'
-import type { Block, ChartData } from '../../../core/reply.ts'
+import type { Block } from '../../../core/reply.ts'
 import { bareShare, countText } from '../../../format/numbers.ts'
-import { cut } from '../../../format/text.ts'
 import { abs, fromNumber, mul, type Ratio, sign, sub, toNumber } from '../../../math/rational.ts'
 import { STEP_MS } from '../../../prometheus/indicator.ts'
+import { budgetLine, MOST_STEPS, roundMinutes, type Steps } from '../../../slos/budget-line.ts'
 import { dateText } from '../../../values/day.ts'
-import { DAY_MS } from '../../../values/time.ts'
-import { clockText } from '../../../values/time-text.ts'
 import { amountText, gapText } from './amounts.ts'
 import { type SloStatus, secondsSpent } from './ledger.ts'
 import { budgetShareSpent, isMeasured, type MeasuredStatus, notableBurns, spentBefore } from './measured.ts'
 import { percentText } from './measured-text.ts'
 import { rangeOf } from './range.ts'
 import { inWholeEvents } from './whole-events.ts'
-
-/** A platform that draws charts itself takes 20 points at most. */
-const POINTS = 20
-/** With more incidents than this, neighbouring ones share a step. */
-const MOST_STEPS = 40
-
-const roundMinutes = (minutes: number): number => Number(minutes.toFixed(Math.abs(minutes) < 10 ? 1 : 0))
-
-type Steps = NonNullable<ChartData['stepped']>['steps']
 
 /** Converts seconds of budget to the chart's unit, which is minutes or events. */
 const inUnits = ({ traffic }: SloStatus, seconds: Ratio): number =>
@@ -97,30 +85,7 @@ export function budgetChart(status: SloStatus): Block[] {
   const steps = isMeasured(status) ? measuredSteps(status, span) : loggedSteps(status, span)
   const amount = (seconds: Ratio): string =>
     measured ? percentText(toNumber(seconds) / toNumber(budget)) : amountText(status, seconds)
-  const points = Array.from({ length: POINTS }, (_, index) => {
-    const at = index / (POINTS - 1)
-    const time = period.from + span * at
-    const value = (index > 0 ? steps.findLast((step) => step.at <= at)?.value : undefined) ?? full
-    const stepsHere = steps.filter(
-      (step) => step.label !== '' && Math.max(1, Math.ceil(step.at * (POINTS - 1))) === index,
-    )
-    const before = steps.findLast((step) => step.at < (stepsHere[0]?.at ?? 0))?.value ?? full
-    const date = `${dateText(time, zone)}${span < POINTS * DAY_MS ? ` ${clockText(time, zone)}` : ''}`
-    return {
-      value: roundMinutes(value),
-      label: stepsHere.length > 1 ? `${date} −${roundMinutes(before - value)}` : (stepsHere[0]?.label ?? date),
-    }
-  })
-  // A target that isn't saved has no name.
-  const ofSlo = slo.name && ` of ${slo.name}`
-  const drawn = chart({
-    title: cut(`Error budget${ofSlo}`, 50),
-    shape: 'line',
-    unit: measured ? '% left' : `${status.traffic ? 'events' : 'minutes'} left`,
-    labels: points.map(({ label }) => label),
-    series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
-    stepped: { axis: [0, 0.5, 1].map((at) => dateText(period.from + span * at, zone)), start: full, steps },
-    alt: `The budget${ofSlo} went from ${amount(inWholeEvents(budget, status))} to ${measured ? amount(abs(left)) : gapText(status)}${met ? '' : ' below zero'}.`,
-  })
-  return [drawn]
+  const unit = measured ? '% left' : `${status.traffic ? 'events' : 'minutes'} left`
+  const course = `${amount(inWholeEvents(budget, status))} to ${measured ? amount(abs(left)) : gapText(status)}${met ? '' : ' below zero'}`
+  return [budgetLine({ name: slo.name, from: period.from, span, zone, unit, full, steps, course })]
 }
