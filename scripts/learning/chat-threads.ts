@@ -1,7 +1,8 @@
 // Parses the labelled threads in `training/reviews/chat`.
 
+import { splitIntoItems } from '../../src/assistant/talk/reading/message-items.ts'
 import { SIGNS, type Sign } from '../../src/old/english/overheard/signs.ts'
-import { type Item, splitIntoItems } from '../../src/old/features/review/imports/message-quotes.ts'
+import type { Item } from '../../src/old/features/review/imports/message-quotes.ts'
 import type { Ms } from '../../src/store/schema.ts'
 
 export interface LabelledThread {

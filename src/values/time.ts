@@ -342,3 +342,5 @@ export function dayText(at: Ms, clock: Clock): string {
   const near = ['yesterday', 'today', 'tomorrow'][today.until(day).days + 1]
   return near ?? `${dateText(at, clock.zone)}${day.year === today.year ? '' : ` ${day.year}`}`
 }
+
+export const dateOf = (at: Ms, zone: string): Temporal.PlainDate => localOf(at, zone).toPlainDate()

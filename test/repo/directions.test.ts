@@ -25,7 +25,7 @@ const FEATURES: Readonly<Record<string, readonly string[]>> = {
   terms: [],
   budgets: [],
   documents: [],
-  assistant: [],
+  assistant: ['budgets', 'terms', 'documents', 'prometheus', 'record', 'slos', 'incidents'],
   prometheus: ['ops'],
   quiz: ['terms'],
   help: ['terms'],

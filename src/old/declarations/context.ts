@@ -1,5 +1,6 @@
 // What the half that keeps the record adds to the context of a command.
 
+import type { Item } from '../../assistant/talk/reading/message-items.ts'
 import type { Call } from '../../core/call.ts'
 import type * as core from '../../core/context.ts'
 import type { TextFile } from '../../core/context.ts'
@@ -13,7 +14,7 @@ import type { ThreadWrite } from '../../store/threads.ts'
 import type { StoreBreaker } from '../store/lazy-store.ts'
 import type { OpenStore } from '../store/store.ts'
 import type { Asker } from './asker.ts'
-import type { Heard, Item, Statement } from './domain/heard.ts'
+import type { Heard, Statement } from './domain/heard.ts'
 import type { PendingImpact } from './domain/pending.ts'
 import type { Review } from './domain/review.ts'
 import type { Command } from './generic/command.ts'

@@ -1,6 +1,8 @@
 // A review and its incidents as the model reads them, in the names and formats that its calls take.
 
 import { estimateLinesTokens } from '../../assistant/size.ts'
+import { seenPhase } from '../../assistant/talk/reading/seen.ts'
+import { CLOSE_ENOUGH_MS } from '../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { uncapitalized } from '../../format/text.ts'
 import { splitIntoPhases } from '../../imports/flat-incident.ts'
@@ -24,9 +26,9 @@ import {
 } from '../features/review/reading.ts'
 import { extentText } from '../features/slo/incident.ts'
 import { isShareOpen } from '../features/slo/phases.ts'
-import { chatSizeOf, seenPhase } from '../features/slo/seen.ts'
+import { chatSizeOf } from '../features/slo/seen.ts'
 import { firstSeenAt, seenText } from '../features/slo/seen-text.ts'
-import { CLOSE_ENOUGH_MS, sizeOutage } from '../features/slo/size.ts'
+import { sizeOutage } from '../features/slo/size.ts'
 import { EXCLUDED, type Incident, type Size } from '../store/slos.ts'
 
 const joinWithCommas = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')

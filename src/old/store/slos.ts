@@ -4,6 +4,7 @@
 // something at once, on any replicas, lose nothing.
 
 import { type RawBuilder, sql } from 'kysely'
+import type { DatedPhase, ToldPhase } from '../../assistant/talk/reading/told-phase.ts'
 import type { Outage } from '../../core/read/outage.ts'
 import {
   type Db,
@@ -30,37 +31,6 @@ export type Incident = Pick<
   'number' | 'slo' | 'outage' | 'linesFrom' | 'phases' | 'planned' | 'note' | keyof Phase | Detail
 > &
   Assumptions
-
-/** A phase as people have told it. `earliest`, `lastSign`, `shortest` and `shares` are only there if a value is a range. */
-export interface ToldPhase {
-  /** When it may have begun, and the first sign of trouble. */
-  readonly earliest?: Ms | undefined
-  readonly from?: Ms | undefined
-  /** The last sign of trouble, and the first that it's over. `to` is null if it's still down, and undefined if nobody has told of an end. */
-  readonly lastSign?: Ms | undefined
-  readonly to?: Ms | null | undefined
-  /** Its end was still to come when it was read, since nobody had seen the remedy work. It counts as running until then. */
-  readonly settlesAt?: Ms | undefined
-  /** Its length in seconds, if it has no times. */
-  readonly shortest?: number | undefined
-  readonly seconds?: number | undefined
-  /** The range of its start, if that was told with a length. Any `from` and `to` then only place that length as early as it can be. */
-  readonly began?: readonly [earliest: Ms, latest: Ms] | undefined
-  /** With neither, anything from 0 to 100% may have failed. */
-  readonly percent?: number | undefined
-  readonly shares?: readonly [low: number, high: number] | undefined
-  /** Its share is a language model's estimate, which nobody has stated. */
-  readonly isEstimate?: true | undefined
-  /** Members have given two lengths, which end at `lastSign` and at `to`. */
-  readonly isDisputed?: true | undefined
-  /** The values that no message states or was written at. `seconds` is also here if its times are guessed and nobody has stated its length. */
-  readonly guessed?: readonly ('from' | 'lastSign' | 'to' | 'shortest' | 'seconds' | 'percent')[] | undefined
-  /** The guesses that a member has put into words which only the model can read. They're shown and priced, but no verdict goes by them. */
-  readonly said?: readonly ('from' | 'to' | 'seconds' | 'percent')[] | undefined
-  /** In place of a guessed start or end: the first message that told of trouble, and the first that was written after it. */
-  readonly reportedAt?: Ms | undefined
-  readonly overBy?: Ms | undefined
-}
 
 export interface Size {
   readonly phases: readonly ToldPhase[]
@@ -97,11 +67,6 @@ export interface ReadMark {
   readonly match?: BurnMatch | undefined
   /** The starts of the burns that a member has said it was. Empty if it was none of them. */
   readonly picked?: readonly Ms[] | undefined
-}
-
-export interface DatedPhase extends ToldPhase {
-  /** 'YYYY-MM-DD'. It's all that is known of the start if there's no `from`. */
-  readonly day: string
 }
 
 export interface BurnMatch {

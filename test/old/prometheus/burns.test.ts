@@ -1,9 +1,9 @@
 // Finding burns in steps, and matching an outage from chat with them. The target is 99.9%, and a step has 5,000 requests.
 
 import { describe, expect, test } from 'vitest'
+import type { DatedPhase, ToldPhase } from '../../../src/assistant/talk/reading/told-phase.ts'
 import type { Step } from '../../../src/core/services/prometheus.ts'
 import { matchOutageToBurns } from '../../../src/old/features/slo/burn-match.ts'
-import type { DatedPhase, ToldPhase } from '../../../src/old/store/slos.ts'
 import { findBurns } from '../../../src/prometheus/burns.ts'
 
 const at = (time: string): number => Date.parse(`2027-05-03T${time}Z`)

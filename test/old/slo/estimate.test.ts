@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import type { ToldPhase } from '../../../src/assistant/talk/reading/told-phase.ts'
 import { compare, decimal } from '../../../src/math/rational.ts'
 import { asTotal, shownCase, shownLeftText } from '../../../src/old/features/slo/estimate-text.ts'
 import { computeSpending, type SloStatus } from '../../../src/old/features/slo/ledger.ts'
@@ -12,7 +13,6 @@ import { tippingShare } from '../../../src/old/features/slo/pending/tipping-poin
 import { assessBudget, decideVerdict } from '../../../src/old/features/slo/pending/verdict.ts'
 import { atBound } from '../../../src/old/features/slo/range.ts'
 import { lacksShare } from '../../../src/old/features/slo/size.ts'
-import type { ToldPhase } from '../../../src/old/store/slos.ts'
 import { periodAt } from '../../../src/slos/objective.ts'
 import type { SloRow } from '../../../src/store/schema.ts'
 

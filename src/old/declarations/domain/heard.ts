@@ -1,19 +1,10 @@
 // What the built-in reader finds in messages that people wrote to each other: an outage's values with their quotes, and a review's lines.
 
-import type { ThreadMessage } from '../../../core/platform/history.ts'
+import type { Item } from '../../../assistant/talk/reading/message-items.ts'
 import type { Ratio } from '../../../math/rational.ts'
 import type { LineKind } from '../../../store/line-groups.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { LineToKeep } from '../../../values/review/line-to-keep.ts'
-
-/** A message, or one of its lines if it has several that stand by themselves. A part of a document has no author. */
-export interface Item extends ThreadMessage {
-  readonly label?: LineToKeep | undefined
-  /** A program wrote it, or it has too many lines for a person's list. */
-  readonly isLog?: true
-  /** All of an app's message, of which `text` has the gist. */
-  readonly body?: string
-}
 
 /** Each list has the likeliest first. */
 export interface Heard {

@@ -1,9 +1,10 @@
 // What isn't logged but may have spent budget. src/old/features/slo/pending/ finds and counts it.
 
+import type { ToldPhase } from '../../../assistant/talk/reading/told-phase.ts'
 import type { Call } from '../../../core/call.ts'
 import type { TimeSpan } from '../../../core/services/prometheus.ts'
 import type { Ms, OutageKind, SloRow } from '../../../store/schema.ts'
-import type { Incident, ToldPhase } from '../../store/slos.ts'
+import type { Incident } from '../../store/slos.ts'
 
 /** Why only the worst figure counts an outage, and not the likely one. */
 export type Doubt = 'unconfirmed' | 'no-length' | 'no-slo' | 'unknown-teller' | 'guest' | 'smaller-share'

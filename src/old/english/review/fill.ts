@@ -7,6 +7,7 @@ import type { Clock } from '../../../core/read/values.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { saysAllFailed } from '../../../values/outage/extent.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import {
@@ -24,7 +25,6 @@ import {
   UNKNOWN_TIME,
   withSlots,
 } from '../../features/review/reading.ts'
-import { saysAllFailed } from '../../values/outage/extent.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { Claim } from './claims.ts'
 import { meansEverybody } from './claims.ts'

@@ -1,6 +1,7 @@
 // The figures of a period's incidents: how many, how long they took to detect and to repair, and whether that's a trend.
 
 import type { z } from 'zod'
+import { type SeenPhase, seenPhase } from '../../../assistant/talk/reading/seen.ts'
 import { plural } from '../../../format/numbers.ts'
 import { timeToRecover } from '../../../imports/flat-incident.ts'
 import {
@@ -17,7 +18,7 @@ import type { Incident } from '../../store/slos.ts'
 import { tookText } from '../slo/incident.ts'
 import { byOutage, countedOnce, incidentsOf, type TotalledRecord } from '../slo/incidents/record.ts'
 import { inOrder, periodDowntime } from '../slo/ledger.ts'
-import { chatSizeOf, type SeenPhase, seenIncident, seenLength, seenPhase } from '../slo/seen.ts'
+import { chatSizeOf, seenIncident, seenLength } from '../slo/seen.ts'
 import { hasVagueTimes, lengthRangeText } from '../slo/size-text.ts'
 
 export interface PeriodStats {

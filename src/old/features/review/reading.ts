@@ -3,6 +3,7 @@
 export { type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from '../../../incidents/fields.ts'
 export { MILESTONES, utcText } from '../../../incidents/instants.ts'
 export { bestMatches, sharedWords } from '../../../values/best-matches.ts'
+export { dateOf } from '../../../values/time.ts'
 export type { ClockMoment } from '../../declarations/domain/review.ts'
 export { detectedAt, distanceTo, nearestIncident } from '../slo/incidents/detection.ts'
 export { matchesOf } from './cost/burn-cost.ts'
@@ -27,7 +28,6 @@ export { loadListed, referenceTo, referredKey } from './record/channel.ts'
 export { withCopies } from './record/copies.ts'
 export { LONGEST_LINE } from './record/edits.ts'
 export {
-  dateOf,
   type Facts,
   missingSlots,
   placeFacts,

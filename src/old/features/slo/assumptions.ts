@@ -1,5 +1,6 @@
 // What a balance assumes, and what it would be otherwise. An incident may wait for a yes, and nobody may have said how many it hit.
 
+import { percentText } from '../../../assistant/talk/reading/phases.ts'
 import { type Choice, withArguments } from '../../../core/call.ts'
 import { div, type Ratio, sign, sub } from '../../../math/rational.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -36,8 +37,6 @@ export function mentionedShare(incidents: readonly Incident[]): Incident['openSh
   const [only, other] = incidents.filter(isShareOpen)
   return only?.openShare?.percent && !other ? only.openShare : undefined
 }
-
-export const percentText = (percent: number): string => `${Number(percent.toPrecision(3))}%`
 
 /** Makes a choice that logs these incidents say which share it logs, if theirs is open. */
 export function namingShare(log: Choice, incidents: readonly Incident[]): Choice {

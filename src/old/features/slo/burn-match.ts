@@ -2,6 +2,13 @@
 //
 // A dead service counts no errors. So a match never ends an outage at a gap in the data, or well before chat's last sign of trouble.
 
+import {
+  type DatedPhase,
+  lacksEnd,
+  RUNNING_MS,
+  settledBy,
+  type ToldPhase,
+} from '../../../assistant/talk/reading/told-phase.ts'
 import type { Step, TimeSpan } from '../../../core/services/prometheus.ts'
 import { type Burn, findBurns, isFastBurn } from '../../../prometheus/burns.ts'
 import { floorTo } from '../../../prometheus/chunks.ts'
@@ -9,10 +16,9 @@ import { STEP_MS } from '../../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import type { BurnMatch, DatedPhase, ToldPhase } from '../../store/slos.ts'
+import type { BurnMatch } from '../../store/slos.ts'
 import { findDataGaps } from './measured.ts'
 import { gapBetween, LEEWAY_MS } from './same-outage.ts'
-import { lacksEnd, RUNNING_MS, settledBy } from './size.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */
 const LAG_MS = 10 * 60_000

@@ -1,13 +1,14 @@
 // Says what is known of the outage that a verdict depends on, and asks for the figure that would settle it.
 
+import { seenPhase } from '../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../assistant/talk/reading/told-phase.ts'
 import { amountsText } from '../../../format/numbers.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { shortTimeText } from '../../../values/time-text.ts'
-import type { Size, ToldPhase } from '../../store/slos.ts'
+import type { Size } from '../../store/slos.ts'
 import { needsPlacing } from './hours/placing.ts'
 import { type TippingShare, tippingShare, tippingStart } from './pending/tipping-point.ts'
 import { hasEnough, type Verdict, vagueOutages } from './pending/verdict.ts'
-import { seenPhase } from './seen.ts'
 import { EARLIER, lengthAmounts, mayBeEarlier, seenLengthText } from './seen-text.ts'
 import { lacksShare } from './size.ts'
 import { hasVagueTimes, SHARE_QUESTION, START_QUESTION, sizeQuestion, TIMES_QUESTION } from './size-text.ts'

@@ -1,6 +1,7 @@
 // Describes one incident: in words, as JSON, and as the topic for a thread's next messages.
 
 import { z } from 'zod'
+import { seenPhase } from '../../../assistant/talk/reading/seen.ts'
 import type { Call } from '../../../core/call.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { compact } from '../../../core/reply.ts'
@@ -18,7 +19,7 @@ import { roughText } from './assumptions.ts'
 import { countedPartText } from './hours/text.ts'
 import { budgetBalance, leavesAt, scheduleFor, spentAlone, windowOf } from './ledger.ts'
 import { isShareOpen } from './phases.ts'
-import { chatSizeOf, seenPhase } from './seen.ts'
+import { chatSizeOf } from './seen.ts'
 import { firstSeenAt, seenSizeText } from './seen-text.ts'
 
 /** The JSON answer lists only this many of the latest incidents. Its totals still cover all of them. */

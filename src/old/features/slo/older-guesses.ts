@@ -1,10 +1,11 @@
 // Marks the guesses in an outage that was read before 1.13, which only lists them as they were printed.
 
+import { isToldByLength } from '../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { lengthText } from '../../../values/time.ts'
-import type { Incident, ToldPhase } from '../../store/slos.ts'
-import { isToldByLength } from './seen.ts'
+import type { Incident } from '../../store/slos.ts'
 import { rangesOf, toldPhasesOf, withRanges } from './size.ts'
 
 function guessesIn(phase: ToldPhase, rough: readonly string[], print: (at: Ms) => string): ToldPhase['guessed'] {

@@ -1,5 +1,6 @@
 // Whether an SLO met its target in a period, with the figures that a report and its picture give for that. No verdict goes by it.
 
+import { WIDE_END_MS } from '../../../assistant/talk/reading/told-phase.ts'
 import { abs, compare, equal, mul, type Ratio, ratio, sign } from '../../../math/rational.ts'
 import type { BudgetStatus, SloStatus } from '../../declarations/domain/budget.ts'
 import type { Size } from '../../store/slos.ts'
@@ -9,7 +10,6 @@ import { countsRequests, isPace, overWholePeriod } from './measured.ts'
 import { estimateBudget, twoDigits, wholeEstimate } from './pending/estimate.ts'
 import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { amountRangeText, atBound, isNarrow, percentRangeText, type SecondsRange, unitOf } from './range.ts'
-import { WIDE_END_MS } from './size.ts'
 import { inWholeEvents } from './whole-events.ts'
 
 /** The worst comes first. It's `open` if the range spans the budget and no estimate decides it, and `off-track` if only the pace so far misses. */

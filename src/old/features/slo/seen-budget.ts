@@ -1,13 +1,15 @@
 // A budget with each vague outage at what people saw: the seen length times the stated share, or else nothing.
 
+import { isToldByLength, seenPhase } from '../../../assistant/talk/reading/seen.ts'
+import { CLOSE_ENOUGH_MS, type ToldPhase } from '../../../assistant/talk/reading/told-phase.ts'
 import type { SloStatus } from '../../declarations/domain/budget.ts'
-import type { Incident, Size, ToldPhase } from '../../store/slos.ts'
+import type { Incident, Size } from '../../store/slos.ts'
 import { isUpperBound } from './assumptions.ts'
 import { placed } from './hours/placing.ts'
 import { withIncidents } from './measured.ts'
 import { atBound } from './range.ts'
-import { chatSizeOf, isAssumedFull, isToldByLength, seenIncident, seenPhase } from './seen.ts'
-import { CLOSE_ENOUGH_MS, lacksShare } from './size.ts'
+import { chatSizeOf, isAssumedFull, seenIncident } from './seen.ts'
+import { lacksShare } from './size.ts'
 
 export interface SeenBudget {
   /** These only differ if people gave a range, such as "20 to 40%". */

@@ -1,5 +1,6 @@
 // Words what people saw of an outage: its times, its length and its share.
 
+import { type SeenPhase, saidKey, seenPhase } from '../../../assistant/talk/reading/seen.ts'
 import { quoted } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import { withoutMentions } from '../../../format/mentions.ts'
@@ -12,7 +13,7 @@ import { dateText } from '../../../values/day.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Size } from '../../store/slos.ts'
-import { isAssumedFull, type SeenPhase, saidKey, seenLength, seenPhase } from './seen.ts'
+import { isAssumedFull, seenLength } from './seen.ts'
 
 /** Up to three hours it stays in minutes, because people compare it with their budget. */
 export const lengthAmounts = (length: Ms): Amount[] =>

@@ -1,5 +1,7 @@
 // Words the ranges that a model has guessed for a vague outage, which belong in the working, and asks for what is missing.
 
+import { seenPhase } from '../../../assistant/talk/reading/seen.ts'
+import { CLOSE_ENOUGH_MS, type ToldPhase } from '../../../assistant/talk/reading/told-phase.ts'
 import { type Amount, aboutText, amountsText, countText, pairText } from '../../../format/numbers.ts'
 import { incidentLength } from '../../../imports/flat-incident.ts'
 import { ratio } from '../../../math/rational.ts'
@@ -7,9 +9,9 @@ import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
-import type { Size, ToldPhase } from '../../store/slos.ts'
-import { hasGuessedLength, seenLength, seenPhase } from './seen.ts'
-import { CLOSE_ENOUGH_MS, timeSpread } from './size.ts'
+import type { Size } from '../../store/slos.ts'
+import { hasGuessedLength, seenLength } from './seen.ts'
+import { timeSpread } from './size.ts'
 
 export const hasVagueTimes = (phases: readonly ToldPhase[]): boolean =>
   phases.some((phase) => timeSpread(phase) > CLOSE_ENOUGH_MS || hasGuessedLength(phase))

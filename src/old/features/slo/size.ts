@@ -1,26 +1,25 @@
 // Works out the least and the most that an unconfirmed outage may have cost, which verdicts go by, and its estimate for a period's totals.
 
+import {
+  lacksEnd,
+  MINUTE_MS,
+  RUNNING_MS,
+  settledBy,
+  type ToldPhase,
+  WIDE_END_MS,
+} from '../../../assistant/talk/reading/told-phase.ts'
 import { shareAsRatio, splitIntoPhases } from '../../../imports/flat-incident.ts'
 import { compare, mul, ratio, toNumber } from '../../../math/rational.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import type { Incident, Size, ToldPhase } from '../../store/slos.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import type { Incident, Size } from '../../store/slos.ts'
 import { figuresKey, isShareOpen, overlaid } from './phases.ts'
 
-/** An outage without an end counts as running for this long after its last sign of trouble. */
-export const RUNNING_MS = 2 * HOUR_MS
-const MINUTE_MS = 60_000
-/** A time that is known this closely counts as known. */
-export const CLOSE_ENOUGH_MS = 10 * MINUTE_MS
-/** A sign that it's over says little about the end if it comes more than this long after the last sign of trouble. */
-export const WIDE_END_MS = HOUR_MS
 /** An estimate then ends this long after the last sign. */
 const USUAL_TAIL_MS = 30 * MINUTE_MS
 
 const BLANK = { number: 0, slo: '', note: '', planned: 0, clocked: 1, share: '1/1' } as const
-
-export const lacksEnd = ({ to, seconds }: ToldPhase): boolean => !to && seconds === undefined
 
 /** Whether nobody has stated one figure for a phase's share. */
 export const lacksShare = ({ percent, isEstimate }: ToldPhase): boolean => percent === undefined || isEstimate === true
@@ -137,25 +136,6 @@ function estimatedPhase(phase: ToldPhase, base: Incident, now: Ms): Phase | unde
 function estimatedEnd(phase: ToldPhase, lastSign: Ms, latest: Ms, now: Ms): Ms {
   if (lacksEnd(phase)) return phase.to === null && endingOf(phase, now) === 'running' ? now : lastSign
   return latest - lastSign > WIDE_END_MS ? lastSign + USUAL_TAIL_MS : latest
-}
-
-/** Whether only a model has given a phase its end: nobody has stated that or its length, or has spoken of it afterwards. */
-function lacksAllClear({ guessed = [], said = [], overBy }: ToldPhase): boolean {
-  const isOnlyGuessed = (value: 'to' | 'seconds'): boolean => guessed.includes(value) && !said.includes(value)
-  return isOnlyGuessed('to') && isOnlyGuessed('seconds') && overBy === undefined
-}
-
-/**
- * A phase whose remedy nobody has seen work is running until that has had its time, and may have lasted until then. Without an all-clear,
- * it first runs for as long as one that has no end.
- */
-export function settledBy(phase: ToldPhase, now: Ms): ToldPhase {
-  const { settlesAt, ...rest } = phase
-  if (!phase.to) return phase
-  if (settlesAt && now < settlesAt) return { ...rest, lastSign: phase.to, to: null }
-  const lastSign = phase.lastSign ?? phase.to
-  if (lacksAllClear(phase) && now < lastSign + RUNNING_MS) return { ...rest, lastSign, to: null }
-  return settlesAt ? { ...rest, lastSign, to: settlesAt } : phase
 }
 
 export type SizedIncident = Incident & { readonly size: Size }

@@ -1,5 +1,6 @@
 // Words the verdict on a deploy. Chat, the gate, MCP and a language model's answers all get it from here.
 
+import { isGuessed, seenPhase } from '../../../assistant/talk/reading/seen.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -28,7 +29,6 @@ import { aboveMinimum, answerOf, assessmentOf, decideVerdict, STATES, type Verdi
 import { leastCount, roughAmountText, roughCount, unitOf } from './range.ts'
 import { stillBurningText } from './rate-now.ts'
 import { worstFirst } from './remaining.ts'
-import { isGuessed, seenPhase } from './seen.ts'
 import { firstSeenAt } from './seen-text.ts'
 import { isBareGuess } from './size.ts'
 import { sizeQuestion } from './size-text.ts'

@@ -1,5 +1,7 @@
 // Tells a reading when the team's measured SLOs were failing, so that it doesn't keep a step as the fix while requests still failed.
 
+import type { Said } from '../../../assistant/talk/reading/items.ts'
+import { minuteText } from '../../../assistant/talk/reading/phases.ts'
 import { seesWorkspace } from '../../../core/access/checks.ts'
 import { unlessBug } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
@@ -13,8 +15,6 @@ import type { SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import { objectiveToMeasure } from '../slo/measured.ts'
-import type { Said } from './findings.ts'
-import { minuteText } from './phases.ts'
 
 const MOST = { slos: 4, burns: 3, waitMs: 4000 }
 /** Errors only show at the next scrape, so less calm than this after a burn is no recovery. */

@@ -1,20 +1,21 @@
 // Turns a reading into the preview that catching up shows, in which people pick what to keep.
 
+import type { Said, TalkLine, TalkOutage } from '../../../assistant/talk/reading/items.ts'
+import type { SuggestedLine } from '../../../assistant/talk/reading/message-items.ts'
 import { omitUndefined } from '../../../core/read/question.ts'
 import { compact } from '../../../core/reply.ts'
 import { splitIntoPhases } from '../../../imports/flat-incident.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Model } from '../../declarations/model.ts'
 import { forAllReaders } from '../../declarations/team-thread.ts'
-import type { SuggestedLine } from '../review/imports/message-quotes.ts'
 import { instantText } from '../review/imports/picked.ts'
 import type { ImportPreview } from '../review/imports/preview.ts'
 import type { IncidentFact } from '../review/imports/stated-facts.ts'
 import type { Review } from '../review/record/review.ts'
 import { sharePhase } from '../slo/same-in-chat.ts'
-import { placeFigures, type Said, type TalkLine, type TalkOutage } from './findings.ts'
+import { placeFigures } from './findings.ts'
 import { loadRecord } from './load-record.ts'
-import { readTalk } from './read.ts'
+import { readTalk } from './read-in-context.ts'
 
 export type Preview = Required<Pick<ImportPreview, 'facts' | 'proposals' | 'scope'>>
 

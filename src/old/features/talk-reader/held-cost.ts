@@ -1,5 +1,8 @@
 // Keeps an outage's old cost in the worst case, if a reading lowers it without a member's word.
 
+import type { Figures, TalkOutage } from '../../../assistant/talk/reading/items.ts'
+import { SETTLE_MINUTES } from '../../../assistant/talk/reading/phases.ts'
+import { lacksEnd } from '../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
@@ -7,12 +10,11 @@ import { DAY_MS } from '../../../values/time.ts'
 import type { Incident } from '../../store/slos.ts'
 import { weightedMs } from '../review/facts/doubts.ts'
 import { figuresKey } from '../slo/phases.ts'
-import { lacksEnd, needsRanges, sizeOutage, withSize } from '../slo/size.ts'
-import { areTypedByMembers, isNarrowedByMembers } from './backing.ts'
-import { type Figures, figuresOfIncident, haveSameFigures, placeFigures, type TalkOutage } from './findings.ts'
-import { SETTLE_MINUTES } from './phases.ts'
+import { needsRanges, sizeOutage, withSize } from '../slo/size.ts'
+import { figuresOfIncident, haveSameFigures, placeFigures } from './findings.ts'
 import { type Draft, markOf, type Plan } from './plan.ts'
 import type { RecordOutage } from './record.ts'
+import { areTypedByMembers, isNarrowedByMembers } from './thread-backing.ts'
 
 const mostMs = (incident: Incident, clock: Clock): Ms =>
   weightedMs(withSize(incident, clock.now.epochMilliseconds).size?.most ?? incident, clock)

@@ -1,5 +1,6 @@
 // Loads the part of a team's record that a reading may be about.
 
+import type { Figures, TalkLine } from '../../../assistant/talk/reading/items.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { viewerOf } from '../../../core/access/viewer.ts'
 import { placeOf } from '../../../core/asker.ts'
@@ -19,7 +20,7 @@ import { loadSlos, slosForReading } from '../slo/command-context.ts'
 import { listAsStored } from '../slo/incidents/as-stored.ts'
 import { hasStatus, latestFirst, type ReportedRecord } from '../slo/incidents/record.ts'
 import { hasReview, type UnloggedOutage } from '../slo/pending/impact.ts'
-import { type Figures, figuresOfIncident, type TalkLine } from './findings.ts'
+import { figuresOfIncident } from './findings.ts'
 import { type Entry, RECORD_DAYS, type RecordOutage, type TalkRecord } from './record.ts'
 import {
   droppedFacts,

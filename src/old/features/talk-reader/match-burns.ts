@@ -3,6 +3,8 @@
 // The outage's mark keeps what chat said. Later readings only see and change that, and the outage is then matched again.
 
 import { isDeepStrictEqual } from 'node:util'
+import type { Figures } from '../../../assistant/talk/reading/items.ts'
+import { lacksEnd } from '../../../assistant/talk/reading/told-phase.ts'
 import { seesWorkspace } from '../../../core/access/checks.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
@@ -37,8 +39,7 @@ import { incidentSpan, objectiveToMeasure } from '../slo/measured.ts'
 import { findRow, loadChannelList } from '../slo/pending/channel-list.ts'
 import { burnMatchOf, isOnSlo, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../slo/pending/listing.ts'
-import { lacksEnd } from '../slo/size.ts'
-import { type Figures, withDays } from './findings.ts'
+import { withDays } from './findings.ts'
 import { figureEdits } from './plan.ts'
 import { figuresAsTold } from './record-outages.ts'
 

@@ -1,11 +1,14 @@
 // Finds the record's outage that a finding is about, and the part of a finding that people haven't dismissed.
 
+import { type Figures, lastSourceAt, type TalkOutage, type TalkPhase } from '../../../assistant/talk/reading/items.ts'
+import { hasTimes, mayBeAnother, mayShareSlo } from '../../../assistant/talk/reading/same-item.ts'
+import { lengthOf } from '../../../assistant/talk/reading/told-phase.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { isSamePhase, lengthOf, mayTouch, reachOf, sharePhase } from '../slo/same-in-chat.ts'
-import { type Figures, lastSourceAt, placeFigures, type TalkOutage, type TalkPhase } from './findings.ts'
+import { isSamePhase, sharePhase } from '../slo/same-in-chat.ts'
+import { placeFigures } from './findings.ts'
 import type { RecordOutage, TalkRecord } from './record.ts'
 
 export interface Match {
@@ -17,29 +20,10 @@ export interface Match {
   readonly doubted?: RecordOutage | undefined
 }
 
-/** An unknown SLO may be any. */
-const mayShareSlo = (one: TalkOutage, other: TalkOutage): boolean => one.slo === other.slo || !one.slo || !other.slo
-
-export const hasTimes = ({ phases }: Figures): boolean => phases.some(({ from, seconds }) => from ?? seconds)
-
 /** An outage whose start or SLO was lost would otherwise pass for any other of its day or its time. */
 function areComparable(one: TalkOutage, other: TalkOutage): boolean {
   if ((one.hasLostSlo || other.hasLostSlo) && one.slo !== other.slo) return false
   return !(one.hasLostStart || other.hasLostStart) || hasTimes(one) === hasTimes(other)
-}
-
-/** Whether a finding with an outage's id may be a second outage just as well as a correction. */
-export function mayBeAnother(finding: TalkOutage, known: TalkOutage): boolean {
-  if (finding.isWithdrawn || known.isWithdrawn) return false
-  if (finding.hasLostStart && hasTimes(known)) return true
-  const timesOf = ({ phases }: Figures): string => `${phases.map(reachOf)}`
-  if (!mayShareSlo(finding, known) && timesOf(finding) !== timesOf(known)) return true
-  return !finding.phases.some((one) => known.phases.some((other) => mayTouch(one, other)))
-}
-
-/** An outage's id changes when it gets an end or is logged, so it's remembered by its SLO and its start. */
-export function pointTo({ slo, phases: [first] }: TalkOutage): NonNullable<TalkOutage['mayRepeat']> {
-  return { slo, start: first?.from ?? first?.day ?? '' }
 }
 
 export const areSameOutage = (one: TalkOutage, other: TalkOutage): boolean =>

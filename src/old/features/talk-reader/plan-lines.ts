@@ -1,11 +1,11 @@
 // Decides what a reading's findings may change of a record's lines. What a person wrote, changed or dropped stays so. It's all pure.
 
+import type { Findings, Said, TalkLine } from '../../../assistant/talk/reading/items.ts'
 import { isReadLine, type LineReading, lineDigest, readingOf } from '../../../store/line-sources.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { findExactly } from '../../values/review/quoting.ts'
+import { findExactly } from '../../../values/review/quoting.ts'
 import { findSameLine, proposalToDrafts } from '../review/imports/preview.ts'
 import type { Edit, LineChange, LineDraft } from '../review/record/edits.ts'
-import type { Findings, Said, TalkLine } from './findings.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan } from './plan.ts'
 import type { TalkRecord } from './record.ts'
 

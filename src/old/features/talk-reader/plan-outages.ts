@@ -1,5 +1,7 @@
 // Decides what a reading's findings may change of a record's outages. People win, and budget isn't given back lightly. It's all pure.
 
+import { type Findings, lastSourceAt, type TalkOutage, type TalkPhase } from '../../../assistant/talk/reading/items.ts'
+import { hasTimes, pointTo } from '../../../assistant/talk/reading/same-item.ts'
 import { compact } from '../../../core/reply.ts'
 import { isReadLine } from '../../../store/line-sources.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -9,15 +11,8 @@ import { planEdits } from '../review/record/planner.ts'
 import { affectedService, type ReviewedIncident } from '../review/record/review.ts'
 import { figuresKey } from '../slo/phases.ts'
 import { rangesOf } from '../slo/size.ts'
-import {
-  type Findings,
-  figuresOfIncident,
-  haveSameFigures,
-  lastSourceAt,
-  type TalkOutage,
-  type TalkPhase,
-} from './findings.ts'
-import { areSameOutage, gainedPhases, hasTimes, matchOutage, pointTo, withoutDismissed } from './match-outage.ts'
+import { figuresOfIncident, haveSameFigures } from './findings.ts'
+import { areSameOutage, gainedPhases, matchOutage, withoutDismissed } from './match-outage.ts'
 import { type Draft, draftOf, edit, emptyPlan, type Plan, type Scope } from './plan.ts'
 import { addOutage, changeOwn } from './plan-own-outage.ts'
 import { offerUpdate } from './plan-update.ts'

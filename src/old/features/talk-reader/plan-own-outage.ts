@@ -1,5 +1,6 @@
 // Plans a new outage and the review that it goes into, or the change of one that a reading has written.
 
+import { type Findings, lastSourceAt, type TalkOutage } from '../../../assistant/talk/reading/items.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { compact } from '../../../core/reply.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
@@ -7,7 +8,7 @@ import type { Subject } from '../../declarations/thread.ts'
 import { otherService, type ToldOutage, toldOutageOf } from '../review/facts/told-outage.ts'
 import type { Edit } from '../review/record/edits.ts'
 import { affectedService, NO_SUBJECT, type Review } from '../review/record/review.ts'
-import { asStored, type Findings, haveSameFigures, lastSourceAt, type TalkOutage } from './findings.ts'
+import { asStored, haveSameFigures } from './findings.ts'
 import { holdOldCost } from './held-cost.ts'
 import { type Draft, draftOf, edit, figureEdits, markOf, type Plan, shortDigest } from './plan.ts'
 import type { Entry, RecordOutage } from './record.ts'

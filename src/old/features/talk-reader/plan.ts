@@ -1,6 +1,7 @@
 // What a reading would change of a record, as drafts of its reviews and rows of the channel's list.
 
 import { hash } from 'node:crypto'
+import { type Figures, lastSourceAt, type Said, type TalkOutage } from '../../../assistant/talk/reading/items.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -12,7 +13,7 @@ import { applyEdits, type Edit } from '../review/record/edits.ts'
 import { planEdits } from '../review/record/planner.ts'
 import { affectedService, NO_SUBJECT, type Review } from '../review/record/review.ts'
 import type { Listing, ListingOf, ListingWithout } from '../slo/pending/listing.ts'
-import { type Figures, figuresOfIncident, lastSourceAt, placeFigures, type Said, type TalkOutage } from './findings.ts'
+import { figuresOfIncident, placeFigures } from './findings.ts'
 import { type Entry, isAbout, type TalkRecord } from './record.ts'
 
 export interface Scope {

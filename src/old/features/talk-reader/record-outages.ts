@@ -1,21 +1,23 @@
 // Turns stored reviews and rows into the outages that a reading is shown, each with who has set it.
 
+import type { Figures } from '../../../assistant/talk/reading/items.ts'
+import { minuteText } from '../../../assistant/talk/reading/phases.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import type { Ms, ReviewLine, UnloggedRow } from '../../../store/schema.ts'
+import { dateOf } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import type { ReadMark } from '../../store/slos.ts'
 import { hasUncountedPart } from '../review/facts/doubts.ts'
 import { type ToldOutage, toldOutageOf, toldOutagesOf } from '../review/facts/told-outage.ts'
-import { dateOf, detectedWithoutIncident, type Facts } from '../review/record/facts.ts'
+import { detectedWithoutIncident, type Facts } from '../review/record/facts.ts'
 import { incidentId, type Rows } from '../review/record/load.ts'
 import { affectedService, type Review } from '../review/record/review.ts'
 import { incidentsOfOutages } from '../slo/incident-time.ts'
 import { detectedAt } from '../slo/incidents/detection.ts'
 import type { UnloggedOutage } from '../slo/pending/impact.ts'
 import { sharePhase } from '../slo/same-in-chat.ts'
-import { type Figures, figuresOfFacts, figuresOfIncident, withDays } from './findings.ts'
-import { minuteText } from './phases.ts'
+import { figuresOfFacts, figuresOfIncident, withDays } from './findings.ts'
 import { type Entry, isAbout, type RecordOutage } from './record.ts'
 
 /** A reading goes on from what chat said, and not from the burn that has taken its place. */

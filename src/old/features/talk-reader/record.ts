@@ -1,5 +1,6 @@
 // A team's record for a reading: its outages and lines as the model sees them, and who has set each.
 
+import type { Findings, TalkOutage } from '../../../assistant/talk/reading/items.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident, ReadMark } from '../../store/slos.ts'
@@ -8,7 +9,6 @@ import type { Rows } from '../review/record/load.ts'
 import type { Review } from '../review/record/review.ts'
 import { isUpdate, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { figuresKey } from '../slo/phases.ts'
-import type { Findings, TalkOutage } from './findings.ts'
 
 export const RECORD_DAYS = 45
 /** A review with the rows that it was made of. */

@@ -1,6 +1,7 @@
 // **Same outage** and **Two outages**, for a finding whose times don't touch the outage whose id the model gave it. Until then, the worst case has both.
 
 import { isDeepStrictEqual } from 'node:util'
+import { hasTimes, pointTo } from '../../../assistant/talk/reading/same-item.ts'
 import { sloCall } from '../../../core/call.ts'
 import { needed } from '../../../core/option.ts'
 import { Refusal } from '../../../core/refusal.ts'
@@ -15,7 +16,6 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import type { ReadMark } from '../../store/slos.ts'
 import type { ToldOutage } from '../review/facts/told-outage.ts'
 import type { Review } from '../review/record/review.ts'
-import { hasTimes, pointTo } from './match-outage.ts'
 import { draftOf, edit, emptyPlan, figureEdits, type Plan } from './plan.ts'
 import { changeOwn } from './plan-own-outage.ts'
 import { offerUpdate } from './plan-update.ts'

@@ -1,5 +1,7 @@
 // Saves what a reading may change of a team's record, in one transaction.
 
+import { type Findings, lastSourceAt } from '../../../assistant/talk/reading/items.ts'
+import { WITHOUT_END_MS } from '../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../core/reply.ts'
 import { withStore } from '../../../core/with-store.ts'
 import { personOf } from '../../../format/mentions.ts'
@@ -24,8 +26,6 @@ import {
   parseReviewListing,
   type ReviewListing,
 } from '../slo/pending/listing.ts'
-import { WITHOUT_END_MS } from '../slo/same-in-chat.ts'
-import { type Findings, lastSourceAt } from './findings.ts'
 import { loadRecord } from './load-record.ts'
 import { matchBurns } from './match-burns.ts'
 import { type Correction, type Draft, listingOfCorrection, type Plan } from './plan.ts'

@@ -1,5 +1,6 @@
 // Finds the excluded outages that a reading shows to be still failing, and tells the channel that they count again.
 
+import { type Findings, lastSourceAt, type TalkOutage } from '../../../assistant/talk/reading/items.ts'
 import { text } from '../../../core/reply.ts'
 import { mayLog, placeKey } from '../../../slos/choose.ts'
 import type { IncidentRow, Ms } from '../../../store/schema.ts'
@@ -11,7 +12,6 @@ import { revivedText, reviveLogged, reviveUnconfirmed } from '../review/outages/
 import { loadSlos } from '../slo/command-context.ts'
 import type { UnloggedOutage } from '../slo/pending/impact.ts'
 import { LEEWAY_MS } from '../slo/same-outage.ts'
-import { type Findings, lastSourceAt, type TalkOutage } from './findings.ts'
 
 /** When the finding last shows trouble. An all-clear may take a while, so an end only shows that there was trouble well before it. */
 function lastTroubleAt(finding: TalkOutage): Ms {

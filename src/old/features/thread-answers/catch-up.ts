@@ -1,6 +1,9 @@
 // /slo catch-up: reads a thread or a transcript when asked, and offers edits for its review. A long one is read in several goes.
 
 import { randomBytes } from 'node:crypto'
+import { splitIntoItems } from '../../../assistant/talk/reading/message-items.ts'
+import { MOST_EARLIER, toSaid } from '../../../assistant/talk/reading/read.ts'
+import { FOR_MODEL, roomForItems, sizeForModel } from '../../../assistant/talk/reading/request.ts'
 import { sloCall } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import { cannotRead, type History, MOST_MESSAGES, type ThreadMessage } from '../../../core/platform/history.ts'
@@ -23,7 +26,7 @@ import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { fileOffer, READ_WITH_MODEL } from '../../replies/file-offer.ts'
 import { readTranscript } from '../../values/transcript.ts'
-import { itemsOf, splitIntoItems } from '../review/imports/message-quotes.ts'
+import { itemsOf } from '../review/imports/message-quotes.ts'
 import { likeliestOutage, mayBeOutage, pickedProposals, pickFor, scopeOf } from '../review/imports/picked.ts'
 import {
   buildOfferAnswer,
@@ -36,8 +39,6 @@ import {
 } from '../review/imports/preview.ts'
 import type { Review } from '../review/record/review.ts'
 import { readForPreview } from '../talk-reader/for-preview.ts'
-import { MOST_EARLIER, toSaid } from '../talk-reader/read.ts'
-import { FOR_MODEL, roomForItems, sizeForModel } from '../talk-reader/request.ts'
 import { loadUploadForModel, modelFailed } from './read-file.ts'
 
 /**

@@ -1,5 +1,6 @@
 // Answers from the copy of a review. The reading of the thread comes first, as a question, and without an end there's no figure.
 
+import { percentText } from '../../../assistant/talk/reading/phases.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { allOf, type Call, type Choice, sloCall } from '../../../core/call.ts'
 import { caveat, note, premise, ranked, withParts } from '../../../core/parts.ts'
@@ -22,7 +23,6 @@ import { OF_TIMES, opened } from '../review/offers/conditions.ts'
 import { isDismissedHere } from '../review/outages/rows.ts'
 import { placeSpells } from '../review/record/facts.ts'
 import { loggedIncidents, unloggedIncidents } from '../review/record/review.ts'
-import { percentText } from '../slo/assumptions.ts'
 import { loadSlos } from '../slo/command-context.ts'
 import { isShareOpen } from '../slo/phases.ts'
 import { type Copy, type HeardSlot, openEnd } from './copy.ts'

@@ -1,6 +1,7 @@
 // The copy of a review that has what was heard. Answers read it like any review, and nothing of it is stored.
 
 import { isDeepStrictEqual } from 'node:util'
+import type { SuggestedLine } from '../../../assistant/talk/reading/message-items.ts'
 import type { Call } from '../../../core/call.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { findSubcommand } from '../../declarations/command.ts'
@@ -9,7 +10,7 @@ import { loadTalk } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { UNKNOWN_TIME } from '../review/facts/slots.ts'
 import { editsForFacts, toldOutageOf } from '../review/facts/told-outage.ts'
-import type { Item, SuggestedLine } from '../review/imports/message-quotes.ts'
+import type { Item } from '../review/imports/message-quotes.ts'
 import { type ImportPreview, inScope, offerEdits } from '../review/imports/preview.ts'
 import { applyEdits, MOST_LINES } from '../review/record/edits.ts'
 import { type Facts, placeSpells } from '../review/record/facts.ts'

@@ -1,5 +1,6 @@
 // **Log** and **Change** without a language model: the offer that an answer from the thread holds for a day, and the one form that corrects it.
 
+import { percentText } from '../../../assistant/talk/reading/phases.ts'
 import { type Call, type Choice, sloCall } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -39,7 +40,6 @@ import type { IncidentFact } from '../review/imports/stated-facts.ts'
 import { withMovedIncidents } from '../review/record/move.ts'
 import { type Review, unloggedIncidents } from '../review/record/review.ts'
 import { SHARING_TEXT } from '../review/record/sharing.ts'
-import { percentText } from '../slo/assumptions.ts'
 import { loadSlos } from '../slo/command-context.ts'
 import { isShareOpen } from '../slo/phases.ts'
 import type { Copy } from './copy.ts'

@@ -2,6 +2,8 @@
 //
 // A button carries the values that it shows, and nobody's words.
 
+import { percentText } from '../../../assistant/talk/reading/phases.ts'
+import { lacksEnd } from '../../../assistant/talk/reading/told-phase.ts'
 import { isMember } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { allOf, type Call, type Choice, sloCall } from '../../../core/call.ts'
@@ -30,14 +32,14 @@ import {
   type Review,
   type ReviewedIncident,
 } from '../review/record/review.ts'
-import { percentText, roughText } from '../slo/assumptions.ts'
+import { roughText } from '../slo/assumptions.ts'
 import { channelToShareWith, loadSlos } from '../slo/command-context.ts'
 import { incidentToOutages } from '../slo/incident-time.ts'
 import { isLogged } from '../slo/ledger.ts'
 import { loadChannelList } from '../slo/pending/channel-list.ts'
 import { hasReview, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { haveSameCost, isShareOpen } from '../slo/phases.ts'
-import { lacksEnd, rangesOf } from '../slo/size.ts'
+import { rangesOf } from '../slo/size.ts'
 import { hasVagueShare, hasVagueTimes } from '../slo/size-text.ts'
 import { UNKNOWN_END } from './decode-outage.ts'
 

@@ -1,5 +1,6 @@
 // Answers a call in a team's thread from what the language model has read there.
 
+import type { Wanted } from '../../../assistant/talk/reading/request.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { note, ranked, withParts } from '../../../core/parts.ts'
 import { Refusal } from '../../../core/refusal.ts'
@@ -18,7 +19,6 @@ import { threadReview } from '../review/record/load.ts'
 import { byService, hasSeveralServices, loggedIncidents } from '../review/record/review.ts'
 import { POSTMORTEM } from '../review/views/draft-calls.ts'
 import { loadSlos } from '../slo/command-context.ts'
-import type { Wanted } from '../talk-reader/request.ts'
 import { isWatchedForOthers } from '../watching/asked.ts'
 import { withOutageTalk } from '../watching/outage-talk.ts'
 import { afterModel, ownVerdict, withButtonsUnder } from './after-model.ts'

@@ -1,5 +1,6 @@
 // `slo outage`: the lookup with which a language model has Nines work out what other figures for the thread's outage would cost. It stores nothing.
 
+import { findUnbacked, findUnbackedObjective } from '../../../assistant/talk/reading/backing.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
@@ -29,8 +30,8 @@ import { onlyService, serviceNamed } from '../review/record/services.ts'
 import { loadSlos } from '../slo/command-context.ts'
 import { withFigures } from '../slo/pending/text.ts'
 import { isShareOpen } from '../slo/phases.ts'
-import { daysInThread, findUnbacked, findUnbackedObjective } from '../talk-reader/backing.ts'
 import { figuresOfFacts, figuresOfIncident } from '../talk-reader/findings.ts'
+import { daysInThread } from '../talk-reader/thread-backing.ts'
 import { contextOf } from './copy.ts'
 import {
   type Given,

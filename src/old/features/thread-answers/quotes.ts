@@ -1,5 +1,7 @@
 // Words what an answer from the thread rests on: the times and the share as a question, and who said so.
 
+import { saidAt } from '../../../assistant/talk/reading/message-items.ts'
+import { percentText } from '../../../assistant/talk/reading/phases.ts'
 import { compact, link, spans, type Text } from '../../../core/reply.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
 import { oneLine, shortened } from '../../../format/text.ts'
@@ -10,11 +12,10 @@ import { clockText } from '../../../values/time-text.ts'
 import type { HeardTime } from '../../declarations/domain/heard.ts'
 import { basisText } from '../review/facts/facts-text.ts'
 import { toldOutageOf } from '../review/facts/told-outage.ts'
-import { type Item, saidAt } from '../review/imports/message-quotes.ts'
+import type { Item } from '../review/imports/message-quotes.ts'
 import { placeSpells } from '../review/record/facts.ts'
 import type { Review } from '../review/record/review.ts'
 import { isSameMinute } from '../review/timeline/events.ts'
-import { percentText } from '../slo/assumptions.ts'
 import type { Copy } from './copy.ts'
 
 const LONGEST_QUOTE = 160

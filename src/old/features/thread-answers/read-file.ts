@@ -1,5 +1,6 @@
 // Read with the model: sends an uploaded postmortem to the language model, and offers what it finds as edits of the review.
 
+import { FOR_MODEL, roomForItems, sizeForModel } from '../../../assistant/talk/reading/request.ts'
 import { needed } from '../../../core/option.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { text } from '../../../core/reply.ts'
@@ -29,7 +30,6 @@ import { leftOverText } from '../review/imports/readings.ts'
 import type { IncidentFact } from '../review/imports/stated-facts.ts'
 import type { Review } from '../review/record/review.ts'
 import { readForPreview } from '../talk-reader/for-preview.ts'
-import { FOR_MODEL, roomForItems, sizeForModel } from '../talk-reader/request.ts'
 
 /**
  * Matches the line break before a paragraph, a heading, a list item, a table row, or a line with a time or a label. Any

@@ -1,5 +1,6 @@
 // Reads a thread for its causes, actions and events, and adds them to its review or offers to.
 
+import { toSaid } from '../../../assistant/talk/reading/read.ts'
 import { sloCall } from '../../../core/call.ts'
 import { caveat, note, ranked, withParts } from '../../../core/parts.ts'
 import type { Recent } from '../../../core/platform/history.ts'
@@ -34,7 +35,6 @@ import { changesBetween } from '../review/record/changes.ts'
 import type { Review } from '../review/record/review.ts'
 import { loadSaved } from '../review/record/save.ts'
 import { readForPreview, toProposal } from '../talk-reader/for-preview.ts'
-import { toSaid } from '../talk-reader/read.ts'
 import { withinLimit } from './copy.ts'
 import { checkTalkSinceButton } from './later-talk.ts'
 import { listen } from './listen.ts'

@@ -1,6 +1,9 @@
 // Has the language model read the asker's thread. It stores what may be stored, and finds the review that the thread is about.
 
 import { hash } from 'node:crypto'
+import { type Findings, lastSourceAt, type Said, type TalkLine } from '../../../assistant/talk/reading/items.ts'
+import { toSaid } from '../../../assistant/talk/reading/read.ts'
+import type { Wanted } from '../../../assistant/talk/reading/request.ts'
 import { printJson, sloCall } from '../../../core/call.ts'
 import { caveat, type Part, ranked } from '../../../core/parts.ts'
 import { isAtTopLevel, type ThreadMessage } from '../../../core/platform/history.ts'
@@ -24,14 +27,12 @@ import { askWhetherSame, askWhichBurn, decliningChoices } from '../review/views/
 import { incidentText } from '../slo/incident.ts'
 import { findRow } from '../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../slo/pending/impact.ts'
-import { type Findings, lastSourceAt, type Said, type TalkLine } from '../talk-reader/findings.ts'
 import { loadRecord } from '../talk-reader/load-record.ts'
 import { matchBurnsOnce, withBurnsMatched } from '../talk-reader/match-burns.ts'
 import { type Draft, draftOf, edit, homeOf, type Plan, withUpdates } from '../talk-reader/plan.ts'
 import { planLines } from '../talk-reader/plan-lines.ts'
 import { planOutages } from '../talk-reader/plan-outages.ts'
-import { readTalk, toSaid } from '../talk-reader/read.ts'
-import type { Wanted } from '../talk-reader/request.ts'
+import { readTalk } from '../talk-reader/read-in-context.ts'
 import { saveFindings, startsOf } from '../talk-reader/save-findings.ts'
 import { findWatchedOutage, isWatchedForOthers } from '../watching/asked.ts'
 

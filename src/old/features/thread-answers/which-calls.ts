@@ -3,10 +3,10 @@
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { pastDayOf } from '../../../values/scan/chat.ts'
+import { dateOf } from '../../../values/time.ts'
 import { findSubcommand, type Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isGeneralMeasure } from '../review/questions/measure.ts'
-import { dateOf } from '../review/record/facts.ts'
 import { NEW } from '../review/record/find.ts'
 import type { Review } from '../review/record/review.ts'
 

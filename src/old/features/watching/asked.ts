@@ -1,5 +1,6 @@
 // Tells a question in a watched channel which outage its thread is about, so that the thread needn't be read again.
 
+import type { Findings } from '../../../assistant/talk/reading/items.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { isAtTopLevel } from '../../../core/platform/history.ts'
@@ -10,7 +11,6 @@ import type { Context } from '../../declarations/context.ts'
 import { loadTalk } from '../../declarations/team-thread.ts'
 import { originOf } from '../review/outages/rows.ts'
 import { loadSlos } from '../slo/command-context.ts'
-import type { Findings } from '../talk-reader/findings.ts'
 import { loadRecord } from '../talk-reader/load-record.ts'
 import type { RecordOutage } from '../talk-reader/record.ts'
 import { startsOf } from '../talk-reader/save-findings.ts'

@@ -1,10 +1,10 @@
 // Fetches a team's unread threads, and tells their new messages from the earlier ones.
 
+import type { Said } from '../../../assistant/talk/reading/items.ts'
 import { mergeMessages, type ThreadMessage } from '../../../core/platform/history.ts'
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
 import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import type { Said } from '../talk-reader/findings.ts'
 import { isReading, QUIET_DAYS, type Team } from './channels.ts'
 import { checkWatches, startCheck } from './check-watch.ts'
 import { endWatch } from './end-watch.ts'

@@ -1,10 +1,10 @@
 // Notes which message gave a line which of its words, so that the line can go when they do.
 
+import type { Said } from '../../../assistant/talk/reading/items.ts'
 import { distance } from '../../../format/distance.ts'
 import { type LineSource, lineDigest, sourcesOf, withSources, wordKey, wordsIn } from '../../../store/line-sources.ts'
 import type { CursorRow, ReviewLine } from '../../../store/schema.ts'
 import { isStop } from '../../../values/scan/words.ts'
-import type { Said } from '../talk-reader/findings.ts'
 
 type Heard = Said & { readonly in: Pick<CursorRow, 'source' | 'thread'> }
 

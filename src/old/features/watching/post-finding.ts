@@ -1,5 +1,6 @@
 // Posts what watching has found once its talk is quiet: an outage's card, or the offer to update a logged one.
 
+import { RUNNING_MS } from '../../../assistant/talk/reading/told-phase.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Poster } from '../../../core/platform/adapter.ts'
 import { bold, buttons, compact, link, text } from '../../../core/reply.ts'
@@ -16,7 +17,7 @@ import { scheduleFor } from '../slo/ledger.ts'
 import { readChannelList } from '../slo/pending/channel-list.ts'
 import { isUpdate, outageText, sizedIncident, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { type Listing, listingColumns, parseListing, parseReviewListing } from '../slo/pending/listing.ts'
-import { needsRanges, RUNNING_MS } from '../slo/size.ts'
+import { needsRanges } from '../slo/size.ts'
 import { sizeQuestion } from '../slo/size-text.ts'
 import { howToAnswer, outageName } from '../slo/verdict-text.ts'
 import { isReading } from './channels.ts'

@@ -1,16 +1,16 @@
 // Has the model read one part of a team's unread talk, and saves its findings together with the threads' cursors.
 
+import type { Findings, Said } from '../../../assistant/talk/reading/items.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Model } from '../../declarations/model.ts'
 import type { Writes } from '../../store/reviews.ts'
 import type { CursorMove } from '../../store/watches.ts'
-import type { Findings, Said } from '../talk-reader/findings.ts'
 import { loadRecord } from '../talk-reader/load-record.ts'
 import type { Plan } from '../talk-reader/plan.ts'
 import { planLines } from '../talk-reader/plan-lines.ts'
 import { planOutages } from '../talk-reader/plan-outages.ts'
-import { readTalk } from '../talk-reader/read.ts'
+import { readTalk } from '../talk-reader/read-in-context.ts'
 import type { TalkRecord } from '../talk-reader/record.ts'
 import { type Saved, saveFindings } from '../talk-reader/save-findings.ts'
 import { answerMember } from './answer-member.ts'

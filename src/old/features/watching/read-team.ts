@@ -1,11 +1,11 @@
 // Reads a team's unread talk in parts, in the order in which it was written, and narrows a failure down to the message that causes it.
 
+import { MOST_EARLIER } from '../../../assistant/talk/reading/read.ts'
+import { roomForItems, sizeForModel } from '../../../assistant/talk/reading/request.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Model } from '../../declarations/model.ts'
 import type { Delay } from '../reports/unread-text.ts'
-import { MOST_EARLIER } from '../talk-reader/read.ts'
-import { roomForItems, sizeForModel } from '../talk-reader/request.ts'
 import type { Team } from './channels.ts'
 import { changedAt, type Fetched, fetchUnread, type Heard, inOrder, isIn } from './fetch-unread.ts'
 import { giveUpOn } from './left-out.ts'

@@ -1,11 +1,11 @@
 // Fetches the messages of a watched channel that may go to the language model.
 
+import type { Said } from '../../../assistant/talk/reading/items.ts'
+import { toSaid } from '../../../assistant/talk/reading/read.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { mention, personOf, replaceMentions, SOMEBODY } from '../../../format/mentions.ts'
 import { personHash } from '../../../store/people.ts'
 import type { Ms, WatchRow, WatchStopRow } from '../../../store/schema.ts'
-import type { Said } from '../talk-reader/findings.ts'
-import { toSaid } from '../talk-reader/read.ts'
 import { fitsPattern, isPattern, type Team } from './channels.ts'
 import { loadLeftOut, unreadableKey } from './left-out.ts'
 

@@ -1,5 +1,7 @@
 // Works out what members have replied below a card or a question, and what that may change of a reading's findings.
 
+import type { Findings, ReadReply, Said, TalkOutage, TalkPhase } from '../../../assistant/talk/reading/items.ts'
+import { lengthOf } from '../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../core/reply.ts'
 import { personOf } from '../../../format/mentions.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
@@ -7,9 +9,7 @@ import type { Snapshot } from '../../declarations/domain/review.ts'
 import type { Actor } from '../../store/decisions.ts'
 import { weightedMs } from '../review/facts/doubts.ts'
 import { markGivenBack } from '../slo/decisions/given-back.ts'
-import { lengthOf } from '../slo/same-in-chat.ts'
 import { hasRange, rangesOf } from '../slo/size.ts'
-import type { Findings, ReadReply, Said, TalkOutage, TalkPhase } from '../talk-reader/findings.ts'
 import type { Draft, Plan } from '../talk-reader/plan.ts'
 import type { RecordOutage } from '../talk-reader/record.ts'
 import type { Team } from './channels.ts'

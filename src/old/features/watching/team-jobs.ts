@@ -1,10 +1,10 @@
 // Runs a job for a team on one replica at a time. Whoever asks for a job that is running shares its outcome.
 
 import { randomUUID } from 'node:crypto'
+import { TIMEOUT_MS } from '../../../assistant/talk/reading/request.ts'
 import type { LogProblem } from '../../../core/platform/adapter.ts'
 import type { InPlace, Ms } from '../../../store/schema.ts'
 import type { Delay } from '../reports/unread-text.ts'
-import { TIMEOUT_MS } from '../talk-reader/request.ts'
 import { keyOf, type Team } from './channels.ts'
 
 /** It's renewed before each request to the model. */

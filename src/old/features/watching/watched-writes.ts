@@ -1,9 +1,9 @@
 // What a watch adds to a reading's findings before they're saved: where each was talked about, when its card is due, and who may see it.
 
+import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../../assistant/talk/reading/items.ts'
 import type { CursorRow, Ms, OutageRow } from '../../../store/schema.ts'
 import type { Writes } from '../../store/reviews.ts'
 import { listingColumns, parseListing } from '../slo/pending/listing.ts'
-import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../talk-reader/findings.ts'
 import { homeOf, type Plan } from '../talk-reader/plan.ts'
 import { startsOf } from '../talk-reader/save-findings.ts'
 import type { Team } from './channels.ts'

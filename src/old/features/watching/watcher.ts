@@ -1,5 +1,6 @@
 // Where watching meets the rest of the bot: it takes the platforms' events, the ticks and the questions that may depend on unread talk.
 
+import { TIMEOUT_MS } from '../../../assistant/talk/reading/request.ts'
 import { nobodyIn, placeOf } from '../../../core/asker.ts'
 import type { Call } from '../../../core/call.ts'
 import type { Event, LogProblem, Poster } from '../../../core/platform/adapter.ts'
@@ -15,7 +16,6 @@ import { isVerdict } from '../review/channel/budgets.ts'
 import { listsOutages, ownersFor } from '../review/channel/unread-talk.ts'
 import { waitSeconds } from '../slo/gate.ts'
 import { loadRecord } from '../talk-reader/load-record.ts'
-import { TIMEOUT_MS } from '../talk-reader/request.ts'
 import { fitsPattern, isPattern, type Team, teamOf } from './channels.ts'
 import { checkWatches } from './check-watch.ts'
 import { forgetDeleted, forgetEdited } from './forget.ts'

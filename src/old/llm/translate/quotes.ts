@@ -7,10 +7,10 @@ import { listText } from '../../../format/text.ts'
 import { timeOfDayText } from '../../../values/clock-time.ts'
 import { isoDay, todayOf } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
+import { findExactly } from '../../../values/review/quoting.ts'
 import { scanFully } from '../../../values/scan/respell.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { blankOut } from '../../../values/values.ts'
-import { findExactly } from '../../values/review/quoting.ts'
 import { type Figure, findFigures, matchesMessageFigure } from './numbers.ts'
 
 const anyOf = (words: string): RegExp => new RegExp(String.raw`\d|\b(?:${words.trim().split(/\s+/).join('|')})\b`, 'i')

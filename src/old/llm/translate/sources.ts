@@ -3,8 +3,8 @@
 import type { Call, Raw, Wording } from '../../../core/call.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { mention } from '../../../format/mentions.ts'
+import { stemsIn } from '../../../values/review/quoting.ts'
 import type { Context } from '../../declarations/context.ts'
-import { stemsIn } from '../../values/review/quoting.ts'
 import {
   type Figure,
   figuresAllowedBy,

@@ -3,6 +3,7 @@
 // The model only gets what the asker may read in this channel. Its calls write without a press, so it never gets what
 // was overheard or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
 
+import { peopleLines } from '../../../assistant/people-lines.ts'
 import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
 import { type Call, partsOf, sloCall, withoutWording } from '../../../core/call.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -29,7 +30,6 @@ import {
   NO_SUBJECT,
   type Review,
 } from '../../features/review/reading.ts'
-import { peopleLines } from '../../replies/people-lines.ts'
 import { incidentText, lineName, linesWithin, reviewHeader } from '../record-text.ts'
 import { findFreeWords } from './guards.ts'
 import { loadOtherActions } from './other-actions.ts'

@@ -3,6 +3,7 @@
 //
 // The material only has what everybody who sees the answer may read.
 
+import { peopleLines } from '../../../assistant/people-lines.ts'
 import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
 import { givesFigure, sloCall } from '../../../core/call.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
@@ -37,7 +38,6 @@ import { listIncidents } from '../../features/slo/incidents/list.ts'
 import { mayOpenReview, type ReportedRecord } from '../../features/slo/incidents/record.ts'
 import { unseenText } from '../../features/slo/sharing.ts'
 import { isInScope, searchHistory } from '../../features/slo-command/lookup.ts'
-import { peopleLines } from '../../replies/people-lines.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
 import { clockLines, withTitle } from '../translate/state.ts'

@@ -5,9 +5,9 @@
 import type { ScannedValue } from '../../../core/read/values.ts'
 import { quoted } from '../../../core/refusal.ts'
 import { minutesOf } from '../../../values/clock-time.ts'
+import { findExactly } from '../../../values/review/quoting.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { words } from '../../../values/scan/words.ts'
-import { findExactly } from '../../values/review/quoting.ts'
 import { SMALL } from './common-figures.ts'
 import { COUNTED } from './figures.ts'
 

@@ -1,5 +1,6 @@
 // Handles "Log it" and "Update" for an unlogged review, from any thread of its channel.
 
+import { percentText } from '../../../../assistant/talk/reading/phases.ts'
 import { type Call, type Choice, callsIn, defined, homeCall, printJson } from '../../../../core/call.ts'
 import { needed, optional } from '../../../../core/option.ts'
 import { ranked, withParts } from '../../../../core/parts.ts'
@@ -17,7 +18,6 @@ import { findName } from '../../../../values/slo-names.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { percentText } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../../slo/pending/impact.ts'

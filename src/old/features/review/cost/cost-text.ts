@@ -1,5 +1,6 @@
 // Describes what an incident cost, in the same words on the card, in answers and in documents.
 
+import { percentText } from '../../../../assistant/talk/reading/phases.ts'
 import { partOfBudget } from '../../../../budgets/replies/balance-lead.ts'
 import { compact } from '../../../../core/reply.ts'
 import { aboutShare, countText } from '../../../../format/numbers.ts'
@@ -12,7 +13,7 @@ import type { SloRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { amountText, isEstimated, leftText, openShareText, type Precision, partText } from '../../slo/amounts.ts'
-import { atShare, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
+import { atShare, isUpperBound, mentionedShare } from '../../slo/assumptions.ts'
 import { type Cost, chargedFirst } from '../../slo/cost.ts'
 import {
   conditionOf,

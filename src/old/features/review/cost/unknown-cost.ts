@@ -1,12 +1,13 @@
 // Says why a vague outage has no cost, what each part of its share would take, and what would settle it.
 
+import { type SeenPhase, seenPhase } from '../../../../assistant/talk/reading/seen.ts'
 import { compact } from '../../../../core/reply.ts'
 import { listText } from '../../../../format/text.ts'
 import { compare, div, floor, mul, ONE, type Ratio, ratio, sign, sub } from '../../../../math/rational.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { seenAmountText } from '../../slo/estimate-text.ts'
 import { roundedLeft } from '../../slo/range.ts'
-import { type SeenPhase, seenIncident, seenPhase } from '../../slo/seen.ts'
+import { seenIncident } from '../../slo/seen.ts'
 import { type ChatOutage, chatOutagesOf, seenBudget, withSeen } from '../../slo/seen-budget.ts'
 import { seenLengthText } from '../../slo/seen-text.ts'
 import { inWholeEvents } from '../../slo/whole-events.ts'

@@ -1,5 +1,7 @@
 // The fields of **Log…** and **Change** for an outage that a reading only knows roughly. What was stated is filled in, and the rest has to be typed.
 
+import { percentText } from '../../../../assistant/talk/reading/phases.ts'
+import { CLOSE_ENOUGH_MS, type ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { Refusal } from '../../../../core/refusal.ts'
 import { compact, type Field } from '../../../../core/reply.ts'
@@ -10,11 +12,8 @@ import { readImpact } from '../../../../values/outage/options.ts'
 import { DAY_MS, dateTimeText } from '../../../../values/time.ts'
 import { timeText } from '../../../../values/time-text.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
-import { percentText } from '../../slo/assumptions.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import type { SizedIncident } from '../../slo/size.ts'
-import { CLOSE_ENOUGH_MS } from '../../slo/size.ts'
 import { shareRangeText } from '../../slo/size-text.ts'
 
 type Values = Partial<Record<'start' | 'end' | 'share' | 'phases', string | undefined>>

@@ -1,16 +1,16 @@
 // Weighs the length that a member gives a vague outage against its messages, and against what other members have said.
 
 import { hash } from 'node:crypto'
+import { seenPhase } from '../../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { type Call, withArguments } from '../../../../core/call.ts'
 import { confirmation, type Refusal } from '../../../../core/refusal.ts'
 import type { Ms } from '../../../../store/schema.ts'
 import { clockText } from '../../../../values/time-text.ts'
 import type { Context } from '../../../declarations/context.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import { referenceTo } from '../../slo/pending/impact.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
-import { seenPhase } from '../../slo/seen.ts'
 import { timeSpread, toldPhasesOf } from '../../slo/size.ts'
 import { lengthRangeText } from '../../slo/size-text.ts'
 import { rememberInListing } from '../outages/rows.ts'

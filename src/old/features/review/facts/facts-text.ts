@@ -1,5 +1,6 @@
 // Words a review's facts: what has just changed, what a figure rests on, and the question for a missing slot.
 
+import { percentText } from '../../../../assistant/talk/reading/phases.ts'
 import type { Raw } from '../../../../core/call.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { compact } from '../../../../core/reply.ts'
@@ -9,18 +10,18 @@ import { incidentToOutage, splitIntoPhases } from '../../../../imports/flat-inci
 import { timeBeside } from '../../../../incidents/instants.ts'
 import type { Ms } from '../../../../store/schema.ts'
 import { todayOf, weekdayText } from '../../../../values/day.ts'
-import { DAY_MS, HOUR_MS } from '../../../../values/time.ts'
+import { DAY_MS, dateOf, HOUR_MS } from '../../../../values/time.ts'
 import { clockText } from '../../../../values/time-text.ts'
 import { trafficText } from '../../../../values/traffic.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { percentText, roughText } from '../../slo/assumptions.ts'
+import { roughText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { isShareOpen } from '../../slo/phases.ts'
 import { chatSizeOf } from '../../slo/seen.ts'
 import { firstSeenAt, seenSizeText, seenText } from '../../slo/seen-text.ts'
 import { sizeOutage } from '../../slo/size.ts'
 import type { Facts, PlacedSpell, Slot } from '../record/facts.ts'
-import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
+import { placeMoment, placeSpells } from '../record/facts.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 
 const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string =>

@@ -11,9 +11,9 @@ import { readImpact } from '../../../../values/outage/options.ts'
 import { badWhen } from '../../../../values/outage/report.ts'
 import { meansNow } from '../../../../values/review/words.ts'
 import { chatValuesIn, pastDayOf } from '../../../../values/scan/chat.ts'
-import { HOUR_MS, LONGEST_NIGHT, localOf } from '../../../../values/time.ts'
+import { dateOf, HOUR_MS, LONGEST_NIGHT, localOf } from '../../../../values/time.ts'
 import type { Facts, Moment, PlacedSpell, Share, Slot, Spell } from '../record/facts.ts'
-import { dateOf, inHalfNear, isExact, placeMoment, placeNear, placeSpells, SLOTS } from '../record/facts.ts'
+import { inHalfNear, isExact, placeMoment, placeNear, placeSpells, SLOTS } from '../record/facts.ts'
 
 export const SLOT_OPTIONS = {
   day: optional(freeText, 'On which it began, or "yesterday afternoon"'),

@@ -1,5 +1,6 @@
 // Turns what the picker has found in a thread into an offer: the outage for the review's gaps, its lines, and the SLO that it's on.
 
+import { itemToProposal, type SuggestedLine } from '../../../../assistant/talk/reading/message-items.ts'
 import { placeOf } from '../../../../core/asker.ts'
 import { omitUndefined } from '../../../../core/read/question.ts'
 import { mapInSlices } from '../../../../runtime/time-slices.ts'
@@ -15,7 +16,7 @@ import { toldOutageOf } from '../facts/told-outage.ts'
 import { placeSpells } from '../record/facts.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import type { Review } from '../record/review.ts'
-import { exactProposal, type Item, itemToProposal, type SuggestedLine } from './message-quotes.ts'
+import { exactProposal, type Item } from './message-quotes.ts'
 import type { IncidentFact } from './stated-facts.ts'
 
 /** What an offer adds to the thread's subject. */

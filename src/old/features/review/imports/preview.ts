@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import type { SuggestedLine } from '../../../../assistant/talk/reading/message-items.ts'
 import { isGuest } from '../../../../core/access/viewer.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import { needed, optional } from '../../../../core/option.ts'
@@ -36,7 +37,6 @@ import { loadReview, threadReview } from '../record/load.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
-import type { SuggestedLine } from './message-quotes.ts'
 import type { Scope } from './picked.ts'
 import { factsToSteps, type IncidentFact } from './stated-facts.ts'
 

@@ -1,6 +1,7 @@
 // Says what an answer's figures assume, and offers the buttons that settle it. Every answer about a thread's outages passes through here.
 
 import { isDeepStrictEqual } from 'node:util'
+import { percentText } from '../../../../assistant/talk/reading/phases.ts'
 import { allOf, type Call, type Choice, sloCall } from '../../../../core/call.ts'
 import { isCalculation } from '../../../../core/command.ts'
 import { caveat, ranked, withParts } from '../../../../core/parts.ts'
@@ -24,7 +25,6 @@ import {
   isUpperBound,
   mentionedShare,
   namingShare,
-  percentText,
   turningShare,
   waitsInThread,
   withoutProposals,

@@ -1,5 +1,6 @@
 // Takes an outage out of the budget, or counts it again, in one transaction.
 
+import { lacksEnd } from '../../../../assistant/talk/reading/told-phase.ts'
 import { OPEN } from '../../../../core/access/rules.ts'
 import { withStore } from '../../../../core/with-store.ts'
 import { barePhase } from '../../../../imports/flat-incident.ts'
@@ -16,7 +17,6 @@ import { checkTime } from '../../slo/incident-time.ts'
 import { hasReview, type UnloggedOutage } from '../../slo/pending/impact.ts'
 import { listingColumns, parseReviewListing } from '../../slo/pending/listing.ts'
 import { sortedPhases } from '../../slo/phases.ts'
-import { lacksEnd } from '../../slo/size.ts'
 import { loadListed } from '../record/channel.ts'
 import { missingSlots } from '../record/facts.ts'
 import { unloggedIncidents } from '../record/review.ts'

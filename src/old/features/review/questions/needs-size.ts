@@ -1,9 +1,10 @@
 // Refuses a calculation that would have to use a model's guess of an outage's length or share.
 
+import { type SeenPhase, seenPhase } from '../../../../assistant/talk/reading/seen.ts'
 import { Refusal } from '../../../../core/refusal.ts'
 import { compact } from '../../../../core/reply.ts'
 import { listText } from '../../../../format/text.ts'
-import { chatSizeOf, type SeenPhase, seenPhase } from '../../slo/seen.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
 import type { Review } from '../record/review.ts'
 
 type Figure = 'length' | 'share'

@@ -10,7 +10,7 @@ import { incidentToOutage, splitIntoPhases, withPhases } from '../../../../impor
 import { detailsOf, type Ms } from '../../../../store/schema.ts'
 import { atMinutes } from '../../../../values/clock-time.ts'
 import type { DayPart } from '../../../../values/scan/chat-words.ts'
-import { HOUR_MS, localOf } from '../../../../values/time.ts'
+import { dateOf, HOUR_MS, localOf } from '../../../../values/time.ts'
 import type { ClockMoment, Facts, Moment, Review, Share, Slot, Spell } from '../../../declarations/domain/review.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -41,8 +41,6 @@ const MIDDLE_OF_OFFICE_HOURS = 12.9
 /** Whether an instant is within five hours of the part of the day that was told, such as "in the evening". */
 export const isInPartOfDay = (at: Ms, { part, zone }: Facts): boolean =>
   !part || Math.cos((Math.PI * (localOf(at, zone).hour - MIDDLES[part])) / 12) > 0.25
-
-export const dateOf = (at: Ms, zone: string): Temporal.PlainDate => localOf(at, zone).toPlainDate()
 
 /** Each instant that a time may mean on these days, the earliest first. */
 function instantsOf(moment: ClockMoment, days: readonly Temporal.PlainDate[], usualZone: string): Ms[] {

@@ -1,10 +1,11 @@
 // Says what a vague outage has become once a person has told its length or times.
 
+import { isGuessed, isToldByLength } from '../../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { haveSamePhases } from '../../../../imports/flat-incident.ts'
-import type { Incident, ToldPhase } from '../../../store/slos.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { isUnlogged } from '../../slo/ledger.ts'
-import { isGuessed, isToldByLength } from '../../slo/seen.ts'
 import { seenText } from '../../slo/seen-text.ts'
 import { rangesOf, sizeOutage, toldPhasesOf } from '../../slo/size.ts'
 

@@ -1,9 +1,10 @@
 // Narrows a vague outage's ranges by what a person has told. A time or a length that somebody gives settles it, but never its share.
 
+import { withoutGuesses } from '../../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../../core/reply.ts'
 import type { Ms } from '../../../../store/schema.ts'
-import type { Incident, ToldPhase } from '../../../store/slos.ts'
-import { withoutGuesses } from '../../slo/seen.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { hasOpenStart, rangesOf, toldPhasesOf, withRanges } from '../../slo/size.ts'
 import type { Review } from './review.ts'
 

@@ -1,5 +1,7 @@
 // A review's timeline as it's shown: the kept lines, with the start, the detection and the end of each incident.
 
+import { seenPhase } from '../../../../assistant/talk/reading/seen.ts'
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../../core/reply.ts'
 import { splitIntoPhases } from '../../../../imports/flat-incident.ts'
 import type { Ms, ReviewLine } from '../../../../store/schema.ts'
@@ -10,11 +12,11 @@ import { clockText } from '../../../../values/time-text.ts'
 import { withoutStamp } from '../../../../values/timeline/lines.ts'
 import type { LineRole, TimelineLine } from '../../../../values/timeline/roles.ts'
 import { type Stamp, stampsIn } from '../../../../values/timeline/stamps.ts'
-import type { Incident, ToldPhase } from '../../../store/slos.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { extentText } from '../../slo/incident.ts'
 import { detectedAt, nearestIncident } from '../../slo/incidents/detection.ts'
 import { isShareOpen } from '../../slo/phases.ts'
-import { chatSizeOf, seenPhase } from '../../slo/seen.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
 import { seenShareText } from '../../slo/seen-text.ts'
 import { hasVagueStart } from '../../slo/size.ts'
 import {

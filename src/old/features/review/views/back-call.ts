@@ -1,8 +1,8 @@
 // **It's back** on cards and verdicts.
 
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import { cut } from '../../../../format/text.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
 import { affectedService, byService, hasSeveralServices, type Review } from '../record/review.ts'
 import { type CardChoice, sizesOf } from './card-reading.ts'
 

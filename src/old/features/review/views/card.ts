@@ -1,5 +1,6 @@
 // The card of a review: what it holds now, short enough for a phone, with the buttons that change it.
 
+import { seenPhase } from '../../../../assistant/talk/reading/seen.ts'
 import { seesChannel } from '../../../../core/access/checks.ts'
 import { type Choice, sloCall } from '../../../../core/call.ts'
 import { optional } from '../../../../core/option.ts'
@@ -45,7 +46,7 @@ import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { countsPending } from '../../slo/pending/text.ts'
 import { isShareOpen } from '../../slo/phases.ts'
-import { chatSizeOf, seenPhase } from '../../slo/seen.ts'
+import { chatSizeOf } from '../../slo/seen.ts'
 import { seenText } from '../../slo/seen-text.ts'
 import { isEndless } from '../../slo/size.ts'
 import { doneButton } from '../actions/actions.ts'

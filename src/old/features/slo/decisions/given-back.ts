@@ -1,16 +1,17 @@
 // Decides whether a change to an outage gives budget back. The store asks that for each entry of the audit log, and reports go by its mark.
 
+import { lacksEnd, type ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { barePhase, incidentLength } from '../../../../imports/flat-incident.ts'
 import { compare, type Ratio } from '../../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../../store/schema.ts'
 import type { Period } from '../../../../values/budget-period.ts'
 import { DAY_MS, HOUR_MS } from '../../../../values/time.ts'
 import type { Draft, Judge } from '../../../store/decisions.ts'
-import { EXCLUDED, type Incident, type Size, type ToldPhase } from '../../../store/slos.ts'
+import { EXCLUDED, type Incident, type Size } from '../../../store/slos.ts'
 import { spentAlone } from '../ledger.ts'
 import { hasReview, isHeldCost, sizedIncident, type UnloggedOutage } from '../pending/impact.ts'
 import { isCopyOf, isMovedFrom, isRepeatOf } from '../same-outage.ts'
-import { lacksEnd, type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
+import { type SizedIncident, sizeOutage, toldPhasesOf } from '../size.ts'
 import { figuresIn } from './entry-text.ts'
 
 /** A change within this time of the first word of an outage only corrects a slip. */

@@ -1,10 +1,10 @@
 // **Go ahead**: a member accepts that an outage's size is unknown. Its most then holds no deploys, until it grows.
 
+import { lacksEnd, type ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { incidentLength, meanShare } from '../../../../imports/flat-incident.ts'
 import { toNumber } from '../../../../math/rational.ts'
 import type { DecisionRow, Ms } from '../../../../store/schema.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
-import { lacksEnd, sizeOutage } from '../size.ts'
+import { sizeOutage } from '../size.ts'
 import { sizedIncident, type UnloggedOutage } from './impact.ts'
 
 /** What the decision governs. */

@@ -3,6 +3,7 @@
 // An outage counts whole, as it will once it's logged, and the ledger takes the largest share at each moment. Only a second account of a
 // known outage doesn't.
 
+import { withoutGuesses } from '../../../../assistant/talk/reading/seen.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { shareAsRatio, splitIntoPhases } from '../../../../imports/flat-incident.ts'
 import { compare, type Ratio, sign } from '../../../../math/rational.ts'
@@ -27,7 +28,6 @@ import {
   sharesTimeWith,
   uncoveredPart,
 } from '../same-outage.ts'
-import { withoutGuesses } from '../seen.ts'
 import { isEndless, joinPhases, type SizedIncident, sizeOutage } from '../size.ts'
 import { hasVagueShare } from '../size-text.ts'
 import { mayLieInGap } from '../unplaced.ts'

@@ -1,11 +1,12 @@
 // Parses and prints the JSON of a row of a channel's list. Earlier releases wrote these fields too, so none may be renamed.
 
 import { z } from 'zod'
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import type { Raw } from '../../../../core/call.ts'
 import type { OutageRow, Phase } from '../../../../store/schema.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
-import type { BurnMatch, ToldPhase } from '../../../store/slos.ts'
+import type { BurnMatch } from '../../../store/slos.ts'
 
 /** Every budget of a channel reads all its rows, so a damaged field is left out and fails none of them. */
 const maybe = <T extends z.ZodType>(field: T) => field.optional().catch(undefined)

@@ -1,5 +1,6 @@
 // Turns a row of a channel's list into what it may have cost, on which SLO.
 
+import { lacksEnd, type ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { OPEN } from '../../../../core/access/rules.ts'
 import { omitUndefined } from '../../../../core/read/question.ts'
 import { usualSlos } from '../../../../slos/choose.ts'
@@ -10,10 +11,9 @@ import type { Doubt } from '../../../declarations/domain/pending.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { ListedOutage } from '../../../store/outages.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
 import { isOfSubject } from '../../../values/review/unlogged.ts'
 import { incidentsOfOutages } from '../incident-time.ts'
-import { lacksEnd, rangesOf, withRanges } from '../size.ts'
+import { rangesOf, withRanges } from '../size.ts'
 import { hasReview, type UnloggedOutage } from './impact.ts'
 import type { Listing, ListingPart, ReviewListing } from './listing.ts'
 

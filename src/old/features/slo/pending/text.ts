@@ -1,6 +1,7 @@
 // Puts an assessment into words and JSON: what a verdict depends on, and what a figure counts or leaves out.
 
 import { z } from 'zod'
+import { seenPhase } from '../../../../assistant/talk/reading/seen.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { compact } from '../../../../core/reply.ts'
 import { toNumber } from '../../../../math/rational.ts'
@@ -10,7 +11,6 @@ import { leftText, type Precision } from '../amounts.ts'
 import { shownCase } from '../estimate-text.ts'
 import type { BudgetStatus, SloStatus, UnmeasuredStatus } from '../ledger.ts'
 import { rangeOf } from '../range.ts'
-import { seenPhase } from '../seen.ts'
 import { seenLengthText } from '../seen-text.ts'
 import { unplacedName, unplacedOutages } from '../unplaced.ts'
 import type { Assessment } from './assessment.ts'

@@ -1,8 +1,8 @@
 // Finds the share of failed requests, or the start, at which one vague outage tips a verdict.
 
+import type { ToldPhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { incidentLength } from '../../../../imports/flat-incident.ts'
 import type { Ms } from '../../../../store/schema.ts'
-import type { ToldPhase } from '../../../store/slos.ts'
 import { placed } from '../hours/placing.ts'
 import { inOrder } from '../ledger.ts'
 import { withIncidents } from '../measured.ts'

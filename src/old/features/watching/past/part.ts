@@ -1,9 +1,9 @@
 // Picks as much of the past as one request takes, and fetches its messages.
 
+import type { Findings } from '../../../../assistant/talk/reading/items.ts'
+import { MOST_EARLIER } from '../../../../assistant/talk/reading/read.ts'
 import type { ThreadMessage } from '../../../../core/platform/history.ts'
 import type { Ms } from '../../../../store/schema.ts'
-import type { Findings } from '../../talk-reader/findings.ts'
-import { MOST_EARLIER } from '../../talk-reader/read.ts'
 import type { Team } from '../channels.ts'
 import type { Heard } from '../fetch-unread.ts'
 import { inOrder } from '../fetch-unread.ts'

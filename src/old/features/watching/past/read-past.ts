@@ -1,10 +1,10 @@
 // Has the model read one part of the past, and narrows a failure down to the message that causes it.
 
+import type { Findings } from '../../../../assistant/talk/reading/items.ts'
 import type { Ms } from '../../../../store/schema.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import type { Model } from '../../../declarations/model.ts'
 import type { Delay } from '../../reports/unread-text.ts'
-import type { Findings } from '../../talk-reader/findings.ts'
 import { loadRecord } from '../../talk-reader/load-record.ts'
 import { startsOf } from '../../talk-reader/save-findings.ts'
 import type { Team } from '../channels.ts'

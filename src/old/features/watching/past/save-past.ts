@@ -1,12 +1,17 @@
 // Saves what was found in past talk. It may add to the record, but only changes what it has itself read from earlier messages.
 
+import {
+  type Findings,
+  lastSourceAt,
+  type TalkLine,
+  type TalkOutage,
+} from '../../../../assistant/talk/reading/items.ts'
 import { readingOf, sourcesOf } from '../../../../store/line-sources.ts'
 import type { Ms, OutageRow, ReviewLine } from '../../../../store/schema.ts'
 import type { PastStep } from '../../../store/past-readings.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import { listingColumns, parseListing } from '../../slo/pending/listing.ts'
 import { sharePhase } from '../../slo/same-in-chat.ts'
-import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../talk-reader/findings.ts'
 import { planLines } from '../../talk-reader/plan-lines.ts'
 import { planOutages } from '../../talk-reader/plan-outages.ts'
 import type { RecordOutage, TalkRecord } from '../../talk-reader/record.ts'

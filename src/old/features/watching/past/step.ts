@@ -1,10 +1,10 @@
 // One step of reading the past: tell the channels, survey them, and read the next part. Each stage goes on where the last step left it.
 
+import { roomForItems } from '../../../../assistant/talk/reading/request.ts'
 import type { PastChannel } from '../../../../store/schema.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import { wholeFrom } from '../../../store/past-readings.ts'
 import type { Delay } from '../../reports/unread-text.ts'
-import { roomForItems } from '../../talk-reader/request.ts'
 import { fitsPattern, isPattern, type Team } from '../channels.ts'
 import { startCheck } from '../check-watch.ts'
 import { Overtaken } from '../read-part.ts'

@@ -2,9 +2,9 @@
 //
 // It keeps no words. Each part is fetched again when its turn comes, which may be days later, so edits and deletions until then count.
 
+import { sizeForModel } from '../../../../assistant/talk/reading/request.ts'
 import type { ChannelHistory } from '../../../../core/platform/watching.ts'
 import type { Ms, PastChannel, PastReadingRow } from '../../../../store/schema.ts'
-import { sizeForModel } from '../../talk-reader/request.ts'
 import type { Team } from '../channels.ts'
 
 /** Of more messages than this, only the newest are read. */

@@ -1,9 +1,9 @@
 // Compares a language model's text with the message that it comes from: where it stands, and what the message denies.
 
-import type { TextRange } from '../../../core/read/values.ts'
-import { keywords } from '../../../values/keywords.ts'
-import { clausesIn, phrasesIn } from '../../../values/outage/clauses.ts'
-import { stem } from '../../../values/scan/words.ts'
+import type { TextRange } from '../../core/read/values.ts'
+import { keywords } from '../keywords.ts'
+import { clausesIn, phrasesIn } from '../outage/clauses.ts'
+import { stem } from '../scan/words.ts'
 
 /** A mention is a word of private-use characters. */
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\p{N}+|\p{Co}+/gu) ?? []

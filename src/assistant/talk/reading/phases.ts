@@ -6,12 +6,10 @@ import { compact, type Maybe } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { DAY_MS, dateTimeText, lengthText } from '../../../values/time.ts'
+import { DAY_MS, dateOf, dateTimeText, lengthText } from '../../../values/time.ts'
 import { zonesMeant } from '../../../values/time-zones.ts'
-import type { ToldPhase } from '../../store/slos.ts'
-import { dateOf } from '../review/record/facts.ts'
-import { CLOSE_ENOUGH_MS, lacksEnd, settledBy } from '../slo/size.ts'
-import type { TalkPhase } from './findings.ts'
+import type { TalkPhase } from './items.ts'
+import { CLOSE_ENOUGH_MS, lacksEnd, settledBy, type ToldPhase } from './told-phase.ts'
 
 export interface WrittenPhase {
   readonly start: string
@@ -28,6 +26,8 @@ export const SETTLE_MINUTES = 10
 const unreadable = (what: string): Refusal => new Refusal('bad-when', `I can't read ${JSON.stringify(what)}.`)
 
 export const isUntold = (value: string): boolean => ['', '?'].includes(value.trim())
+
+export const percentText = (percent: number): string => `${Number(percent.toPrecision(3))}%`
 
 export const minuteText = (at: Ms, zone: string): string => dateTimeText(at, zone).slice(0, 16)
 

@@ -11,21 +11,20 @@ import type { Ms } from '../../../store/schema.ts'
 import { chatValuesIn, endsOf, pastDayOf } from '../../../values/scan/chat.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
-import { DAY_MS, lengthText, localOf } from '../../../values/time.ts'
+import { DAY_MS, dateOf, lengthText, localOf } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
-import { dateOf } from '../review/record/facts.ts'
-import { percentText } from '../slo/assumptions.ts'
-import { isSamePhase, lengthOf, sharePhase } from '../slo/same-in-chat.ts'
-import { seenPhase } from '../slo/seen.ts'
-import type { Figures, Said, TalkOutage, TalkPhase } from './findings.ts'
+import type { Figures, Said, TalkPhase } from './items.ts'
+import { percentText } from './phases.ts'
+import { seenPhase } from './seen.ts'
+import { lengthOf } from './told-phase.ts'
 
-const MINUTE_MS = 60_000
+export const MINUTE_MS = 60_000
 const HALF_DAY = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
 export const LONGEST_SCANNED = 2000
 
 const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
-const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))
+export const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))
 const isSameMinute = (a: Ms, b: Ms): boolean => Math.abs(a - b) < MINUTE_MS
 
 interface Objective {
@@ -33,13 +32,13 @@ interface Objective {
   readonly window?: string | undefined
 }
 
-interface Source {
+export interface Source {
   readonly message: ThreadMessage
   readonly values: ReturnType<typeof valuesOf>
 }
 
 /** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
-function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean {
+export function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean {
   return values.some((value) => {
     if (value.kind !== 'time') return false
     return (value.zone ? [value.zone] : zones).some((zone) => {
@@ -48,23 +47,6 @@ function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean 
       return value.mayBePm ? gap % HALF_DAY === 0 : gap === 0
     })
   })
-}
-
-/**
- * The days on which the thread may mean a time without one: for each message that has it, the last such time before that message.
- * A message that names a day may mean any, and gives undefined.
- * @param zones the first is that of the days
- */
-export function daysInThread(at: Ms, talk: readonly ThreadMessage[], zones: readonly [string, string]) {
-  const [zone] = zones
-  const days = talk.flatMap((message) => {
-    const values = valuesOf(message)
-    const isWritten = isTyped(at, { message, values }, zones)
-    if (isWritten && values.some(({ kind }) => kind === 'day')) return [undefined]
-    if (!isWritten && clockText(message.at, zone) !== clockText(at, zone)) return []
-    return [`${dateOf(at - DAY_MS * Math.ceil((at - message.at - 5 * MINUTE_MS) / DAY_MS), zone)}`]
-  })
-  return [...new Set(days)]
 }
 
 /** The days that a message names, as dates. One that could be any, such as "last week", is undefined. */
@@ -151,7 +133,7 @@ export function findUnbackedObjective(given: Objective, known: readonly Objectiv
   ])
 }
 
-const typedLengthsIn = (sources: readonly Source[]): number[] =>
+export const typedLengthsIn = (sources: readonly Source[]): number[] =>
   sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
 
 /** A time is backed if it's recorded, typed, a message's own, or a typed length away from one of those. */
@@ -246,30 +228,6 @@ export function findUnbacked(
 export const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
   talk.some((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ value }) => value === Number(count)))
 
-/** Whether members have typed each value that `old` lacks in their own words. A message's own time isn't enough here. */
-export function areTypedByMembers(next: Figures, old: Figures, said: readonly Said[], { zone }: Clock): boolean {
-  const talk = said.flatMap(({ ownWords: text, at }) => (text ? { author: '', text, at } : []))
-  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
-  const lengths = typedLengthsIn(sources)
-  const shares = talk.flatMap(({ text }) => sharesIn(text.slice(0, LONGEST_SCANNED)))
-  const edgesOf = ({ phases }: Figures): Ms[] => compact(phases.flatMap(({ from, to }) => [from, to]))
-  const isTime = (at: Ms): boolean => sources.some((source) => isTyped(at, source, [zone, 'UTC']))
-  const hasLength = (phase: TalkPhase): boolean => lengths.includes(lengthOf(phase))
-  const isOld = (phase: TalkPhase): boolean =>
-    old.phases.some((each) => each.percent === phase.percent && isSamePhase(each, phase))
-  const values = next.phases.flatMap((phase) => [
-    ...compact([phase.from, phase.to]).flatMap((at) =>
-      edgesOf(old).includes(at) ? [] : isTime(at) || hasLength(phase),
-    ),
-    ...(phase.seconds && phase.seconds !== old.phases[0]?.seconds ? [hasLength(phase)] : []),
-    ...(isOld(phase) ? [] : [shares.some((share) => Math.abs(100 * share - (phase.percent ?? 100)) <= 0.5)]),
-  ])
-  if (next.failed !== old.failed) values.push(hasCount(next.failed ?? '', talk))
-  // Leaving out a phase changes no value, and nothing shows that a member meant it.
-  const dropsPhase = old.phases[1] && old.phases.some((each) => !sharePhase([each], next.phases))
-  return values.length > 0 && values.every(Boolean) && !dropsPhase && next.isPlanned === old.isPlanned
-}
-
 /** Whether people have given a phase's share, or both ends of its range. An unknown share is no estimate either. */
 export function isShareStated(
   phase: TalkPhase,
@@ -289,24 +247,4 @@ export function isShareStated(
   const hasAllEnds = (message: Said): boolean => phases.every(({ percent }) => wordsOf(message).includes(`${percent}`))
   if (phase.shares && !talk.some(hasAllEnds)) return false
   return findUnbacked({ phases, isPlanned: false }, written, talk, [], clock).length === 0
-}
-
-/**
- * Whether a member's own words have narrowed a vague outage. People answer loosely, as in "quarter to 5", so the values needn't be found
- * there. But none may only come from an app or a paste.
- * @param since the last message that the old figures rest on
- */
-export function isNarrowedByMembers(next: TalkOutage, old: Figures, since: Ms, clock: Clock): boolean {
-  const news = next.sources.filter(({ at, editedAt = at }) => editedAt > since)
-  const own = news.flatMap(({ ownWords, at }) => (ownWords?.trim() ? { author: '', text: ownWords, at } : []))
-  const atMost = next.phases.map((each) => ({
-    ...each,
-    from: each.earliest ?? each.from,
-    percent: each.shares?.[1] ?? each.percent,
-  }))
-  const unbacked = (talk: readonly ThreadMessage[]): number =>
-    findUnbacked({ ...next, phases: atMost }, '', talk, [old], clock).length
-  // Beside an app's message, a value that nobody has typed may come from either.
-  const mayBeApps = news.some(({ isApp }) => isApp) && unbacked(own) > 0
-  return own.length > 0 && !mayBeApps && unbacked(own) === unbacked(news)
 }

@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { isGuest } from '../../../core/access/viewer.ts'
+import type { Asker } from '../../../core/asker.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
@@ -9,17 +10,15 @@ import { compact } from '../../../core/reply.ts'
 import { personOf } from '../../../format/mentions.ts'
 import { maskSecrets } from '../../../format/secrets.ts'
 import { mapInSlices } from '../../../runtime/time-slices.ts'
-import type { Context } from '../../declarations/context.ts'
-import type { Model } from '../../declarations/model.ts'
-import { peopleLines } from '../../replies/people-lines.ts'
-import { burnTimesText } from './burn-times.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { peopleLines } from '../../people-lines.ts'
 import { type Decoded, decodeReply } from './decode.ts'
-import { type Findings, type Said, withFindings } from './findings.ts'
-import { mayBeAnother, pointTo } from './match-outage.ts'
+import { type Findings, type Said, withFindings } from './items.ts'
 import { toPieces } from './pieces.ts'
 import {
   fitRequest,
   printRequest,
+  type ReadingModel,
   replyTokens,
   roomForItems,
   type Shown,
@@ -30,13 +29,16 @@ import {
   type Wanted,
   type Written,
 } from './request.ts'
+import { mayBeAnother, pointTo } from './same-item.ts'
 import { mergeReplies, problemText, secondTurns, withDistinctIds } from './second-try.ts'
 
 export interface Reader {
-  readonly model: Model
+  readonly model: ReadingModel
   readonly wanted: Wanted
   readonly clock: Clock
-  readonly context: Context
+  readonly asker: Asker
+  /** Tells the model when Prometheus saw these SLOs failing, around the time of these messages. */
+  burnTimes(slos: readonly SloRow[], messages: readonly Said[]): Promise<string>
 }
 
 /** Longer talk counts as a failure, since each part may take minutes. */
@@ -46,7 +48,10 @@ export const MOST_EARLIER = 40
 const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”/gm
 
 /** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. */
-export async function toSaid(messages: readonly ThreadMessage[], { asker }: Context): Promise<Said[]> {
+export async function toSaid(
+  messages: readonly ThreadMessage[],
+  { asker }: { readonly asker: Asker },
+): Promise<Said[]> {
   const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
   const areGuests = await Promise.all(people.map((person) => isGuest(asker, person)))
   const marked = messages.map(({ text, forwarded, ...message }) => ({
@@ -67,13 +72,15 @@ export async function toSaid(messages: readonly ThreadMessage[], { asker }: Cont
 }
 
 /** One request, and one more if a figure or a wording in its reply can't be used. */
-async function readPart(shown: Shown, { model, wanted, clock, context }: Reader): Promise<Findings | undefined> {
+async function readPart(
+  shown: Shown,
+  { model, wanted, clock, asker, burnTimes }: Reader,
+): Promise<Findings | undefined> {
   const slos = compact(shown.slos.map((name) => shown.sloRows?.find((slo) => slo.name === name)))
   // An outage's own times are matched with its burn afterwards, so only its lines need this.
-  const burns =
-    wanted !== 'figures' && (await burnTimesText(slos, shown.items.slice(shown.earlier), clock.zone, context))
+  const burns = wanted !== 'figures' && (await burnTimes(slos, shown.items.slice(shown.earlier)))
   const text = printRequest({ ...shown, remark: compact([shown.remark, burns]).join('\n') }, clock)
-  const people = await peopleLines(text, context)
+  const people = await peopleLines(text, { asker })
   const request = [...people, text].join('\n')
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   const decode = (written: Written): Decoded => decodeReply(written, shown, clock, wanted === 'worded', people)

@@ -6,9 +6,8 @@ import { cut, oneLine } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { CAUSES, LINE_KINDS } from '../../../values/review/kinds.ts'
-import { clausesAt, findExactly, mayMislead } from '../../values/review/quoting.ts'
-import { itemToProposal, saidAt } from '../review/imports/message-quotes.ts'
-import { type Findings, REPLY_KINDS, type ReadReply, type TalkLine } from './findings.ts'
+import { clausesAt, findExactly, mayMislead } from '../../../values/review/quoting.ts'
+import { type Findings, REPLY_KINDS, type ReadReply, type TalkLine } from './items.ts'
 import {
   acceptWording,
   hasWhole,
@@ -19,6 +18,7 @@ import {
   readPerson,
   sourcesOf,
 } from './material.ts'
+import { itemToProposal, saidAt } from './message-items.ts'
 import { FOR_MODEL, type Shown, type Written, type WrittenLine } from './request.ts'
 import { withQuotesInLines } from './said.ts'
 import { readOutage } from './usable-outage.ts'

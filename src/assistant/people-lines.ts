@@ -1,14 +1,14 @@
 // Tells a language model which of its numbered people a typed name may mean.
 
-import { mention, mentionsIn } from '../../format/mentions.ts'
-import { within } from '../../runtime/timeout.ts'
-import type { Context } from '../declarations/context.ts'
+import type { Asker } from '../core/asker.ts'
+import { mention, mentionsIn } from '../format/mentions.ts'
+import { within } from '../runtime/timeout.ts'
 import { findExactly } from '../values/review/quoting.ts'
 
 const NAMES_TIMEOUT_MS = 1000
 
 /** As in "Give Travis's action to Mo". Only names that somebody typed are sent. */
-export async function peopleLines(text: string, { asker }: Context): Promise<string[]> {
+export async function peopleLines(text: string, { asker }: { readonly asker: Asker }): Promise<string[]> {
   const others = mentionsIn(text).filter((id) => id !== asker.person)
   const fetched = others.length > 0 ? asker.names?.(others) : undefined
   const names = fetched && (await within(NAMES_TIMEOUT_MS, fetched).catch(() => undefined))

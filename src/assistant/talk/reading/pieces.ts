@@ -3,8 +3,7 @@
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { cut } from '../../../format/text.ts'
 import { LOGGED } from '../../../values/timeline/find.ts'
-import type { Item } from '../../declarations/domain/heard.ts'
-import { splitIntoItems } from '../review/imports/message-quotes.ts'
+import { type Item, splitIntoItems } from './message-items.ts'
 import { FOR_MODEL } from './request.ts'
 
 /** Where a piece may end, with the best place first. */

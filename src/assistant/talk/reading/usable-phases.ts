@@ -2,17 +2,17 @@
 
 import type { Clock } from '../../../core/read/values.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
-import { shareAsRatio } from '../../../imports/flat-incident.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
+import { shareRatio } from '../../../record/size.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { MOST_PHASES } from '../../../values/outage/report.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
 import { statedShares, withExactFractions } from '../../../values/scan/shares.ts'
-import { DAY_MS } from '../../../values/time.ts'
-import { saidAt } from '../review/imports/message-quotes.ts'
-import { dateOf } from '../review/record/facts.ts'
+import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { isShareStated, LONGEST_SCANNED, mayBeThatOld } from './backing.ts'
-import { placeFigures, type Said, type TalkOutage, type TalkPhase } from './findings.ts'
+import type { Said, TalkOutage, TalkPhase } from './items.ts'
 import type { Material } from './material.ts'
+import { saidAt } from './message-items.ts'
 import { inUsualSpelling, parseEnd, parsePhases, parseShare, parseStart, type WrittenPhase } from './phases.ts'
 
 /** What one outage's values are checked against. */
@@ -47,7 +47,7 @@ const THIRDS = [ratio(1, 3), ratio(2, 3)]
 /** Undoes the model's rounding of a fraction that people have stated, now or for the record. */
 export function withExactShare<T extends WrittenPhase>(phase: T, { sources, known }: Evidence): T {
   const recorded = (known?.phases ?? []).flatMap(({ percent }) =>
-    percent ? shareAsRatio({ share: fractionOf(percent / 100) }) : [],
+    percent ? shareRatio(fractionOf(percent / 100)) : [],
   )
   const typed = sources.flatMap(({ text }) => statedShares(text.slice(0, LONGEST_SCANNED)))
   const stated = [...typed, ...recorded, ...(phase.said ? THIRDS : [])]
@@ -99,12 +99,30 @@ function withSomeShare(phases: readonly WrittenPhase[], { material, complain }: 
   return phases.map((phase) => ({ ...phase, share: UNKNOWN }))
 }
 
+const OLDEST_MS = 5 * 366 * DAY_MS
+
+/** Whether each phase lies in the past, and ends after its start and before the next one. */
+function canHaveHappened(phases: readonly TalkPhase[], clock: Clock): boolean {
+  const now = clock.now.epochMilliseconds
+  if (phases[0]?.from === undefined && !phases[0]?.seconds) return true
+  function isPossible({ day, from, to, seconds = 0 }: TalkPhase, nth: number): boolean {
+    if (from === undefined) {
+      const isPast = day <= `${dateOf(now, clock.zone)}` && now - Date.parse(day) <= OLDEST_MS
+      return phases.length === 1 && seconds > 0 && isPast
+    }
+    const end = to ?? Infinity
+    const isPast = from <= now && (to ?? now) <= now + LEEWAY_MS && now - from <= OLDEST_MS
+    return isPast && from < end && end <= (phases[nth + 1]?.from ?? end)
+  }
+  return phases.length <= MOST_PHASES && phases.every(isPossible)
+}
+
 /** Undefined unless the phases can have happened together. */
 function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): TalkPhase[] | undefined {
   const { clock } = evidence.material
   const phases = unlessRefused(() => parsePhases(written, toldAt(evidence), clock)) ?? []
   if (phases.length === 0 || phases.some(({ earliest = 0, to }) => to && to <= earliest)) return undefined
-  return unlessRefused(() => placeFigures({ phases, isPlanned: false }, clock)) && phases
+  return canHaveHappened(phases, clock) ? phases : undefined
 }
 
 /** One phase whose start is only a day. Several can't be put in order, so they also lose their ends and shares. */

@@ -9,10 +9,20 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
 import { formerKeysOf } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
-import type { Model } from '../../declarations/model.ts'
-import { saidAt } from '../review/imports/message-quotes.ts'
-import type { Findings, Said, TalkLine, TalkOutage } from './findings.ts'
+import type { ModelRequest } from '../../client.ts'
+import type { Findings, Said, TalkLine, TalkOutage } from './items.ts'
+import { saidAt } from './message-items.ts'
 import { minuteText, printPhase, SETTLE_MINUTES } from './phases.ts'
+
+/** What a reading needs of a language model. */
+export interface ReadingModel {
+  /** How many tokens a request and its reply may take together. */
+  readonly contextTokens: number
+  /** Undefined after any failure. */
+  ask<T>(request: ModelRequest<T>): Promise<T | undefined>
+  /** A line for `ask --explain`. */
+  explain(line: string): void
+}
 
 /** What a reading asks for. Lines are `quoted` from the messages, or `worded` by the model. */
 export type Wanted = 'figures' | 'quoted' | 'worded'
@@ -28,15 +38,15 @@ const CHARACTERS_A_TOKEN = 2.6
 /** The shares of a request's room. The new messages get what the record and the earlier ones may not take. */
 const SHARE = { record: 0.3, earlier: 0.15 }
 
-export const replyTokens = ({ contextTokens }: Model): number =>
+export const replyTokens = ({ contextTokens }: ReadingModel): number =>
   Math.min(REPLY.tokens, Math.floor(contextTokens * REPLY.share))
 
 /** In characters. Some servers would cut a longer request in silence. */
-const roomOf = (model: Model): number =>
+const roomOf = (model: ReadingModel): number =>
   Math.min(FOR_MODEL.request, (model.contextTokens - replyTokens(model) - INSTRUCTION_TOKENS) * CHARACTERS_A_TOKEN)
 
 /** How many characters of new messages one request takes. */
-export const roomForItems = (model: Model): number => roomOf(model) * (1 - SHARE.record - SHARE.earlier)
+export const roomForItems = (model: ReadingModel): number => roomOf(model) * (1 - SHARE.record - SHARE.earlier)
 
 const bodyOf = ({ text, body = text }: Said): string => cut(body, FOR_MODEL.item)
 
@@ -268,7 +278,7 @@ export function fitRequest(
   record: Findings & Pick<Shown, 'slos' | 'sloRows' | 'remark'>,
   earlier: readonly Said[],
   fresh: readonly Said[],
-  { model, wanted, clock }: { readonly model: Model; readonly wanted: Wanted; readonly clock: Clock },
+  { model, wanted, clock }: { readonly model: ReadingModel; readonly wanted: Wanted; readonly clock: Clock },
 ): Shown {
   const before = within(earlier.toReversed(), roomOf(model) * SHARE.earlier, (item) => sizeForModel([item])).reverse()
   const items = [...before, ...fresh]

@@ -1,0 +1,61 @@
+// Tells from its words whether a whole service was down, or only a part of it.
+
+import { wordSet } from '../scan/chat-words.ts'
+import { words } from '../scan/words.ts'
+import { nameKey } from '../slo-names.ts'
+import { sloNamesIn } from '../slo-names-in.ts'
+import { replaceRange } from '../spots.ts'
+import { cuesOf, START } from '../timeline/cues.ts'
+import { COMPONENT, PARTIAL, SERVICE } from '../timeline/words.ts'
+import { phrasesIn } from './clauses.ts'
+import { vagueShares } from './report.ts'
+import { EVERYBODY } from './share.ts'
+import { isCommonWord } from './vocabulary.ts'
+
+const DOWN = wordSet('down downtime outage outages offline unavailable unreachable dark dead')
+const SYMPTOMS = wordSet(
+  'errors erroring 5xx 500s 502s 503s 504s 502 503 504 timeouts timing degraded slow failing flaky elevated failures brownout',
+)
+export const PARTS = wordSet(
+  'partial partially partly some subset intermittent intermittently region regional zone az shard eu europe apac asia emea east west',
+)
+
+export const has = (phrase: string, list: ReadonlySet<string>): boolean => words(phrase).some((word) => list.has(word))
+
+/** "Android" in "for android users". */
+export const isGroup = (word: string, text: string): boolean =>
+  !isCommonWord(word) &&
+  ['users', 'customers'].some((who) => text.toLowerCase().includes(`for ${word.toLowerCase()} ${who}`))
+
+type Extent = 'whole' | 'part' | 'symptom' | undefined
+
+function extentOf(phrase: string): Extent {
+  const isTrouble = cuesOf(phrase).start >= START.fault
+  const isOfSome =
+    PARTIAL.test(phrase) || words(phrase).some((word) => isGroup(word, phrase)) || vagueShares(phrase).length > 0
+  if (isTrouble && (isOfSome || has(phrase, PARTS))) return 'part'
+  if (isTrouble && (EVERYBODY.test(phrase) || words(phrase).join(' ').startsWith('all fail'))) return 'whole'
+  if (isTrouble && has(phrase, DOWN)) {
+    // A database or a host that is down may leave the service up.
+    const others = words(phrase).filter((word) => !DOWN.has(word))
+    return COMPONENT.test(phrase) && !SERVICE.test(others.join(' ')) ? 'symptom' : 'whole'
+  }
+  return has(phrase, SYMPTOMS) ? 'symptom' : undefined
+}
+
+export const extentsIn = (text: string): Extent[] =>
+  phrasesIn(text).map(({ from, to }) => extentOf(text.slice(from, to)))
+
+/** Puts "it" in the place of SLOs' names that sound like a part. If one is called "payments eu" or "cache", that's the whole. */
+export function withoutNames(text: string, names: readonly string[]): string {
+  const slos = names
+    .filter((name) => has(name, PARTS) || COMPONENT.test(name))
+    .map((name) => ({ name, key: nameKey(name) }))
+  return sloNamesIn(text, slos).reduceRight((rest, range) => replaceRange(rest, range, 'it'), text)
+}
+
+/** Whether some line says that the whole service was down, and none that only a part was. */
+export function saysAllFailed(lines: readonly string[]): boolean {
+  const extents = lines.flatMap(extentsIn)
+  return extents.includes('whole') && !extents.includes('part')
+}
