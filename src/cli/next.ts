@@ -8,6 +8,7 @@ import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
 import { commands } from '../features.ts'
 import { weeklyReports } from '../help/report.ts'
+import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { readTyped } from '../sentences/typed-line.ts'
 import { homePage } from '../slo-command/home.ts'
@@ -30,6 +31,7 @@ function createBot(
     ...parts,
     ...options,
     commands,
+    route,
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),

@@ -4,6 +4,7 @@
 
 import type { Arguments, Call } from './call.ts'
 import type { Outage } from './read/outage.ts'
+import type { Question } from './read/question.ts'
 
 /** The availability that a thread's last sum came to, for "how much downtime is that?". Any other sum clears it. */
 export interface LastResult {
@@ -57,11 +58,28 @@ export interface Subject {
   readonly told: readonly Outage[]
 }
 
+/** What a reply has offered, so that a short message can answer it. */
+export interface Shown {
+  /** Its buttons' tokens, by the hashes of their labels. */
+  readonly tokens: Readonly<Record<string, string>>
+  /** The value that it asks for, and the call that lacks it. */
+  readonly awaits?: { readonly call: Call; readonly option: string } | undefined
+  /** Nobody else saw it. */
+  readonly isPrivate: boolean
+  /** Only they can decide something by typing, and only until then. The store blanks this field by name when their data is deleted. */
+  readonly waitsFor: string
+  readonly waitsUntil: number
+}
+
 /** Stored as JSON, so a field keeps its name. In an update, `undefined` clears a field. */
 export interface Thread {
   readonly subject?: Subject | undefined
   /** The id of the review that it last worked on. Empty once somebody has started over. */
   readonly review?: string | undefined
+  /** The last reply that had buttons or asked for a value. */
+  readonly lastReply?: Shown | undefined
+  /** The last question about numbers, which a follow-up changes. */
+  readonly question?: Question | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */
   readonly calculation?: Calculation | undefined
   /** The availability that the last sum came to, for "how much downtime is that?". */

@@ -8,6 +8,9 @@ import { Refusal } from '../core/refusal.ts'
 const AROUND_VALUE =
   /^(?:(?:ok|okay|oh|sorry|yes|then|use|make it|my time ?zone is|i meant?|it['’]?s|(?:we['’]?re|i['’]?m) in|at),? )+|(?:,? (?:then|time|please|thanks)){0,3}[.!]?$/gi
 
+/** A short answer without the polite words around it. */
+export const bareValue = (text: string): string => text.slice(0, 100).replace(AROUND_VALUE, '')
+
 /** A kind's `answer`. */
 export function bareAnswer(
   this: ValueKind<unknown>,
@@ -15,7 +18,7 @@ export function bareAnswer(
   before: string,
   { context }: ReaderContext,
 ): string | undefined {
-  const said = text.slice(0, 100).replace(AROUND_VALUE, '')
+  const said = bareValue(text)
   const value = /^[ap]m$/i.test(said) ? before + said : said
   try {
     this.read(value, context)

@@ -142,7 +142,6 @@ describe.each([
   test("what the bot can't do yet gets a reply that says so", async () => {
     const chat = await open()
 
-    expect(only(await chat.mention('we were down 47 minutes')).text).toContain('I only take commands for now')
     expect(only(await chat.menu('Log as incident', 'down 47 minutes')).text).toContain("I can't do that yet")
   })
 })

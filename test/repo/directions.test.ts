@@ -29,7 +29,7 @@ const FEATURES: Readonly<Record<string, readonly string[]>> = {
   prometheus: ['ops'],
   quiz: ['terms'],
   help: ['terms'],
-  sentences: ['budgets'],
+  sentences: ['budgets', 'terms', 'documents', 'help', 'quiz', 'record', 'slos', 'incidents', 'reports'],
   record: [],
   slos: ['budgets', 'record'],
   incidents: ['budgets', 'terms', 'documents', 'record', 'slos'],
@@ -59,6 +59,7 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
   ops: BASE,
   ...Object.fromEntries(Object.entries(FEATURES).map(([folder, others]) => [folder, [...BASE, ...others]])),
   'features.ts': BELOW_OLD,
+  'router.ts': BELOW_OLD,
   ...Object.fromEntries(OLD.map((folder, at) => [folder, [...BELOW_OLD, ...OLD.slice(0, at)]])),
   ...Object.fromEntries(ADAPTERS.map((adapter) => [adapter, [...BASE, 'ops']])),
 }

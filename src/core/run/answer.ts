@@ -1,21 +1,22 @@
 // The path of a command, a button or a form: read it, check it, run its call, and decide who sees the reply.
 
+import { clean } from '../../format/text.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../store/errors.ts'
-import type { Call } from '../call.ts'
+import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
-import { EDIT_NOT_USED } from '../input.ts'
+import { checkLength, EDIT_NOT_USED } from '../input.ts'
 import { withNames } from '../names.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
 import { withParts } from '../parts.ts'
 import { isDirectMessage, nameOf, namesOf } from '../people.ts'
 import type { Event } from '../platform/adapter.ts'
 import { Refusal, storeIsDown } from '../refusal.ts'
-import { layOut } from '../replies/layout.ts'
+import { layOut, partsOfReply } from '../replies/layout.ts'
 import type { Reply } from '../reply.ts'
-import type { Thread } from '../thread.ts'
-import { ignoredCaveat } from '../typed/candidate.ts'
+import type { Shown, Thread } from '../thread.ts'
+import { type Candidate, ignoredCaveat } from '../typed/candidate.ts'
 import { fitReply } from './brief.ts'
 import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
@@ -23,9 +24,11 @@ import { dispatch, pinCall } from './dispatch.ts'
 import { numbersForm } from './numbers-form.ts'
 import { isKeptFromPlace, toMember } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
-import { type CallRequest, readRequest } from './request.ts'
+import { type CallRequest, type Request, readRequest } from './request.ts'
+import { awaited } from './short-answer.ts'
 import { askIfStale } from './stale-buttons.ts'
 import type { Turn } from './turn.ts'
+import { confirmingWrite } from './typed-command.ts'
 import { wantCard } from './want-card.ts'
 
 export interface AnswerTurn extends Turn {
@@ -36,6 +39,8 @@ export interface AnswerTurn extends Turn {
   /** Posts in a channel, which is the asker's by default. */
   tell(reply: Reply, place?: string): void
   onStoreProblem(error: Error): void
+  /** Answers a message, whose text has been cleaned and still has its mentions. It may throw a Refusal. */
+  route(text: string, turn: AnswerTurn): Promise<Answered>
 }
 
 export interface Answered {
@@ -43,6 +48,8 @@ export interface Answered {
   readonly event: Event
   /** What the thread remembers of it. */
   readonly changes?: Thread
+  /** The value that its reply asks for. */
+  readonly awaits?: Shown['awaits']
 }
 
 /** "Undo" and "it" only mean the last reply, so every reply clears them, even a refusal. */
@@ -50,10 +57,21 @@ const MOVED_ON: Thread = { undo: undefined, document: undefined }
 
 /** A refusal, a failure of the store or a bug becomes a reply. */
 export async function answerTurn(turn: AnswerTurn): Promise<Answered> {
+  const { input } = turn
+  try {
+    checkLength(input)
+    if ('say' in input) return await turn.route(clean(input.say).trim(), turn)
+    return await answerRequest(await readRequest(input, turn), turn)
+  } catch (error) {
+    return refuse(error, undefined, turn)
+  }
+}
+
+/** Checks and runs a request's call. It never rejects. */
+export async function answerRequest(read: Request, turn: AnswerTurn): Promise<Answered> {
   const { context } = turn
   let request: CallRequest | undefined
   try {
-    const read = await readRequest(turn)
     if (read.act === 'take-back')
       return { outcome: takeBack(read.person, context.asker), event: { outcome: 'retract' } }
     request = { ...read, call: cleanCall(turn.meantBy(read.call, context)) }
@@ -61,15 +79,50 @@ export async function answerTurn(turn: AnswerTurn): Promise<Answered> {
 
     await checkAccess(request.call, turn)
     const call = await confirmedCall(request, turn)
-    const reply = await dispatch(call, context, turn.tell)
-    await sendNotices(reply, turn)
-    const outcome = await address(reply, { ...request, call }, turn)
-    // The change is saved, so its receipt has to go out even if this fails.
-    if (outcome.writes && reply.thread?.review) await wantCard(reply.thread.review, context).catch(turn.onStoreProblem)
-    const event = { ...callLogFields(context.commands, call), outcome: reply.answer.type }
-    return { outcome, event, changes: { ...MOVED_ON, ...reply.thread } }
+    const reply = await dispatch(call, { ...context, isInWords: request.isSentence === true }, turn.tell)
+    return await finishReply(reply, { ...request, call }, turn)
   } catch (error) {
     return refuse(error, request, turn)
+  }
+}
+
+/** The same for a call that was read from plain words. Somebody else may have written a forward, so its write waits for a Yes. */
+export async function answerCall(read: Candidate, turn: AnswerTurn): Promise<Answered> {
+  const meant = turn.context.asker.forwarded === undefined ? read : await confirmingWrite(read, turn.context)
+  return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
+}
+
+/** Answers a message with a reply that no one call has made. It isn't shortened. */
+export function answerReply(reply: Reply, turn: AnswerTurn, { writes = false } = {}): Promise<Answered> {
+  return finishReply(reply, { act: 'call', call: homeCall('unsure') }, { ...turn, isWhole: true }, writes)
+}
+
+async function finishReply(
+  reply: Reply,
+  request: CallRequest,
+  turn: AnswerTurn,
+  writes = findSubcommand(turn.context.commands, request.call)?.changes === true,
+): Promise<Answered> {
+  const { context } = turn
+  await sendNotices(reply, turn)
+  const outcome = await address(reply, request, writes, turn)
+  // The change is saved, so its receipt has to go out even if this fails.
+  if (outcome.writes && reply.thread?.review) await wantCard(reply.thread.review, context).catch(turn.onStoreProblem)
+  const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
+  return { outcome, event, changes: { ...MOVED_ON, ...request.next, ...reply.thread } }
+}
+
+/** Adds a receipt for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
+export async function withReceipt(answered: Answered, receipt: Reply | undefined, turn: AnswerTurn): Promise<Answered> {
+  if (!receipt) return answered
+  const saved = await answerReply(receipt, turn, { writes: true })
+  const { outcome, changes } = answered
+  if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) return saved
+  const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
+  return {
+    ...answered,
+    outcome: { ...outcome, reply, writes: true, to: saved.outcome.to === 'asker' ? 'asker' : outcome.to },
+    changes: { ...saved.changes, ...changes, undo: changes?.undo ?? saved.changes?.undo },
   }
 }
 
@@ -100,24 +153,24 @@ async function checkAccess(call: Call, { input, context, lookups }: Turn): Promi
 }
 
 /** The call with values such as "tomorrow" pinned. Throws the question that has to be answered first, if there is one. */
-async function confirmedCall(request: CallRequest, { input, context }: Turn): Promise<Call> {
+async function confirmedCall(request: CallRequest, { context }: Turn): Promise<Call> {
   if (request.ask) throw request.ask
   // Menus, the gate and old buttons may ask for a feature that this bot doesn't have.
   if (!findSubcommand(context.commands, request.call))
     throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
-  if ('press' in input) await askIfStale(request, context)
+  if (request.isPress) await askIfStale(request, context)
   const pinned = await pinCall(request, context)
   if (pinned instanceof Refusal) throw pinned
   return pinned
 }
 
 /** Shortens a reply, and decides where it goes. */
-async function address(whole: Reply, { act, call, unread = [] }: CallRequest, turn: AnswerTurn): Promise<Outcome> {
+async function address(whole: Reply, request: CallRequest, writes: boolean, turn: AnswerTurn): Promise<Outcome> {
+  const { act, call, unread = [], isSentence = false } = request
   const { input, context, buttons } = turn
   const { asker, commands } = context
-  const writes = findSubcommand(commands, call)?.changes === true
   const calculates = isCalculation(commands, call)
-  const short = turn.isWhole ? whole : fitReply(whole, { act, call, calculates, isSentence: false }, turn)
+  const short = turn.isWhole ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
   const fitted = withParts(short, ignoredCaveat(unread))
   const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
@@ -144,13 +197,15 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   }
 
   const call = refusal.understood?.call ?? read
-  const refused = { call, usage: request?.usage, isInChat: false, isAnswer: request?.act === 'answer' }
+  const isInChat = request?.isSentence === true && turn.context.asker.conversation !== undefined
+  const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
   const outcome = await refusalOutcome(refusal, refused, turn)
   const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context))
   return {
     outcome: isKept ? toMember(outcome, turn.input) : outcome,
     event: { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code },
-    changes: MOVED_ON,
+    changes: { ...MOVED_ON, ...request?.next },
+    ...(call && refusal.option !== undefined && { awaits: awaited(call, refusal.option, turn.context) }),
   }
 }
 

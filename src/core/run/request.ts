@@ -3,7 +3,7 @@
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
 import type { CallPress, Press } from '../buttons.ts'
-import { checkLength, type Pressed, parsePress } from '../input.ts'
+import { type Input, type Pressed, parsePress } from '../input.ts'
 import { Refusal } from '../refusal.ts'
 import { splitCommand } from '../typed/aliases.ts'
 import type { Candidate } from '../typed/candidate.ts'
@@ -12,16 +12,20 @@ import { findStoredCall } from './stored-calls.ts'
 import type { Turn } from './turn.ts'
 import { confirmingWrite, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
 
-export type CallRequest = CallPress & Candidate
+export interface CallRequest extends CallPress, Candidate {
+  /** It comes from a button, which may have been shown before its data changed. */
+  readonly isPress?: boolean
+  /** It was read from plain words. */
+  readonly isSentence?: boolean
+}
 export type Request = CallRequest | Extract<Press, { act: 'take-back' }>
 
 /** Throws a Refusal if the input can't be read. */
-export async function readRequest(turn: Turn): Promise<Request> {
-  const { input } = turn
-  checkLength(input)
-  if ('say' in input) return { act: 'call', ...(await readLine(input.say, turn)) }
-  if ('command' in input) return { act: 'call', ...(await readLine(input.command, turn)) }
-  return readPress(input, turn)
+export async function readRequest(input: Exclude<Input, { say: string }>, turn: Turn): Promise<Request> {
+  if (!('command' in input)) return readPress(input, turn)
+  const read = await readCommand(input.command, turn)
+  if (!read) throw new Refusal('not-understood', "That isn't one of my commands.", '/nines commands')
+  return read
 }
 
 async function readPress(input: Pressed, { context, lookups }: Turn): Promise<Request> {
@@ -35,28 +39,27 @@ async function readPress(input: Pressed, { context, lookups }: Turn): Promise<Re
   if ('fill' in input)
     return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
   if ('call' in input) return { ...press, ...(await readMenuAlias(press.call, context)) }
-  return press
+  return { ...press, isPress: 'press' in input }
 }
 
 const tidy = (text: string): string => withoutMentions(clean(text)).trim()
 const lineCount = (text: string): number => text.split('\n').length
 
-async function readLine(typed: string, { context, prefix }: Turn): Promise<Candidate> {
+/** Undefined if the text isn't a command. */
+export async function readCommand(typed: string, { context, prefix }: Turn): Promise<CallRequest | undefined> {
   // A command that reads its own lines takes mentions too, such as an action's owner.
   const whole = clean(typed).trim()
   const line = splitCommand(whole, context.commands, prefix)?.command.reads ? whole : tidy(typed)
+  const split = splitCommand(line, context.commands, prefix)
+  const aliased = split && (await readAlias(split, context))
+  const read = aliased ?? (await parseLine(line, context, prefix))
+  if (!read) return undefined
   const { forwarded } = context.asker
   // The asker's own words stand above what they forward.
   if (forwarded && lineCount(line) <= lineCount(tidy(forwarded)))
     throw new Refusal('not-understood', "I don't take commands from a forwarded message.", '/nines commands')
 
-  const split = splitCommand(line, context.commands, prefix)
-  const aliased = split && (await readAlias(split, context))
-  const read = aliased ?? (await parseLine(line, context, prefix))
-  if (!read)
-    throw new Refusal('not-understood', "I only take commands for now, so I've changed nothing.", '/nines commands')
-
   const isGuessed = !aliased && split && !namesSubcommand(split, read.call)
   // Somebody else may have written the values that a message forwards.
-  return isGuessed || forwarded ? confirmingWrite(read, context) : read
+  return { act: 'call', ...(isGuessed || forwarded ? await confirmingWrite(read, context) : read) }
 }

@@ -1,5 +1,6 @@
-// The runner: a bot for commands, buttons and forms. It opens a turn for each input, and stores what its reply leaves behind.
+// The runner: the bot as adapters get it. It opens a turn for each input, and stores what its reply leaves behind.
 
+import { createQueue } from '../../runtime/queue.ts'
 import { within } from '../../runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import { seesWorkspace } from '../access/checks.ts'
@@ -21,9 +22,10 @@ import { callLogFields } from './calls.ts'
 import { createLookups } from './lookups.ts'
 import { createNotation } from './notation.ts'
 import { errorReference, errorReply } from './refusal-reply.ts'
+import { shownAfter } from './short-answer.ts'
 import { addDigests } from './stale-buttons.ts'
 import { type ButtonMaker, createButtonMaker } from './stored-calls.ts'
-import { loadThread, saveThread } from './thread.ts'
+import { loadThread, saveThread, threadKey } from './thread.ts'
 import { controlsFor } from './turn.ts'
 import { namingUnread } from './unread-files.ts'
 import { createWorked } from './worked-examples.ts'
@@ -31,7 +33,7 @@ import { createWorked } from './worked-examples.ts'
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
     Pick<Context, 'termCache' | 'readTyped' | 'allowsOverrides'>,
-    Pick<AnswerTurn, 'meantBy'> {
+    Pick<AnswerTurn, 'meantBy' | 'route'> {
   readonly commands: Commands
   /** Returns the current library, which may be reloaded while the bot runs. */
   readonly library: () => Services['library']
@@ -64,6 +66,8 @@ export function createRunner(options: RunnerOptions): Bot {
   const breaker = createStoreBreaker(store, onStoreProblem)
   const typed = createNotation(commands, prefix)
   const worked = createWorked(commands)
+  // With a language model a message takes seconds, and the thread's next one has to see what it changed.
+  const inOrder = createQueue()
 
   /** The library with the workspace's own terms, which outsiders don't get. */
   const libraryFor = (asker: Asker): Services['library'] =>
@@ -95,12 +99,12 @@ export function createRunner(options: RunnerOptions): Bot {
       ...controlsFor(asker, commands, buttons),
     }
     const tell = (reply: Reply, place = asker.place): void => options.tell(asker.workspace, place, reply)
-    return { input, context, buttons, lookups, prefix, meantBy, tell, onStoreProblem }
+    return { input, context, buttons, lookups, prefix, meantBy, route: options.route, tell, onStoreProblem }
   }
 
   /** Lays out the reply, and stores its long buttons and the thread. */
   async function finishTurn(
-    { outcome, changes }: Answered,
+    { outcome, changes, awaits }: Answered,
     { context, buttons, lookups }: AnswerTurn,
   ): Promise<Outcome> {
     const { asker, thread } = context
@@ -108,7 +112,8 @@ export function createRunner(options: RunnerOptions): Bot {
     const reply = await addDigests(await buttons.keep(layOut(outcome.reply)), after, buttons)
     // A thread that couldn't be loaded mustn't be overwritten.
     if (asker.conversation && !lookups.failure) {
-      const saved = store().then((opened) => saveThread(opened, asker, thread, changes ?? {}))
+      const lastReply = shownAfter({ ...outcome, reply }, awaits, context)
+      const saved = store().then((opened) => saveThread(opened, asker, thread, { ...changes, lastReply }))
       await within(STORE_TIMEOUT_MS, saved).catch(onStoreProblem)
     }
     return { ...outcome, reply }
@@ -136,7 +141,11 @@ export function createRunner(options: RunnerOptions): Bot {
     readsThreads: false,
     readsChannels: false,
     typed: (line) => typed(line),
-    answer: (input, asker) => withModel(asker, (model) => answer(input, asker, model)),
+    answer(input, asker) {
+      const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))
+      const { conversation } = asker
+      return 'say' in input && conversation ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
+    },
     read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, undefined, true)).reply,
     ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
       onEvent({ ...callLogFields(commands, call), ...bugEvent(error) }),

@@ -1,6 +1,5 @@
 // Lets a button's label be typed in place of a press. It works for the buttons of a thread's last reply, of its review's card, and of help.
 
-import { hash } from 'node:crypto'
 import { decodePress, encodePress } from '../../../core/buttons.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Input } from '../../../core/input.ts'
@@ -9,6 +8,7 @@ import { Refusal } from '../../../core/refusal.ts'
 import { HELP_BUTTONS } from '../../../core/replies/help-buttons.ts'
 import { buttonsOf, isUndo } from '../../../core/replies/layout.ts'
 import type { Button } from '../../../core/reply.ts'
+import { labelKey } from '../../../core/run/short-answer.ts'
 import { hasQuestionMark } from '../../../format/text.ts'
 import { findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -21,17 +21,6 @@ import { findStoredCall } from '../turn/slo-buttons.ts'
 import type { Turn, TurnResult } from '../turn/turn.ts'
 
 const LONGEST_LABEL = 100
-
-/** Hashes a label so that case, spaces, quotes, formatting, a "please" and the final punctuation make no difference. */
-function labelKey(label: string): string {
-  const words = label
-    .toLowerCase()
-    .replaceAll('’', "'")
-    .split(' ')
-    .map((word) => word.trim().replace(/^["“'`*_]+|["”'`*_),.!?…]+$/g, ''))
-  const bare = words.filter((word) => word !== '' && word !== 'please').join(' ')
-  return hash('sha256', bare, 'base64url').slice(0, 8)
-}
 
 const isLogLabel = (label: string): boolean => label.startsWith('Log ') && /\d:\d/.test(label)
 

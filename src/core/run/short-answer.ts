@@ -1,0 +1,121 @@
+// Reads a message that only answers the last reply: a button's label, a yes or a no, or the value that was asked for.
+
+import { hash } from 'node:crypto'
+import { hasQuestionMark } from '../../format/text.ts'
+import { bareValue } from '../../values/answer.ts'
+import { valuesIn } from '../../values/values.ts'
+import { encodePress } from '../buttons.ts'
+import type { Call } from '../call.ts'
+import { findSubcommand } from '../command.ts'
+import type { Context } from '../context.ts'
+import { NOT_PERSONAL, type Outcome } from '../outcome.ts'
+import { Refusal, unlessRefused } from '../refusal.ts'
+import { HELP_BUTTONS } from '../replies/help-buttons.ts'
+import { buttonsOf } from '../replies/layout.ts'
+import type { Button } from '../reply.ts'
+import type { Shown } from '../thread.ts'
+import { type Request, readRequest } from './request.ts'
+import type { Turn } from './turn.ts'
+
+const LONGEST_ANSWER = 100
+/** After this, a typed "yes" may be meant for something else. */
+const WAIT_MS = 10 * 60_000
+
+/** Hashes a label so that case, spaces, quotes, formatting, a "please" and the final punctuation make no difference. */
+export function labelKey(label: string): string {
+  const words = label
+    .toLowerCase()
+    .replaceAll('’', "'")
+    .split(' ')
+    .map((word) => word.trim().replace(/^["“'`*_]+|["”'`*_),.!?…]+$/g, ''))
+  const bare = words.filter((word) => word !== '' && word !== 'please').join(' ')
+  return hash('sha256', bare, 'base64url').slice(0, 8)
+}
+
+const keysOf = (labels: string): ReadonlySet<string> => new Set(labels.split(', ').map(labelKey))
+const YES = keysOf('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go ahead, correct, right, confirm, 👍')
+const NO = keysOf("no, n, nope, no thanks, don't, cancel, never mind")
+const YES_KEY = labelKey('Yes')
+
+/** "More: Quorum" may also be typed as "more". A label that two buttons share is left out, since it could mean either. */
+function tokensByLabel(row: readonly Button[]): Record<string, string> {
+  const named = row.flatMap(({ label, token }) =>
+    [label, label.split(/[:,] /)[0] ?? label].map((each) => ({ key: labelKey(each), token })),
+  )
+  const byKey = Map.groupBy(named, ({ key }) => key)
+  const clear = named.filter(({ key, token }) => byKey.get(key)?.every((each) => each.token === token))
+  return Object.fromEntries(clear.map(({ key, token }) => [key, token]))
+}
+
+/** These work anywhere, whatever was said before. */
+const HELP_TOKENS = tokensByLabel(
+  Object.entries(HELP_BUTTONS).map(([label, call]) => ({ label, token: encodePress({ act: 'call', call }) ?? '' })),
+)
+
+/** The value that a refusal waits for. What was refused could be anybody's words, so it isn't kept. */
+export function awaited(call: Call, option: string, { commands }: Context): Shown['awaits'] {
+  const { [option]: _, ...raw } = call.raw
+  const kind = findSubcommand(commands, call)?.options[option]?.kind
+  return kind && !kind.prose ? { call: { ...call, raw }, option } : undefined
+}
+
+/** What the thread remembers of a reply. After "Sorry, I don't know that one" the buttons above still count, but decide nothing. */
+export function shownAfter({ reply, to }: Outcome, awaits: Shown['awaits'], context: Context): Shown | undefined {
+  const { asker, thread } = context
+  if (reply.answer.type === 'quiet' && reply.blocks.length === 0) return thread.lastReply
+  const row = buttonsOf(reply).filter(({ label, token }) => HELP_TOKENS[labelKey(label)] !== token)
+  if (row.length === 0 && !awaits)
+    return NOT_PERSONAL.has(reply.answer.type) && thread.lastReply ? { ...thread.lastReply, waitsUntil: 0 } : undefined
+  return {
+    tokens: tokensByLabel(row),
+    awaits,
+    isPrivate: to === 'asker' && !asker.direct && asker.canWhisper !== false,
+    waitsFor: asker.person,
+    waitsUntil: asker.now.epochMilliseconds + WAIT_MS,
+  }
+}
+
+/** Whether a button changes something, publishes something or answers a question. */
+const decides = (request: Request, { commands }: Context): boolean =>
+  request.act !== 'call' || findSubcommand(commands, request.call)?.changes === true
+
+function withAwaitedValue(
+  text: string,
+  { call, option }: NonNullable<Shown['awaits']>,
+  context: Context,
+): Request | undefined {
+  const kind = findSubcommand(context.commands, call)?.options[option]?.kind
+  const value = bareValue(text)
+  // Some kinds take any word, and "thanks" is no answer.
+  const mayBeValue = kind?.answer !== undefined || valuesIn(value).length > 0
+  if (!mayBeValue || unlessRefused(() => kind?.read(value, context)) === undefined) return undefined
+  return { act: 'answer', call: { ...call, raw: { ...call.raw, [option]: value } } }
+}
+
+const NOTHING_CHANGED = "OK, I've changed nothing."
+const LATE_YES =
+  "I can't tell what that yes is for, so I've changed nothing. If it's for an earlier question, press its button."
+
+/**
+ * Undefined for any other message. Only the person who was asked can decide something in this way, while the question is fresh, and
+ * without a question mark of their own.
+ */
+export async function readShortAnswer(text: string, turn: Turn): Promise<Request | undefined> {
+  const { input, context } = turn
+  const { asker, thread } = context
+  if (text.length > LONGEST_ANSWER || 'edited' in input || asker.forwarded !== undefined) return undefined
+  const isOwn = thread.lastReply?.waitsFor === asker.person
+  const shown = isOwn || !thread.lastReply?.isPrivate ? thread.lastReply : undefined
+  const mayDecide = isOwn && asker.now.epochMilliseconds <= (shown?.waitsUntil ?? 0) && !hasQuestionMark(text)
+  const key = labelKey(text)
+  const token = shown?.tokens[YES.has(key) ? YES_KEY : key] ?? HELP_TOKENS[key]
+  if (token !== undefined) {
+    const request = await readRequest({ press: token, on: 'public' }, turn)
+    if (mayDecide || !decides(request, context)) return request
+    if (key === YES_KEY) throw new Refusal('not-yours', LATE_YES)
+    return undefined
+  }
+  if (!mayDecide) return undefined
+  if (NO.has(key) && (shown?.tokens[YES_KEY] ?? shown?.awaits)) throw new Refusal('later', NOTHING_CHANGED)
+  return shown?.awaits && withAwaitedValue(text, shown.awaits, context)
+}

@@ -1,0 +1,47 @@
+// What a language model's reading or the small reader has found in people's words. save.ts decides what each becomes.
+
+import type { Figures, Incident, Line, Origin } from '../../store/record.ts'
+
+/** What an outage is on. With neither an SLO nor a service, it may be on any SLO of its channel. */
+export type Affected = Pick<Incident, 'slo' | 'service' | 'objective'>
+
+/** An outage that the record may not have yet. Whatever nobody has said is a range without a bound. */
+export interface NewOutage {
+  readonly kind: 'outage'
+  readonly on: Affected
+  readonly figures: Figures
+  readonly details?: Partial<Pick<Incident, 'severity' | 'lead'>>
+  /** A review's id, or any other key, which begins one review for all findings that have it. By default it's the thread's. */
+  readonly review?: string | undefined
+  /** Where it was told, if that wasn't by the asker and here. */
+  readonly origin?: Origin | undefined
+}
+
+/** Other figures for an incident. `counts` says that it was planned, or is 'excluded' if there was no outage. */
+export interface OtherFigures {
+  readonly kind: 'figures'
+  readonly incident: Incident
+  readonly figures: Figures
+  /** A member's own message has these values. */
+  readonly isBacked: boolean
+  readonly origin?: Origin | undefined
+}
+
+export interface FoundLine {
+  readonly kind: 'line'
+  readonly values: Pick<Line, 'kind' | 'text'> & Partial<Line>
+  /** The line that it changes. */
+  readonly known?: Line | undefined
+  readonly review?: string | undefined
+}
+
+/** A sign of trouble that may be no outage. */
+export interface Trouble {
+  readonly kind: 'trouble'
+  /** The id of its SLO, or null if it may be about any of the channel's. */
+  readonly slo: string | null
+  /** The address of its message. */
+  readonly link?: string | null | undefined
+}
+
+export type Finding = NewOutage | OtherFigures | FoundLine | Trouble
