@@ -80,6 +80,8 @@ export interface Thread {
   readonly lastReply?: Shown | undefined
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
+  /** Its last report lay within a known incident and added nothing, so a change that names no incident asks first. */
+  readonly hasUnsavedReport?: true | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */
   readonly calculation?: Calculation | undefined
   /** The availability that the last sum came to, for "how much downtime is that?". */

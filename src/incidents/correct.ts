@@ -16,6 +16,7 @@ import {
   overlaid,
   phaseOf,
   phasesBetween,
+  SLACK_MS,
   shareOf,
   timedPhase,
 } from '../record/phases.ts'
@@ -294,6 +295,17 @@ function corrected(phases: readonly Phase[], values: NewValues, call: Call, cloc
   }
   if (which !== undefined && which !== ALL) return changedOne(phases, phaseIndex(which, phases), values, clock)
   return phases.length > 1 ? changedSeveral(phases, values, call, clock) : changedWhole(phases, values, clock)
+}
+
+/** A length that would take an ended outage into the future counts back from its end, so this adds that end to the values. */
+export function keepingEnd(phases: readonly Phase[], values: NewValues, clock: Clock): NewValues {
+  const [phase] = phases
+  if (phases.length > 1 || phase?.kind !== 'timed' || phase.isRunning || !phase.end.isStated) return values
+  if (values.end || values.phases || values.phase || values.when?.includes(';')) return values
+  const { seconds, percent: _, of: __, ...others } = readTimes(values, asOutage(phases, clock), clock)
+  if (seconds === undefined || Object.keys(others).length > 0) return values
+  const endsAhead = phase.start.high + seconds * 1000 > clock.now.epochMilliseconds + SLACK_MS
+  return endsAhead ? { ...values, end: utcText(endOf(phase)) } : values
 }
 
 /** The phases with these values. Throws a Refusal if they can't apply, or one that offers `call` for each phase that may be meant. */

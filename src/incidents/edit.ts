@@ -38,11 +38,11 @@ import { findName, nameKey } from '../values/slo-names.ts'
 import { DAY_MS, readRange, readTimeOption } from '../values/time.ts'
 import { timeText } from '../values/time-text.ts'
 import { valuesIn } from '../values/values.ts'
-import { correctedPhases, exactPhases, NEW_VALUES, timesIn } from './correct.ts'
+import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './correct.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { findIncident, findReview, NTH, refOf, WHICH, whichIncident } from './find.ts'
 import { readDetection, utcText } from './instants.ts'
-import { affectedBy } from './log.ts'
+import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
 import { incidentReceipt } from './receipt.ts'
 import { revise, saveRevision } from './revise.ts'
@@ -135,19 +135,22 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
   }
 }
 
+/** Undefined if the values don't say. */
+function saysPlanned({ planned, when: times }: EditArgs, clock: Clock): boolean | undefined {
+  if (planned !== undefined) return planned === 'yes'
+  return times ? readChange(times.split(';')[0] ?? '', clock).planned : undefined
+}
+
 async function incidentValues(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Partial<Incident>> {
   const isWhole = args.phase === undefined || args.phase === 'all' || incident.phases.length === 1
   if (args.planned && !isWhole && (args.planned === 'yes') !== (incident.counts === 'planned'))
     throw badWhen(
       "An incident is planned as a whole or not at all, so I've changed nothing. Shorten it, and log the other part by itself.",
     )
-  const phases = correctedPhases(incident.phases, args, call, turn.clock)
-  const planned =
-    args.planned === undefined
-      ? args.when
-        ? readChange(args.when.split(';')[0] ?? '', turn.clock).planned
-        : undefined
-      : args.planned === 'yes'
+  const planned = saysPlanned(args, turn.clock)
+  const mayLieAhead = planned ?? incident.counts === 'planned'
+  const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
+  const phases = correctedPhases(incident.phases, values, call, turn.clock)
   return {
     ...(phases !== incident.phases && { phases: incident.isLogged ? exactPhases(phases, turn.now) : phases }),
     ...(planned && { counts: 'planned' }),

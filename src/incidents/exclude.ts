@@ -41,8 +41,10 @@ export const exclude = subcommand({
   example: '/slo exclude 3 our contract leaves out the CDN',
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const incidents = (await findEach(args, sloCall('exclude', raw), turn)).filter(({ counts }) => counts === 'yes')
-    if (incidents.length === 0) throw new Refusal('changed-since', 'That costs no budget already.')
+    const incidents = (await findEach(args, sloCall('exclude', raw), turn)).filter(
+      ({ counts }) => counts !== 'excluded',
+    )
+    if (incidents.length === 0) throw new Refusal('changed-since', "That's excluded already.")
     const edits = await Promise.all(
       incidents.map((each) => {
         // Leaving errors out of a measured budget takes exact times.

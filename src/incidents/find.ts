@@ -54,12 +54,17 @@ const LOOKED_AT = 50
 export const refOf = ({ id }: Pick<Incident, 'id'>): string => `${BY_ID}${id}`
 
 /** Asks which of these incidents is meant, and offers `call` for each. */
-export function whichIncident(incidents: readonly Incident[], call: Call, reader: Reader): Refusal {
+export function whichIncident(
+  incidents: readonly Incident[],
+  call: Call,
+  reader: Reader,
+  question = 'Which incident do you mean?',
+): Refusal {
   const choices = incidents.slice(-MOST_OFFERED).map((each) => ({
     label: `${incidentName(each, reader)}, ${figuresText(each, reader.clock)}`.slice(0, 75),
     call: withArguments(call, { incident: refOf(each), name: undefined, nth: undefined }),
   }))
-  return new Refusal('which-outage', 'Which incident do you mean?', EXAMPLE).offering(choices)
+  return new Refusal('which-outage', question, EXAMPLE).offering(choices)
 }
 
 const noIncident = (what: string): Refusal => new Refusal('no-incident', `I have no incident ${what} here.`, EXAMPLE)
@@ -156,10 +161,17 @@ export async function candidatesFor(
   return named.length > 0 ? named : latestFor(name, isChange, turn)
 }
 
+const namesOne = ({ incident = 'last' }: Which): boolean => incident.toLowerCase() !== 'last'
+
+const ALL_OF_IT =
+  'The last report here lay within a known incident, so I kept no outage for it. Do you mean to change this whole incident?'
+
 /** The one incident that a command means. Throws a Refusal that offers `call` for each if several fit. */
 export async function findIncident(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<Incident> {
   const found = await candidatesFor(which, isChange, turn)
   if (found.length > 1) throw whichIncident(found, call, turn)
+  if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which))
+    throw whichIncident(found, call, turn, ALL_OF_IT)
   return found[0] as Incident
 }
 

@@ -249,5 +249,9 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     working,
   )
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
-  return { ...reply, notices, thread: { ...reply.thread, ...(kept && { review: kept.review }) } }
+  return {
+    ...reply,
+    notices,
+    thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) },
+  }
 }

@@ -164,7 +164,13 @@ export function deletionReceipt(change: Change, turn: Turn): Reply {
   return { ...reply, thread: { ...reply.thread, ...FORGOTTEN } }
 }
 
-const FORGOTTEN = { review: '', calculation: undefined, result: undefined, listed: undefined }
+const FORGOTTEN = {
+  review: '',
+  hasUnsavedReport: undefined,
+  calculation: undefined,
+  result: undefined,
+  listed: undefined,
+}
 
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const incidents = await Promise.all(seen.incidents.map((each) => revise(each, { isRemoved: true }, turn)))

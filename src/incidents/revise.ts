@@ -85,7 +85,7 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
 export async function revise(before: Incident, values: Partial<Incident>, reader: Reader): Promise<Edit[]> {
   const { phases = before.phases } = values
   const after: Incident = { ...before, counts: countsAfter(before, { phases }), ...values }
-  if (values.phases || values.counts) checkTimes(after, reader.now)
+  if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
   if (await belongsElsewhere(before, after, reader)) return [await suggested(before, after, reader)]
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))

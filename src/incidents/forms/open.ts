@@ -16,7 +16,7 @@ import { sloMeant } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import { toLocalTimesText } from '../../values/unpinned.ts'
 import { findIncident, refOf, WHICH } from '../find.ts'
-import { log } from '../log.ts'
+import { log } from '../log/log.ts'
 import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })

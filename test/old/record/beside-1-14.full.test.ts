@@ -118,10 +118,6 @@ const PARTINGS = [
   /Is that the same outage as U\d/,
   // A guest's exclusion waits for a member, and 1.14 refused it.
   /Gus wants to (exclude|count)/,
-  // A report inside a known incident adds none, and its thread then means the known one.
-  /That lies within #/,
-  // A length that would end in the future is refused, and 1.14 moved the start instead.
-  /That's in the future/,
 ]
 
 /** Whether an unconfirmed outage shares some time with another. 1.14 may have taken the two for one. */
@@ -145,6 +141,7 @@ async function play(steps: readonly Step[], team: Team, sides: readonly [Side, S
     for (const name of NAMES)
       await side.send({ command: `/slo set ${name} 99.9 30d shared=open` }, { place: HOMES[name] })
   const said: string[] = []
+  const withinKnown = new Set<Who>()
   const withGuest = new Set<Who>()
   const threads: Partial<Record<Name, Who>> = {}
   for (const [nth, step] of steps.entries()) {
@@ -155,8 +152,6 @@ async function play(steps: readonly Step[], team: Team, sides: readonly [Side, S
     const all = (await sides[1].incidents(step.name)).filter(({ id }) => id !== undefined)
     const known = all.filter(({ from }) => all.filter((each) => each.from === from).length === 1)
     const meant = known[step.pick % known.length]
-    // Only 1.14 excludes planned work.
-    if (meant?.planned && step.kind === 'exclude') continue
     const numbers = await Promise.all(sides.map((side) => side.numberOf(step.name, meant?.from)))
     // An unconfirmed outage has no number in common, so it's changed in the thread that told it.
     const ofReport = numbers.includes(undefined) && ON_INCIDENT.includes(step.kind) && threads[step.name]
@@ -165,14 +160,20 @@ async function play(steps: readonly Step[], team: Team, sides: readonly [Side, S
     if (step.isGuest) withGuest.add(where)
     if (step.kind === 'tell' && !step.isUndone) threads[step.name] = where
     if (ofReport && step.kind === 'remove') delete threads[step.name]
+    const earlier = await Promise.all(NAMES.map(sides[1].gate))
     for (const [which, side] of sides.entries()) {
       const number = numbers.includes(undefined) ? 999 : numbers[which]
       const incident = ofReport ? '' : `incident=${number} name=${step.name}`
       said.push(await take(step, commandFor(step, incident, at), where, side))
     }
+    if (said.at(-1)?.includes('That lies within #')) withinKnown.add(where)
     if (PARTINGS.some((parting) => parting.test(said.slice(-2).join()))) return
     const [before = [], after = []] = await Promise.all(sides.map((side) => Promise.all(NAMES.map(side.gate))))
     if (isDeepStrictEqual(after, before)) continue
+    // 1.14 kept a report inside a known incident as an outage of its own. A change to that mustn't reach the known one.
+    if (ofReport && withinKnown.has(ofReport)) return expectNoBetter(after, earlier, said.join('\n'))
+    // That second account would also outlast a change to the known incident.
+    if (withinKnown.size > 0 && ON_INCIDENT.includes(step.kind)) return
     // One rule for guests replaces the doubts that 1.14 kept if a guest had a hand in an unconfirmed outage.
     if (ofReport && withGuest.has(ofReport)) return
     if (await hasSecondAccount(team, sides[1].workspace)) return expectNoBetter(after, before, said.join('\n'))

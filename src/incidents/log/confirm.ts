@@ -1,0 +1,89 @@
+// /slo confirm, which logs unconfirmed incidents as they stand.
+
+import { sloCall } from '../../core/call.ts'
+import { optional } from '../../core/option.ts'
+import { Refusal } from '../../core/refusal.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { listText } from '../../format/text.ts'
+import { type Draft, saveChange } from '../../record/change.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { inSequence, shareOf } from '../../record/phases.ts'
+import { openReader, sloOf } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { changed } from '../../record/rows.ts'
+import { writableSlo } from '../../slos/choose.ts'
+import { sloMeant } from '../../slos/meant.ts'
+import { incidentNumber } from '../../slos/options.ts'
+import { sloEdit } from '../../slos/set.ts'
+import type { Edit, Figures, Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { readImpact } from '../../values/outage/options.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
+import { exactPhases } from '../correct.ts'
+import { candidatesFor, whichIncident } from '../find.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
+import { alreadyKnown } from './known.ts'
+
+/** The SLOs that logging saves, by their services' keys. */
+type NewSlos = Map<string, Edit<'slo'> & { readonly after: SloRow }>
+
+/** A service that only has a target gets an SLO, which is added to `newSlos`. */
+function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSlos, turn: Turn): SloRow {
+  const { service, objective } = incident
+  const known = sloOf(incident, turn) ?? (service ? findName(service, turn.slos) : undefined)
+  if (known) return writableSlo(known, turn.context.asker)
+  if (!service && (name !== undefined || !objective)) return writableSlo(sloMeant(name, turn), turn.context.asker)
+  if (!service)
+    throw new Refusal('missing', 'What was down? I need its name to save its SLO.', '/slo edit service=checkout')
+  if (!objective)
+    throw new Refusal('missing', `What's the SLO of ${service}? I need one to log on it.`, '/slo edit target=99.9')
+  const edit = newSlos.get(nameKey(service)) ?? sloEdit(service, objective, turn)
+  newSlos.set(nameKey(service), edit)
+  return edit.after
+}
+
+function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Figures {
+  const share = args.share === undefined ? undefined : shareOf(readImpact(args.share, turn.clock))
+  const phases = share ? incident.phases.map((phase) => ({ ...phase, share })) : incident.phases
+  const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
+  return {
+    phases: inSequence(exactPhases(phases, turn.now)),
+    counts: isPlanned ? 'planned' : 'yes',
+    failed: args.failed ? Number(args.failed) : incident.failed,
+  }
+}
+
+/** The draft that logs unconfirmed incidents, and saves an SLO for each service that only has a target. */
+export function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn: Turn): Draft {
+  const newSlos: NewSlos = new Map()
+  const edits: Edit[] = []
+  const named: string[] = []
+  for (const incident of incidents) {
+    const figures = loggedFigures(incident, args, turn)
+    const { id } = sloToLogOn(incident, args.name, newSlos, turn)
+    const values = { ...figures, ...detailsOf(args), slo: id, service: null, objective: null, isLogged: true }
+    edits.push(changed('incident', incident, values))
+    named.push(`${incidentName(incident, turn)} (${figuresText(figures, turn.clock)})`)
+  }
+  return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(named)}` }
+}
+
+export const confirm = subcommand({
+  about: 'Log or confirm an outage',
+  hidden: 'askable',
+  changes: true,
+  options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },
+  example: '/slo confirm 3',
+  async run(args, context, raw): Promise<Reply> {
+    const turn = await openReader(context)
+    const found = await candidatesFor(args, true, turn)
+    const unconfirmed = found.filter(({ isLogged }) => !isLogged)
+    if (unconfirmed.length === 0)
+      throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)
+    if (new Set(unconfirmed.map(({ review }) => review)).size > 1)
+      throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
+    return incidentReceipt(await saveChange(loggingDraft(unconfirmed, args, turn), turn), turn)
+  },
+})

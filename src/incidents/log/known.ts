@@ -1,0 +1,78 @@
+// Compares a new outage with the incidents that are on the record already.
+
+import { isDeepStrictEqual } from 'node:util'
+import { Refusal } from '../../core/refusal.ts'
+import { type Reply, text } from '../../core/reply.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { incidentsOn, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import {
+  EVERYTHING,
+  extentOf,
+  isRunning,
+  lengthOf,
+  liesWithin,
+  mayOverlap,
+  type Spell,
+  sizeOf,
+  widestOf,
+} from '../../record/size.ts'
+import type { Figures, Incident } from '../../store/record.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
+
+export const alreadyKnown = (words: string): Refusal => new Refusal('changed-since', words, '/slo incidents')
+
+/** An SLO's incidents within a day of these outages. */
+export async function nearby(slo: SloRow, all: readonly Figures[], reader: Reader): Promise<Incident[]> {
+  const extents = all.map(extentOf)
+  const from = Math.min(...extents.map(({ startsAt }) => startsAt)) - DAY_MS
+  const to = Math.max(...extents.map(({ endsAt }) => endsAt ?? reader.now)) + DAY_MS
+  return (await incidentsOn(reader, [slo], from, to)).filter((each) => each.slo === slo.id)
+}
+
+export const hasSameFigures = (a: Figures, b: Figures, now: Ms): boolean =>
+  a.counts === b.counts &&
+  isRunning(a) === isRunning(b) &&
+  isDeepStrictEqual(sizeOf(a, 'seen', now), sizeOf(b, 'seen', now))
+
+const timesOf = (figures: Figures, now: Ms): Spell[] =>
+  sizeOf(figures, 'seen', now).map((spell) => ({ ...spell, share: EVERYTHING }))
+
+/** Whether the logged times take in all that people saw of an unconfirmed outage. A length does if it's that day's only outage and no shorter. */
+export function covers(logged: Figures, known: Incident, now: Ms): boolean {
+  const ours = timesOf(logged, now)
+  const theirs = timesOf(known, now)
+  if (theirs.every(({ isTimed }) => isTimed)) return liesWithin(theirs, ours)
+  return mayOverlap(logged, known) && theirs.every(({ from, to }) => to - from <= lengthOf(ours))
+}
+
+function swallows(known: Incident, report: Figures, now: Ms): boolean {
+  // What only a thread or a direct chat has mustn't swallow a report that more people would see.
+  if (!known.isLogged && known.audience === 'thread') return false
+  if ((report.failed ?? 0) > (known.failed ?? 0)) return false
+  const reported = report.phases.map(widestOf)
+  if (known.counts !== 'yes') return !isRunning(report) && liesWithin(reported, sizeOf(known, 'certain', now))
+  if (known.phases[0]?.kind !== 'timed') return false
+  return liesWithin(reported, isRunning(known) ? known.phases.map(widestOf) : sizeOf(known, 'certain', now))
+}
+
+/** A report that lies wholly in a known incident, at no larger share, is taken for that one. */
+export async function findSame(
+  figures: Figures,
+  affected: Pick<Incident, 'slo'>,
+  reader: Reader,
+): Promise<Incident | undefined> {
+  const slo = sloOf(affected, reader)
+  const known = slo ? await nearby(slo, [figures], reader) : []
+  return known.find((each) => swallows(each, figures, reader.now))
+}
+
+/** The reply to a report that `findSame` has found. The thread's next change asks first, since it may only mean that report. */
+export function knownReply(known: Incident, own: SeenReview | undefined, reader: Reader): Reply {
+  const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
+  return {
+    blocks: [text(message)],
+    answer: { type: 'refusal', code: 'known', message, example: '/slo incidents' },
+    thread: { hasUnsavedReport: true, ...(!own && { review: known.review }) },
+  }
+}

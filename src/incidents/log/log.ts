@@ -1,0 +1,150 @@
+// /slo log, which logs outages with their times, or else the thread's unconfirmed ones.
+
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import { optional } from '../../core/option.ts'
+import { confirmation, type Refusal } from '../../core/refusal.ts'
+import { delegateTo } from '../../core/replies/delegate.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { plumbingCall } from '../../record/calls.ts'
+import { askFirst, type Draft, saveChange } from '../../record/change.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { added, changed, newIncident, originOf } from '../../record/rows.ts'
+import { isRunning, mayOverlap } from '../../record/size.ts'
+import { writableSlo } from '../../slos/choose.ts'
+import { sloMeant } from '../../slos/meant.ts'
+import { incidentNumber } from '../../slos/options.ts'
+import type { Edit, Figures, Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
+import { findName } from '../../values/slo-names.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { checkFailed } from '../revise.ts'
+import { loggingDraft } from './confirm.ts'
+import { detailsOf, LOG_OPTIONS, type LogArgs, readFigures } from './given.ts'
+import { alreadyKnown, covers, hasSameFigures, nearby } from './known.ts'
+import { reviewFor, takesLogged } from './review-for.ts'
+
+export interface LogOptions {
+  /** It comes from a button or a form, which two people may send, so a repeat is skipped. */
+  readonly isOnce?: boolean
+  /** Somebody has said that it isn't the unconfirmed outage that it overlaps. */
+  readonly isApart?: boolean
+  /** More edits for its review, such as the lines of a form. */
+  readonly along?: (review: string) => readonly Edit[]
+}
+
+/** The SLO of the thread's review, if it has just one, or else the channel's only one. */
+function sloForThread(name: string | undefined, own: SeenReview | undefined, reader: Reader): SloRow {
+  const slos = new Set(name === undefined ? own?.incidents.map((each) => sloOf(each, reader)) : [])
+  const [only] = slos
+  return slos.size === 1 && only && !reader.context.asker.direct ? only : sloMeant(name, reader)
+}
+
+/** Throws a Refusal if one of these outages is logged already. */
+function checkNew(all: readonly Figures[], known: readonly Incident[], reader: Reader): void {
+  const repeat = known.find((each) => each.isLogged && all.some((figures) => hasSameFigures(each, figures, reader.now)))
+  if (repeat) throw alreadyKnown(`That's logged already, as ${incidentName(repeat, reader)}.`)
+}
+
+interface Match {
+  readonly figures: Figures
+  /** The unconfirmed incident that it would log. */
+  readonly same: Incident | undefined
+}
+
+/** Finds the unconfirmed incident that each outage covers. A single outage also takes the thread's own that it only overlaps. */
+function matchesOf(
+  all: readonly Figures[],
+  known: readonly Incident[],
+  own: SeenReview | undefined,
+  { viewer, now }: Reader,
+): Match[] {
+  let open = known.filter((each) => !each.isLogged && (each.toldIn === viewer.place || each.place === viewer.place))
+  return all.map((figures) => {
+    const overlapping = open.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
+    const ofThread = all.length === 1 ? overlapping.find(({ review }) => review === own?.review.id) : undefined
+    const same = overlapping.find((each) => covers(figures, each, now)) ?? ofThread
+    open = open.filter((each) => each !== same)
+    return { figures, same }
+  })
+}
+
+interface Logging {
+  readonly slo: SloRow
+  readonly own: SeenReview | undefined
+  readonly args: LogArgs
+}
+
+async function editsFor({ figures, same }: Match, { slo, own, args }: Logging, turn: Turn): Promise<Edit[]> {
+  const values = { ...figures, ...detailsOf(args), isLogged: true }
+  if (same) return [changed('incident', same, values)]
+  const review = await reviewFor(own && takesLogged(own, figures, slo) ? own : undefined, turn)
+  const incident = newIncident({ ...values, ...(await originOf(slo, turn)), review: review.id, slo: slo.id }, turn)
+  return [added('incident', incident), ...review.edits]
+}
+
+async function askIfSame(known: Incident, draft: Draft, raw: Raw, turn: Turn): Promise<Refusal> {
+  const question = `Is that the unconfirmed ${incidentName(known, turn)} (${figuresText(known, turn.clock)})? Yes logs it with your times.`
+  const { choices } = await askFirst(draft, turn)
+  const apart = { label: 'No, log a second one', call: sloCall('once', { ...raw, joins: 'no' }) }
+  return confirmation(question, choices[0]?.call as Call, [apart])
+}
+
+/** Logs outages with their times. One that covers an unconfirmed incident logs that, and adds no second. */
+export async function logOutages(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions = {}): Promise<Reply> {
+  const own = await threadReview(turn)
+  const slo = writableSlo(sloForThread(args.name, own, turn), turn.context.asker)
+  const all = await readFigures(args, sloCall('log', raw), turn)
+  checkFailed(all[0]?.failed, slo)
+  const known = await nearby(slo, all, turn)
+  checkNew(options.isOnce ? all : all.filter(isRunning), known, turn)
+
+  const matches = matchesOf(all, options.isApart ? [] : known, own, turn)
+  const edits = (await Promise.all(matches.map((match) => editsFor(match, { slo, own, args }, turn)))).flat()
+  const review = editsOf('incident', { edits }).at(-1)?.after?.review ?? ''
+  const summary = `log this on ${slo.name}: ${all.map((each) => figuresText(each, turn.clock)).join('; ')}`
+  const draft = { edits: [...edits, ...(options.along?.(review) ?? [])], summary }
+  const unsure = matches.find(({ figures, same }) => same && !covers(figures, same, turn.now))?.same
+  if (unsure) throw await askIfSame(unsure, draft, raw, turn)
+  return incidentReceipt(await saveChange(draft, turn), turn)
+}
+
+/** Without times, it offers to log the thread's unconfirmed incidents, or else opens the form. */
+async function logThread(args: LogArgs, raw: Raw, turn: Turn): Promise<Reply> {
+  const unconfirmed = (await threadReview(turn))?.incidents.filter(({ isLogged }) => !isLogged) ?? []
+  const counted = unconfirmed.filter(({ counts }) => counts !== 'excluded')
+  const slo = args.name === undefined ? undefined : findName(args.name, turn.slos)
+  const meant = (counted.length > 0 ? counted : unconfirmed).filter(
+    (each) => !slo || each.slo === null || each.slo === slo.id,
+  )
+  if (meant.length === 0) return delegateTo(plumbingCall('log-form', raw), turn.context)
+  throw await askFirst(loggingDraft(meant, args, turn), turn)
+}
+
+export const log = subcommand({
+  about: "Log an incident. Without a time, the outage of this thread's review",
+  changes: true,
+  options: LOG_OPTIONS,
+  example: '/slo log checkout 14:02-14:49 30% database failover',
+  async run(args, context, raw): Promise<Reply> {
+    const turn = await openReader(context)
+    return (args.when ?? args.phases) ? logOutages(args, raw, turn) : logThread(args, raw, turn)
+  },
+})
+
+export const logOnce = subcommand({
+  about: 'Log an incident, unless that has been done',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    ...LOG_OPTIONS,
+    after: optional(incidentNumber, 'Not used'),
+    joins: optional(yesOrNo, 'Whether it may be an unconfirmed outage'),
+  },
+  async run(args, context, { after: _, joins, ...raw }): Promise<Reply> {
+    return logOutages(args, raw, await openReader(context), { isOnce: true, isApart: joins === 'no' })
+  },
+})

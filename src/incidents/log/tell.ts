@@ -1,0 +1,75 @@
+// /slo tell, which adds an unconfirmed outage to the thread's review.
+
+import { type Raw, sloCall } from '../../core/call.ts'
+import { type Args, optional } from '../../core/option.ts'
+import { Refusal } from '../../core/refusal.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { saveChange } from '../../record/change.ts'
+import { figuresText } from '../../record/describe.ts'
+import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { added, changed, newIncident, originOf } from '../../record/rows.ts'
+import { sloName, wholeWhen, window } from '../../slos/options.ts'
+import type { Incident } from '../../store/record.ts'
+import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../fields.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { checkFailed } from '../revise.ts'
+import { affectedBy, usualAffected } from './affected.ts'
+import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
+import { findSame, knownReply } from './known.ts'
+import { reviewFor, takesTold } from './review-for.ts'
+
+const OPTIONS = {
+  when: LOG_OPTIONS.when,
+  phases: LOG_OPTIONS.phases,
+  share: LOG_OPTIONS.share,
+  name: optional(sloName, 'The saved SLO. Tell each of several with its own times'),
+  service: optional(REVIEW_FIELDS.service.kind, REVIEW_FIELDS.service.about),
+  target: optional(REVIEW_FIELDS.target.kind, 'The target, if no SLO is saved'),
+  window: optional(window, "That target's window"),
+  ...fieldOptions(INCIDENT_FIELDS),
+}
+type TellArgs = Args<typeof OPTIONS>
+
+async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply> {
+  const thread = await threadReview(turn)
+  const all = await readFigures(args, sloCall('tell', raw), turn)
+  const own = thread && all.some((figures) => takesTold(thread, figures)) ? thread : undefined
+  const affected = affectedBy(args, usualAffected(args, own, turn), turn)
+  const slo = sloOf(affected, turn)
+  checkFailed(all[0]?.failed, slo)
+  const same = await Promise.all(all.map((figures) => findSame(figures, affected, turn)))
+  const fresh = all.filter((_, at) => !same[at])
+  if (fresh.length === 0) return knownReply(same[0] as Incident, own, turn)
+
+  const review = await reviewFor(own, turn)
+  const values = { ...affected, ...(await originOf(slo, turn)), ...detailsOf(args), review: review.id }
+  const edits = [
+    ...fresh.map((figures) => added('incident', newIncident({ ...figures, ...values }, turn))),
+    ...review.edits,
+  ]
+  const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`
+  return incidentReceipt(await saveChange({ edits, summary }, turn), turn)
+}
+
+/** Without times, the values say what the thread's unconfirmed outages count against. */
+async function tellTarget(args: TellArgs, turn: Turn): Promise<Reply> {
+  const review = (await threadReview(turn))?.review
+  const incidents = review ? await findIncidents(turn, { review: review.id, isLogged: false, slo: null }) : []
+  if (incidents.length === 0 || !(args.name ?? args.service ?? args.target ?? args.window))
+    throw new Refusal('missing', wholeWhen.question ?? '', '/slo tell when=14:02-14:49', [], 'when')
+  const edits = incidents.map((each) => changed('incident', each, affectedBy(args, each, turn)))
+  return incidentReceipt(await saveChange({ edits, summary: 'change what this outage counts against' }, turn), turn)
+}
+
+export const tell = subcommand({
+  about: "Add an outage that happened to this thread's review without logging it, or the SLO to count against",
+  hidden: 'askable',
+  changes: true,
+  options: OPTIONS,
+  async run(args, context, raw): Promise<Reply> {
+    const turn = await openReader(context)
+    return (args.when ?? args.phases) ? tellOutages(args, raw, turn) : tellTarget(args, turn)
+  },
+})
