@@ -9,16 +9,18 @@ import { subcommand } from '../core/subcommand.ts'
 import { cut } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
 import { saveChange } from '../record/change.ts'
-import { figuresText, incidentName } from '../record/describe.ts'
+import { figuresText, incidentName, phaseShareText } from '../record/describe.ts'
 import { findIncidents, openReader, type ReadContext, type Reader, seesSuggestion } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
+import { isExact } from '../record/size.ts'
 import { words } from '../slos/options.ts'
-import type { Edit, Incident, Phase, Suggestion } from '../store/record.ts'
+import type { Edit, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { exactPhases } from './correct.ts'
 import { revisionReceipt } from './edit.ts'
 import { changeCall } from './forms/open.ts'
+import { timeBeside } from './instants.ts'
 import { revise, saveRevision } from './revise.ts'
 
 const answerCall = ({ id }: Suggestion, update: 'yes' | 'no'): Call =>
@@ -43,6 +45,45 @@ export function suggestionButtons(
       : context.button('Update…', changeCall(incident)),
     context.button('Keep it', answerCall(suggestion, 'no')),
   ])
+}
+
+/** Such as "End 08:42 → 08:47", if only one value of one phase differs. Otherwise it gives all figures. */
+function differenceText(suggestion: Suggestion, incident: Incident, { clock }: Reader): string {
+  const whole = `${figuresText(incident, clock)} → ${figuresText(suggestion, clock)}`
+  const [before] = incident.phases
+  const [after] = suggestion.phases
+  const areSingle = incident.phases.length + suggestion.phases.length === 2 && incident.counts === suggestion.counts
+  if (!areSingle || before?.kind !== 'timed' || after?.kind !== 'timed' || !isExact(before) || !isExact(after))
+    return whole
+  const time = (at: number): string => timeBeside(at, before.start.low, clock.zone)
+  const valuesOf = ({ start, end, share, isRunning }: TimedPhase): string[] => [
+    time(start.low),
+    isRunning ? 'running' : time(end.low),
+    phaseShareText(share),
+  ]
+  const [old, next] = [before, after].map(valuesOf) as [string[], string[]]
+  const changes = ['start', 'end', 'share'].flatMap((name, at) =>
+    old[at] === next[at] ? [] : `${name} ${old[at]} → ${next[at]}`,
+  )
+  return changes.join(', ') || whole
+}
+
+/** Asks whether an incident should get a new suggestion's figures. */
+export function suggestionQuestion(
+  suggestion: Suggestion,
+  incident: Incident,
+  turn: Turn,
+): { words: string; buttons: Button[] } {
+  const { context, now } = turn
+  const name = incidentName(incident, turn)
+  const keep = context.button('Keep it', answerCall(suggestion, 'no'))
+  const isOpen = suggestion.phases.some((phase) => !isExact(phase)) && incident.phases.every(isExact)
+  if (isOpen || !unlessRefused(() => phasesFor(suggestion, incident, now))) {
+    const words = `What are the right figures for ${name}? Until I know, it may have cost more than ${figuresText(incident, turn.clock)}.`
+    return { words, buttons: compact([context.button('Update…', changeCall(incident)), keep]) }
+  }
+  const words = `Should I change ${name}: ${differenceText(suggestion, incident, turn)}?`
+  return { words, buttons: compact([context.button('Yes', answerCall(suggestion, 'yes')), keep]) }
 }
 
 async function updateEdits(suggestion: Suggestion, incident: Incident, turn: Turn): Promise<Edit[]> {

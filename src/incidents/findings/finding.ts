@@ -1,9 +1,7 @@
 // What a language model's reading or the small reader has found in people's words. save.ts decides what each becomes.
 
 import type { Figures, Incident, Line, Origin } from '../../store/record.ts'
-
-/** What an outage is on. With neither an SLO nor a service, it may be on any SLO of its channel. */
-export type Affected = Pick<Incident, 'slo' | 'service' | 'objective'>
+import type { Affected } from '../log/affected.ts'
 
 /** An outage that the record may not have yet. Whatever nobody has said is a range without a bound. */
 export interface NewOutage {

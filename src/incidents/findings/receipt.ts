@@ -1,0 +1,84 @@
+// Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
+
+import { sloCall } from '../../core/call.ts'
+import { question, ranked, withParts } from '../../core/parts.ts'
+import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
+import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import { type Change, undoCall } from '../../record/change.ts'
+import { findIncidents, sloOf } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { isExact, isRunning } from '../../record/size.ts'
+import { holdButtons } from '../../slos/hold-buttons.ts'
+import type { Incident } from '../../store/record.ts'
+import { refOf } from '../find.ts'
+import { changeCall } from '../forms/open.ts'
+import { linesReceipt } from '../lines/receipt.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { suggestionQuestion } from '../suggestions.ts'
+
+const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
+
+/** An outage that lacks a value can only be logged through the form. */
+function outageButtons(incident: Incident, { context }: Turn): Maybe<Button>[] {
+  const which = { incident: refOf(incident) }
+  const isWhole = incident.phases.every(isExact)
+  const dismiss = incident.counts === 'yes' && context.button("Don't count it", sloCall('exclude', which))
+  if (!isWhole) return [context.button('Log…', changeCall(incident)), dismiss]
+  return [context.button('Log it', sloCall('confirm', which)), context.button('Change', changeCall(incident)), dismiss]
+}
+
+/** The first value that nobody has given. */
+function missingText({ phases }: Incident): Maybe<string> {
+  const [first] = phases
+  const last = phases.at(-1)
+  if (first?.kind === 'untimed') return first.length.high === null && 'From when to when was it?'
+  if (!first?.start.isStated) return 'When did it start?'
+  if (last?.kind === 'timed' && !isRunning({ phases }) && !last.end.isStated) return 'When was it over?'
+  return phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
+}
+
+async function outageReply(change: Change, turn: Turn): Promise<Reply | undefined> {
+  const kept = editsOf('incident', change).flatMap(({ after }) => after ?? [])
+  if (kept.length === 0) return undefined
+  const reply = await incidentReceipt(change, turn)
+  const [only] = kept
+  if (!only || kept.length > 1 || only.isRemoved) return reply
+  const row = ranked('first', ...outageButtons(only, turn))
+  return withParts(withoutButtons(reply), question(missingText(only)), row)
+}
+
+async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
+  const latest = editsOf('suggestion', change).at(-1)?.after
+  const [incident] = latest ? await findIncidents(turn, { id: latest.incident }) : []
+  if (!latest || !incident) return undefined
+  const { words, buttons } = suggestionQuestion(latest, incident, turn)
+  const thread = { review: incident.review }
+  return withParts<Reply>({ blocks: [], answer: NO_LINES, thread }, question(words), ranked('answer', ...buttons))
+}
+
+function holdReply(change: Change, turn: Turn): Reply | undefined {
+  const holds = editsOf('hold', change).flatMap(({ after }) => after ?? [])
+  const [hold] = holds
+  if (!hold) return undefined
+  const names = holds.flatMap((each) => sloOf(each, turn)?.name ?? [])
+  const words = `Is ${names.join(' or ') || 'something'} failing right now? Deploys wait for an answer, for an hour at most.`
+  return withParts<Reply>(
+    { blocks: [], answer: NO_LINES },
+    question(words),
+    ranked('answer', ...holdButtons(hold, turn)),
+  )
+}
+
+export async function findingsReceipt(change: Change, turn: Turn): Promise<Reply> {
+  const hasOutage = editsOf('incident', change).length > 0
+  const hasLines = editsOf('line', change).length > 0
+  // An outage's receipt counts the lines that came with it.
+  const [first = { blocks: [], answer: NO_LINES }, ...others] = compact<Reply>([
+    await outageReply(change, turn),
+    !hasOutage && hasLines && (await linesReceipt(change, turn)),
+    await suggestionReply(change, turn),
+    holdReply(change, turn),
+  ])
+  const reply = withParts<Reply>(first, ...others.flatMap((other) => partsOfReply(other, 'change', 'usual')))
+  return { ...reply, public: true, thread: { ...reply.thread, undo: undoCall(change) } }
+}

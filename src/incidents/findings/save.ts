@@ -1,0 +1,119 @@
+// Saves findings as one change. Nothing that was only found lowers the cost of an incident that a person has touched.
+
+import { isDeepStrictEqual } from 'node:util'
+import { type Change, newId, saveChange } from '../../record/change.ts'
+import { isNoCheaper } from '../../record/permissions.ts'
+import { loadReview, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { added, changed, newIncident, originOf } from '../../record/rows.ts'
+import { isFailing } from '../../record/size.ts'
+import type { Edit, Figures, RowKind } from '../../store/record.ts'
+import { HOUR_MS } from '../../values/time.ts'
+import { addedLine } from '../lines/save.ts'
+import { findSame } from '../log/known.ts'
+import { type Destination, reviewFor } from '../log/review-for.ts'
+import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
+
+interface Saving {
+  readonly turn: Turn
+  /** A language model found them. */
+  readonly isReading: boolean
+  /** The review for each key that a finding has used. */
+  readonly reviews: Map<string | undefined, Destination & Partial<Pick<SeenReview, 'review'>>>
+}
+
+async function destinationOf(key: string | undefined, { turn, reviews }: Saving) {
+  if (!reviews.has(key)) {
+    const own = key === undefined ? await threadReview(turn) : await loadReview(turn, key)
+    reviews.set(key, { ...(await reviewFor(own, turn)), ...(own && { review: own.review }) })
+  }
+  return reviews.get(key) as NonNullable<ReturnType<Saving['reviews']['get']>>
+}
+
+async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
+  const { on, figures, details } = found
+  const { turn, isReading } = saving
+  if (await findSame(figures, on, turn)) return []
+  const told = found.origin ?? (await originOf(sloOf(on, turn), turn))
+  const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
+  const { id: review } = await destinationOf(found.review, saving)
+  return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
+}
+
+const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
+
+/** A reading may correct what a reading wrote, but only a member's words make an ended outage cheaper. */
+function mayReplace({ incident, figures, isBacked }: OtherFigures, { turn, isReading }: Saving): boolean {
+  if (!isReading || incident.toldBy !== 'model' || incident.isLogged) return false
+  return isBacked || isFailing(incident, turn.now) || isNoCheaper(incident, figures, turn.now)
+}
+
+async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
+  const { incident } = found
+  const { turn } = saving
+  const figures = figuresOnly(found.figures)
+  const hasThem = (other: Figures): boolean => isDeepStrictEqual(figuresOnly(other), figures)
+  if (hasThem(incident)) return []
+  if (mayReplace(found, saving))
+    return [changed('incident', incident, figures.counts === 'excluded' ? { isRemoved: true } : figures)]
+  if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
+  const origin = found.origin ?? (await originOf(sloOf(incident, turn), turn))
+  const row = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: incident.id }
+  return [added('suggestion', { ...row, ...figures, ...origin })]
+}
+
+async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {
+  if (known) return [changed('line', known, values)]
+  const { review, edits } = await destinationOf(key, saving)
+  const begun = edits.find((edit) => edit.kind === 'review')?.after
+  const into = review ?? begun
+  return into ? [addedLine(values, { review: into }, saving.turn)] : []
+}
+
+/** A channel that the platform calls public holds the SLO's own channel, as a report from there would. */
+async function holdEdits({ slo: id, link = null }: Trouble, { turn }: Saving): Promise<Edit[]> {
+  const { workspace, viewer, now, queries } = turn
+  const slo = sloOf({ slo: id }, turn)
+  const { audience } = await originOf(slo, turn)
+  const onlyIn = audience === 'thread' ? (viewer.thread ?? null) : null
+  if (audience === 'thread' && onlyIn === null) return []
+  const place = audience === 'public' && slo ? slo.place : viewer.place
+  const hold = { workspace, place, id: newId(), slo: id, reason: 'trouble', onlyIn, link } as const
+  const earlier = (await queries.holds(workspace, now)).filter(
+    (each) => each.reason === 'trouble' && each.place === place && each.slo === id && each.onlyIn === onlyIn,
+  )
+  // An answer lifts one Hold, so a second one would outlast it.
+  return earlier.length > 0 ? [] : [added('hold', { ...hold, since: now, until: now + HOUR_MS })]
+}
+
+function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
+  switch (finding.kind) {
+    case 'outage':
+      return outageEdits(finding, saving)
+    case 'figures':
+      return figuresEdits(finding, saving)
+    case 'line':
+      return lineEdits(finding, saving)
+    case 'trouble':
+      return holdEdits(finding, saving)
+  }
+}
+
+/** The first edit picks the receipt of an Undo. */
+const BY_WEIGHT: readonly RowKind[] = ['incident', 'suggestion', 'hold', 'line', 'review']
+
+/** Resolves to undefined if the record has all of them already. Throws a Refusal if the asker may not save them. */
+export async function saveFindings(
+  findings: readonly Finding[],
+  turn: Turn,
+  { isReading }: Pick<Saving, 'isReading'>,
+): Promise<Change | undefined> {
+  const saving: Saving = { turn, isReading, reviews: new Map() }
+  const found: Edit[] = []
+  for (const finding of findings) found.push(...(await editsFor(finding, saving)))
+  if (found.length === 0) return undefined
+  const edits = [...found, ...[...saving.reviews.values()].flatMap((review) => review.edits)].sort(
+    (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
+  )
+  return saveChange({ edits, summary: 'keep what that says of an outage' }, turn)
+}
